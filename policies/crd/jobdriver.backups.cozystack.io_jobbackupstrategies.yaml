@@ -114,6 +114,30 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                verifyTemplate:
+                  description: Pod template that restores a Backup into a throwaway server. Restore tests require it.
+                  type: object
+                  required:
+                    - spec
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the pods.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    spec:
+                      description: The spec of the pods.
+                      type: object
+                      required:
+                        - containers
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        containers:
+                          description: Containers of the pod.
+                          type: array
+                          minItems: 1
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
                 backoffLimit:
                   description: Number of retries before the Job fails.
                   type: integer

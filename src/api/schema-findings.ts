@@ -1,18 +1,16 @@
+import { TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import type { checkSchema } from '#api/openapi/check-schema.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 
 /** Where each kind holds a type of Kubernetes' OpenAPI schema. */
-const TYPED_PARTS: ReadonlyMap<string, readonly (readonly [type: string, ...path: string[]])[]> = new Map([
+const TYPED_PARTS = new Map<string, readonly (readonly [type: string, ...path: string[]])[]>([
   ['CronJob', [['CronJob']]],
   ['Job', [['Job']]],
   [
     'JobBackupStrategy',
-    [
-      ['PodTemplateSpec', 'spec', 'template'],
-      ['PodTemplateSpec', 'spec', 'restoreTemplate'],
-    ],
+    Object.values(TEMPLATE_FIELDS).map((field) => ['PodTemplateSpec', 'spec', field] as const),
   ],
 ]);
 

@@ -66,3 +66,12 @@ export const JOB_BACKUP_STRATEGY: ResourceType = {
   shortNames: [],
   namespaced: false,
 };
+
+/** The pod template of a JobBackupStrategy for each mode. */
+export const TEMPLATE_FIELDS = {
+  backup: 'template',
+  restore: 'restoreTemplate',
+  delete: 'deleteTemplate',
+  verify: 'verifyTemplate',
+} as const;
+export type Mode = keyof typeof TEMPLATE_FIELDS;

@@ -1,6 +1,6 @@
 import type { Application } from '#api/backups/reference.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Order } from './order.ts';
 
@@ -42,6 +42,12 @@ function backupContext({ name, namespace, application, artifact }: SourceBackup)
   };
 }
 
+/** Identifies a backup in the storage. It omits the parameters, which could hold secrets. */
+function recordText({ name, namespace, object }: Order): string {
+  const { applicationRef, planRef, backupClassName } = isObject(object.spec) ? object.spec : {};
+  return canonicalJson({ name, namespace, applicationRef, planRef, backupClassName });
+}
+
 /** Returns the template variables. Using any other variable is an error. */
 export function templateContext(
   order: Order,
@@ -52,17 +58,28 @@ export function templateContext(
     Parameters: parameters,
     Release: { Name: application.metadata.name, Namespace: order.namespace },
     Mode: order.sort.mode,
-    [order.sort.contextName]: { Name: order.name, Namespace: order.namespace },
+    [order.sort.contextName]: {
+      Name: order.name,
+      Namespace: order.namespace,
+      UID: order.uid ?? '',
+      ...(backup === undefined && { Record: recordText(order) }),
+    },
     Backup: backup === undefined ? null : backupContext(backup),
   };
 }
 
-/** A deletion has no `Application`, because a Backup can outlive it. */
-export function deleteContext(backup: SourceBackup, parameters: ContextSource['parameters']): JsonObject {
+/** Deletions and restore tests have no `Application`: a Backup can outlive it, and a test must not reach it. */
+export function artifactContext(
+  mode: 'delete' | 'verify',
+  backup: SourceBackup,
+  parameters: ContextSource['parameters'],
+  check = '',
+): JsonObject {
   return {
     Parameters: parameters,
     Release: { Name: backup.application.name, Namespace: backup.namespace },
-    Mode: 'delete',
+    Mode: mode,
+    ...(mode === 'verify' && { Verify: { Check: check } }),
     Backup: backupContext(backup),
   };
 }

@@ -48,6 +48,11 @@ const notes: Notes<typeof JobBackupStrategySpec> = {
     deleteTemplate: {
       instead: podTemplate('Pod template that deletes the data of an expired Backup. Retention requires it.'),
     },
+    verifyTemplate: {
+      instead: podTemplate(
+        'Pod template that restores a Backup into a throwaway server. Restore tests require it.',
+      ),
+    },
     backoffLimit: {
       description: 'Number of retries before the Job fails.',
       default: DEFAULT_BACKOFF_LIMIT,

@@ -9,9 +9,9 @@ import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { podsOf } from './artifact.ts';
+import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
 import { lookAtBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
-import { ALL_STRATEGIES, deleteJobsOf } from './cleanup/delete-job.ts';
 import { cleanupsOf, decideDeletions, type PlanCleanup } from './cleanup/deletion.ts';
 import { finishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { planBackupRelease } from './finalizers.ts';
@@ -80,7 +80,7 @@ function wants(input: DriverInput): Wants {
     objects: looks.flatMap((look) => (look.at === 'start' ? [applicationReference(look.start)] : [])),
     labelled: [
       ...(cleanups.length > 0 ? [ALL_STRATEGIES] : []),
-      ...cleanups.flatMap(({ marked }) => marked.map(deleteJobsOf)),
+      ...cleanups.flatMap(({ marked }) => marked.map((one) => artifactJobsOf(one, 'delete'))),
       ...looks.flatMap((look) =>
         look.at === 'job' && wantsPods(look.running, input) ? [podsOf(look.running.order)] : [],
       ),

@@ -22,6 +22,7 @@ export const JobBackupStrategySpec = z.object({
   template: PodTemplate,
   restoreTemplate: z.optional(PodTemplate),
   deleteTemplate: z.optional(PodTemplate),
+  verifyTemplate: z.optional(PodTemplate),
   backoffLimit: z.optional(Count),
   activeDeadlineSeconds: z.optional(z.int().check(z.minimum(1))),
   ttlSecondsAfterFinished: z.optional(Count),

@@ -15,10 +15,15 @@ import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import {
+  artifactJobName,
+  artifactJobsOf,
+  buildArtifactJob,
+  createJobStep,
+} from '#drivers/job/artifact-job.ts';
 import { isManaged } from '#drivers/job/finalizers.ts';
 import { isLeaving } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
-import { buildDeleteJob, deleteJobsOf } from './delete-job.ts';
 
 /** Seconds for which a failed delete Job and its logs are kept. */
 const RETRY_AFTER = 3600;
@@ -73,20 +78,14 @@ function blocked(problem: string): Deletion {
 
 /** Marks the Backup first, so that it is never restored or counted as kept once its data may be gone. */
 function startDeletion(backup: KubeObject, input: OrderInput): Deletion {
-  const built = buildDeleteJob(backup, input);
+  const built = buildArtifactJob(backup, { mode: 'delete', name: artifactJobName(backup, '-delete') }, input);
   if (!built.ok) return blocked(built.problem);
   const { job } = built;
   const mark = annotation(BACKUP, backup, DELETING_ANNOTATION, formatInstant(input.now));
   const steps: OrderStep[] = isMarkedDeleting(backup)
     ? []
     : [{ verb: 'annotate', change: { ...mark, reason: 'Retention' } }];
-  steps.push({
-    verb: 'add',
-    batch: 0,
-    change: { verb: 'create', type: JOB, key: keyOf(job), reason: 'WorkStarted', object: job },
-    isWanted: (existing) => isControlledBy(existing, backup.metadata.uid),
-    failed: (message) => deleteEvent('Warning', 'DeleteBlocked', message),
-  });
+  steps.push(createJobStep(backup, job, (message) => deleteEvent('Warning', 'DeleteBlocked', message)));
   const detail = `the Backup has expired; Job ${job.metadata.name} deletes its data`;
   return {
     state: 'deleting',
@@ -132,7 +131,7 @@ function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): De
 
 function continueDeletion(backup: KubeObject, isSuspended: boolean, input: OrderInput): Deletion {
   const { uid, name, namespace = '' } = backup.metadata;
-  const jobs = input.live.labelled(deleteJobsOf(backup));
+  const jobs = input.live.labelled(artifactJobsOf(backup, 'delete'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
   const job = jobs.objects.find((one) => isControlledBy(one, uid));
   if (job !== undefined) return followJob(backup, job, input);

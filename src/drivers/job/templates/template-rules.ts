@@ -1,3 +1,4 @@
+import { type Mode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import type { Issue } from '#api/issue.ts';
 import { issueFinding } from '#api/issue.ts';
 import { type JobContext, NAME_LABELS } from '#api/job-name.ts';
@@ -55,7 +56,7 @@ function jobContext(template: JsonObject, sorts: readonly [JobNaming, ...JobNami
 
 function templateFindings(
   spec: JsonObject,
-  field: 'template' | 'restoreTemplate' | 'deleteTemplate',
+  field: string,
   sorts: readonly [JobNaming, ...JobNaming[]],
 ): readonly Finding[] {
   const template = spec[field];
@@ -70,9 +71,13 @@ function templateFindings(
 /** Applies the API server's pod validation to the fields that do not depend on rendering. */
 export function templateRuleFindings(spec: JsonObject): readonly Finding[] {
   const isForBoth = spec['restoreTemplate'] === undefined || spec['restoreTemplate'] === null;
-  return [
-    ...templateFindings(spec, 'template', isForBoth ? [BACKUP_ORDER, RESTORE_ORDER] : [BACKUP_ORDER]),
-    ...templateFindings(spec, 'restoreTemplate', [RESTORE_ORDER]),
-    ...templateFindings(spec, 'deleteTemplate', [{ jobSuffix: '-delete', contextName: 'Backup' }]),
-  ];
+  const namings: Record<Mode, readonly [JobNaming, ...JobNaming[]]> = {
+    backup: isForBoth ? [BACKUP_ORDER, RESTORE_ORDER] : [BACKUP_ORDER],
+    restore: [RESTORE_ORDER],
+    delete: [{ jobSuffix: '-delete', contextName: 'Backup' }],
+    verify: [{ jobSuffix: '-verify', contextName: 'Backup' }],
+  };
+  return Object.entries(TEMPLATE_FIELDS).flatMap(([mode, field]) =>
+    templateFindings(spec, field, namings[mode as Mode]),
+  );
 }

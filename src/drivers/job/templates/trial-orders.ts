@@ -1,7 +1,14 @@
 import { BackupSpec } from '#api/backups/backup.ts';
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
 import { type Application, applicationOf, TypedReference } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  type Mode,
+  RESTORE_JOB,
+  TEMPLATE_FIELDS,
+} from '#api/backups/resources.ts';
 import { RestoreJobSpec, targetOf } from '#api/backups/restore-job.ts';
 import { lookUpType } from '#core/checks/absent-referent.ts';
 import type { FollowInput } from '#core/kind/driver.ts';
@@ -11,13 +18,13 @@ import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { parametersIn } from '#drivers/job/backup.ts';
-import { type ContextSource, deleteContext, sourceOf, templateContext } from '#drivers/job/context.ts';
+import { artifactContext, type ContextSource, sourceOf, templateContext } from '#drivers/job/context.ts';
 import { BACKUP_ORDER, type OrderSort, orderOf, RESTORE_ORDER } from '#drivers/job/order.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#drivers/job/resources.ts';
 
 /** A sample order for test-rendering a strategy. */
 export interface TrialOrder {
-  readonly mode: 'backup' | 'restore' | 'delete';
+  readonly mode: Mode;
   /** The order's name in messages. */
   readonly text: string;
   readonly context: JsonObject;
@@ -73,7 +80,7 @@ function askedOf(spec: Json): { readonly application: Application; readonly clas
   return { application: applicationOf(reference.data), className };
 }
 
-/** Returns a sample backup, and a sample restore and deletion if the strategy has those templates. */
+/** Returns a sample backup, and a sample for each of the strategy's other templates. */
 function ordersOfBackup(
   source: SourcedObject,
   strategy: KubeObject,
@@ -86,7 +93,8 @@ function ordersOfBackup(
   if (resolution.state !== 'matched' || !isOurs(resolution.strategyRef, strategy)) return [];
   const { parameters } = resolution;
   const backup = trialOrder(source, BACKUP_ORDER, { application, parameters, backup: undefined }, input);
-  const { restoreTemplate, deleteTemplate, artifact } = isObject(strategy.spec) ? strategy.spec : {};
+  const spec = isObject(strategy.spec) ? strategy.spec : {};
+  const { restoreTemplate, artifact } = spec;
   const { name, namespace = '' } = source.object.metadata;
   const from = { name, namespace, application, ...(isObject(artifact) && { artifact: SAMPLE_ARTIFACT }) };
   const text = keyText(keyOf(source.object));
@@ -95,7 +103,9 @@ function ordersOfBackup(
     isObject(restoreTemplate)
       ? trialOrder(source, RESTORE_ORDER, { application, parameters, backup: from }, input)
       : undefined,
-    isObject(deleteTemplate) ? { mode: 'delete', text, context: deleteContext(from, parameters) } : undefined,
+    ...(['delete', 'verify'] as const)
+      .filter((mode) => isObject(spec[TEMPLATE_FIELDS[mode]]))
+      .map((mode) => ({ mode, text, context: artifactContext(mode, from, parameters) })),
   ];
 }
 

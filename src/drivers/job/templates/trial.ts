@@ -1,3 +1,4 @@
+import { TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import type { FollowInput, RenderTemplate } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -20,13 +21,9 @@ function textsIn(value: Json | undefined, path: FieldPath): readonly Text[] {
 }
 
 function textsFor(spec: JsonObject, mode: TrialOrder['mode']): readonly Text[] {
-  const { template, restoreTemplate, artifact } = spec;
-  if (mode === 'delete') return textsIn(spec['deleteTemplate'], ['spec', 'deleteTemplate']);
-  if (mode === 'backup')
-    return [...textsIn(template, ['spec', 'template']), ...textsIn(artifact, ['spec', 'artifact'])];
-  if (restoreTemplate === undefined || restoreTemplate === null)
-    return textsIn(template, ['spec', 'template']);
-  return textsIn(restoreTemplate, ['spec', 'restoreTemplate']);
+  const own = TEMPLATE_FIELDS[mode];
+  const fields = mode === 'backup' ? [own, 'artifact'] : [isObject(spec[own]) ? own : 'template'];
+  return fields.flatMap((field) => textsIn(spec[field], ['spec', field]));
 }
 
 /** `undefined variable: Parameters.buckt` */
@@ -87,11 +84,7 @@ function firstOfEach(findings: readonly Finding[]): readonly Finding[] {
 export function trialFindings(strategy: KubeObject, input: FollowInput): readonly Finding[] {
   if (!isObject(strategy.spec)) return [];
   const { spec } = strategy;
-  const all = [
-    ...textsFor(spec, 'backup'),
-    ...textsFor(spec, 'delete'),
-    ...textsIn(spec['restoreTemplate'], ['spec', 'restoreTemplate']),
-  ];
+  const all = textsIn(spec, ['spec']);
   const unreadable = all.slice(0, MAX_TEMPLATES).flatMap((text) => syntaxFinding(text, input));
   const tried = trialOrders(strategy, input).flatMap((order) => {
     const render = input.render(order.context);
