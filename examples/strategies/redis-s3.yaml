@@ -1,13 +1,13 @@
+# Generated from scripts/ by "npm run gen".
 # Backs up all databases of one Redis server to S3. See docs/backups.md for the Secrets.
-# Set both redis images to the server's version.
+# Set the BackupClass parameter "image" to the server's version.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
-metadata:
-  name: redis-s3
+metadata: { name: redis-s3 }
 spec:
   activeDeadlineSeconds: 14400
   artifact:
-    uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.rdb"
+    uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
   template:
     spec:
       automountServiceAccountToken: false
@@ -17,44 +17,274 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [{ name: work, emptyDir: {} }]
+      volumes: [ { name: work, emptyDir: {} } ]
       initContainers:
         - name: dump
-          image: docker.io/library/redis:7.4
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [{ name: work, mountPath: /work }]
-          envFrom: [{ secretRef: { name: "{{ Release.Name }}-backup" } }]
-          command: [sh, -euc]
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
+          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          command: [ bash, -c ]
           args:
             - |
-              redis-cli -e -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" --rdb dump
-              redis-check-rdb dump
+              # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
+              # Shared by the Redis containers.
+              set -euo pipefail
+              shopt -s inherit_errexit
+              export LC_ALL=C
+              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
+              log=${TERMINATION_LOG:-/dev/termination-log}
+              outcome=
+              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
+              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+
+              fail() {
+                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                exit 1
+              }
+              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
+              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
+              remote() { redis-cli -e "${address[@]}" "$@"; }
+              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
+              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
+              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
+              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
+              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+
+              declare -A servers=()
+              start() { # NAME RDB_FILE [OPTION...]
+                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
+                servers[$1]=$!
+                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
+                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
+                    cat "$1.log" >&2
+                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
+                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+                  fi
+                  sleep 0.05
+                done
+              }
+              stop() {
+                kill -9 "${servers[$1]}" || true
+                wait "${servers[$1]}" || true
+                unset "servers[$1]"
+              } 2>/dev/null
+              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              trap stop_all EXIT
+              trap 'exit 143' TERM
+
+              # Lua that encodes a command for "redis-cli --pipe".
+              encode='local function encode(...)
+                local out = { "*" .. select("#", ...) }
+                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
+                return table.concat(out, "\r\n") .. "\r\n"
+              end'
+
+              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+              # It needs the server's INFO in ./info, and a temporary server.
+              obstacle() { # BYTES_OF_DATA
+                local limit needed version
+                limit=$$(field maxmemory)
+                version=$$(field redis_version)
+                # The margin is for client buffers and for hash tables while they grow.
+                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
+                if [ "$$(field cluster_enabled)" = 1 ]; then
+                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+                elif [ "$$(field role)" != master ]; then
+                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+                elif ((${limit:-0} > 0 && needed > limit)); then
+                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
+                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                # A key that expired in 1970 is checked but not stored.
+                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
+                    local payload = redis.call("DUMP", KEYS[1])
+                    redis.call("DEL", KEYS[1])
+                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
+                  # A full server has room once it is erased, but does not look at the payload.
+                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
+                  case $$(cause) in
+                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
+                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                  esac
+                fi
+              }
+
+              accepts_functions() {
+                libraries remote >/dev/null 2>errors || return
+                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
+              }
+
+              [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
+              if ! remote --rdb dump 2>transfer; then
+                cat transfer >&2
+                sed '/REPLCONF\|^SYNC sent/d' transfer >errors
+                fail "Cannot get a snapshot from $REDIS_HOST: $$(cause). Check the application's backup Secret, and that SYNC is allowed."
+              fi
+              if ! redis-check-rdb dump >report 2>&1; then
+                cat report >&2
+                sed '1,/RDB ERROR/d' report >errors
+                fail "Redis $$(image_version) cannot read the snapshot: $$(cause). Set the BackupClass parameter image to the server's version."
+              fi
+
+              if ! remote INFO >info 2>errors || [ -z "$$(field role)" ]; then
+                warn "A restore into this server would fail. It rejects INFO."
+                exit 0
+              fi
+              start temporary none
+              backlog=$$(field mem_replication_backlog)
+              reason=$$(obstacle $$(($$(field used_memory) - $$(field used_memory_startup) - ${backlog:-0})))
+              [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
+              if [[ $$(field number_of_libraries) = [1-9]* ]] && ! accepts_functions; then
+                warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
+              fi
+              temporary info modules >own
+              modules=$$(comm -23 <(field module | sed 's/name=//; s/,.*//' | sort) <(field module own | sed 's/name=//; s/,.*//' | sort))
+              [ -z "$modules" ] || warn "The server has the modules $modules. A Backup that holds their data cannot be restored by this strategy."
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [{ name: work, mountPath: /work }]
-          envFrom: [{ secretRef: { name: backup-s3 } }]
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom:
+            - { secretRef: { name: backup-s3 } }
+            - prefix: ENCRYPTION_
+              secretRef:
+                name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+                optional: true
           env:
-            - name: RCLONE_CONFIG
-              value: /dev/null
-            - name: KEY
-              value: "{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.rdb"
-          command: [sh, -euc]
+            - name: URI
+              value: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
+            - { name: BACKUP_JOB_UID, value: "{{ BackupJob.UID }}" }
+            - { name: RECORD, value: '{{ BackupJob.Record | replace: "$", "$$" }}' }
+            - { name: PARAMETERS, value: '{{ Parameters | json | replace: "$", "$$" }}' }
+            - name: KEY_SECRET
+              value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+          command: [ sh, -c ]
           args:
             - |
-              sum=$(sha256sum dump)
-              sum=${sum%% *}
-              echo "$sum" >checksum
-              trap 'rclone deletefile ":s3:$KEY" || true' EXIT
-              rclone copyto --s3-no-check-bucket dump ":s3:$KEY"
-              stored=$(rclone cat ":s3:$KEY" | sha256sum)
-              [ "${stored%% *}" = "$sum" ] || { echo "s3://$KEY differs from the dump" >&2; exit 1; }
-              rclone copyto --s3-no-check-bucket checksum ":s3:$KEY.sha256"
+              # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
+              set -eu
+              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+
+              fail() {
+                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+                exit 1
+              }
+
+              case ${VOLUME:+volume:}$URI in
+                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                s3://?*/?*) object=:s3:${URI#s3://} ;;
+                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
+                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              directory=${object%/*}/
+              name=${object##*/}
+
+              explain() { # ACTION
+                cat rclone.log >&2
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                case $cause in
+                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
+                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+                esac
+                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                case $cause in
+                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+                esac
+              }
+
+              storage() { # ACTION RCLONE_ARGUMENT...
+                action=$1
+                shift
+                rclone "$@" 2>rclone.log || explain "$action"
+              }
+
+              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+              list() { storage list lsf --files-only "$directory" >listing; }
+              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+              # The formats that upload and download share.
+
+              # Prints a top-level string of the record. These follow the nested Backup.
+              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+
+              # Makes ":crypt:" the decrypted view of the directory "stored".
+              use_passphrase() { # REASON
+                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
+                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+                # rclone would use the first line only.
+                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
+                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+              }
+
+              report() { printf '{"sizeBytes":%d,"checksum":"%s"}' "$size" "$sum" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+              read_back() { # SUFFIX CHECKSUM
+                [ "$$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+                  fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
+              }
+              put() { # FILE SUFFIX
+                storage write copyto --ignore-times "$1" "$object$2"
+                [ -z "${VOLUME:-}" ] || sync "$object$2" "$directory"
+                read_back "$2" "$$(checksum <"$1")"
+              }
+
+              [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
+              taken=$$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
+              [ -z "${VOLUME:-}" ] || storage write mkdir "$directory"
+              list
+              if exists .json; then
+                storage read cat "$object.json" >record
+                [ "$$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
+                # An earlier pod of this Job has finished the upload.
+                sum=$$(recorded checksum)
+                size=$$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
+                read_back "" "$sum"
+                report
+                exit
+              fi
+
+              # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
+              encrypted=false
+              if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
+                use_passphrase "Encryption is requested"
+                encrypted=true
+              fi
+              mkdir -p stored
+              for file in dump roles; do
+                [ -f $file ] || continue
+                if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
+              done
+              sum=$$(checksum <stored/dump)
+              size=$$(wc -c <stored/dump)
+              echo "${sum#sha256:}" >stored/sha256
+              roles=
+              [ ! -f stored/roles ] || roles=$$(checksum <stored/roles)
+              printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","backupJobUID":"%s"}\n' \
+                "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$BACKUP_JOB_UID" >record
+
+              # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
+              trap 'rclone delete "$directory" --include "/$name" --include "/$name.{json,sha256,roles,*.partial}" || true' EXIT
+              trap 'exit 143' TERM
+              put stored/dump ""
+              [ -z "$roles" ] || put stored/roles .roles
+              put stored/sha256 .sha256
+              put record .json
               trap - EXIT
-              printf '{"sizeBytes":%d,"checksum":"sha256:%s"}' "$(wc -c <dump)" "$sum" >/dev/termination-log
+              report
   restoreTemplate:
     spec:
       automountServiceAccountToken: false
@@ -64,65 +294,897 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [{ name: work, emptyDir: {} }]
+      volumes: [ { name: work, emptyDir: {} } ]
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [{ name: work, mountPath: /work }]
-          envFrom: [{ secretRef: { name: backup-s3 } }]
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom:
+            - { secretRef: { name: backup-s3 } }
+            - prefix: ENCRYPTION_
+              secretRef:
+                name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+                optional: true
           env:
-            - name: RCLONE_CONFIG
-              value: /dev/null
-            - name: KEY
-              value: "{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}.rdb"
+            - name: URI
+              value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
             - name: CHECKSUM
-              value: '{{ Backup.Artifact.Checksum | default: "" }}'
-          command: [sh, -euc]
+              value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
+            - name: STEM
+              value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+            - { name: EXTENSION, value: rdb }
+            - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
+            - name: KEY_SECRET
+              value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+          command: [ sh, -c ]
           args:
             - |
-              rclone copyto ":s3:$KEY" dump
+              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
+              set -eu
+              outcome=" The target was not changed."
+              # Without a recorded URI, the artifact has the name of the Backup.
+              URI=${URI:-$STEM.$EXTENSION}
+              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+
+              fail() {
+                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+                exit 1
+              }
+
+              case ${VOLUME:+volume:}$URI in
+                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                s3://?*/?*) object=:s3:${URI#s3://} ;;
+                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
+                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              directory=${object%/*}/
+              name=${object##*/}
+
+              explain() { # ACTION
+                cat rclone.log >&2
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                case $cause in
+                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
+                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+                esac
+                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                case $cause in
+                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+                esac
+              }
+
+              storage() { # ACTION RCLONE_ARGUMENT...
+                action=$1
+                shift
+                rclone "$@" 2>rclone.log || explain "$action"
+              }
+
+              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+              list() { storage list lsf --files-only "$directory" >listing; }
+              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+              # The formats that upload and download share.
+
+              # Prints a top-level string of the record. These follow the nested Backup.
+              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+
+              # Makes ":crypt:" the decrypted view of the directory "stored".
+              use_passphrase() { # REASON
+                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
+                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+                # rclone would use the first line only.
+                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
+                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+              }
+
+              : >listing
+              if [ -z "${VOLUME:-}" ] || [ -d "$directory" ]; then list; fi
+              exists "" || fail "The artifact $URI does not exist. Use another Backup."
+              : >record
+              if exists .json; then storage read cat "$object.json" >record; fi
+
               # A Backup has no checksum if its pod was deleted before a tick saw it.
-              [ -n "$CHECKSUM" ] || CHECKSUM=sha256:$(rclone cat ":s3:$KEY.sha256")
-              sum=$(sha256sum dump)
-              [ "sha256:${sum%% *}" = "$CHECKSUM" ] || { echo "s3://$KEY does not match $CHECKSUM" >&2; exit 1; }
+              expected=${CHECKSUM:-$$(recorded checksum)}
+              if [ -z "$expected" ]; then
+                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
+                storage read cat "$object.sha256" >sha256
+                expected=sha256:$$(cat sha256)
+              fi
+
+              storage read copyto "$object" stored/dump
+              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
+                size=$$(wc -c <stored/dump)
+                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
+                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
+                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
+              fi
+
+              roles=$$(recorded rolesChecksum)
+              if exists .roles; then
+                storage read copyto "$object.roles" stored/roles
+                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
+              elif [ -n "$roles" ]; then
+                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
+              fi
+
+              if is_encrypted stored/dump; then
+                use_passphrase "$URI is encrypted"
+                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
+              else
+                mv stored/* .
+              fi
+              rm -rf stored listing record sha256 rclone.log
       containers:
         - name: restore
-          image: docker.io/library/redis:7.4
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [{ name: work, mountPath: /work }]
-          envFrom: [{ secretRef: { name: "{{ Release.Name }}-backup" } }]
-          command: [sh, -euc]
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom:
+            - { secretRef: { name: "{{ Release.Name }}-backup" } }
+            - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
+          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          command: [ bash, -c ]
           args:
             - |
-              # A running server cannot load a dump, so a temporary server loads it and copies the keys over.
-              redis-server --port 0 --unixsocket redis.sock --dbfilename dump --save "" --databases 1024 &
-              server=$!
-              trap 'kill $server' EXIT
-              temporary() { env -u REDISCLI_AUTH redis-cli -e -s redis.sock "$@"; }
-              until temporary dbsize >/dev/null 2>&1; do kill -0 $server; sleep 1; done
-              copy() { # SOURCE_DATABASE TARGET_DATABASE
-                printf %s "${REDISCLI_AUTH:-}" | temporary -n "$1" -x eval '
-                  local cursor = "0"
-                  repeat
-                    local page = redis.call("SCAN", cursor, "COUNT", 500)
-                    local command = { "MIGRATE", ARGV[1], ARGV[2], "", ARGV[3], 60000, "COPY", "REPLACE" }
-                    if ARGV[4] ~= "" then table.insert(command, "AUTH"); table.insert(command, ARGV[4]) end
-                    table.insert(command, "KEYS")
-                    for _, key in ipairs(page[2]) do table.insert(command, key) end
-                    if #page[2] > 0 then redis.call(unpack(command)) end
-                    cursor = page[1]
-                  until cursor == "0"' 0 "$REDIS_HOST" "${REDIS_PORT:-6379}" "$2"
+              # Restores ./dump into the server at REDIS_HOST.
+              # Defines "restore", which replaces the data of the remote server with ./dump.
+              # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
+              # Shared by the Redis containers.
+              set -euo pipefail
+              shopt -s inherit_errexit
+              export LC_ALL=C
+              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
+              log=${TERMINATION_LOG:-/dev/termination-log}
+              outcome=
+              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
+              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+
+              fail() {
+                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                exit 1
               }
-              keyspace=$(temporary info keyspace)
-              databases=$(echo "$keyspace" | sed -n 's/^db\([0-9]*\):.*/\1/p')
-              # Check that the target accepts keys from this version before erasing it.
-              temporary -n 1023 set minutehand-restore-probe 1 ex 600
-              for database in $databases; do copy 1023 "$database"; done
-              redis-cli -e -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" flushall
-              for database in $databases; do copy "$database" "$database"; done
+              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
+              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
+              remote() { redis-cli -e "${address[@]}" "$@"; }
+              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
+              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
+              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
+              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
+              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+
+              declare -A servers=()
+              start() { # NAME RDB_FILE [OPTION...]
+                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
+                servers[$1]=$!
+                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
+                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
+                    cat "$1.log" >&2
+                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
+                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+                  fi
+                  sleep 0.05
+                done
+              }
+              stop() {
+                kill -9 "${servers[$1]}" || true
+                wait "${servers[$1]}" || true
+                unset "servers[$1]"
+              } 2>/dev/null
+              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              trap stop_all EXIT
+              trap 'exit 143' TERM
+
+              # Lua that encodes a command for "redis-cli --pipe".
+              encode='local function encode(...)
+                local out = { "*" .. select("#", ...) }
+                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
+                return table.concat(out, "\r\n") .. "\r\n"
+              end'
+
+              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+              # It needs the server's INFO in ./info, and a temporary server.
+              obstacle() { # BYTES_OF_DATA
+                local limit needed version
+                limit=$$(field maxmemory)
+                version=$$(field redis_version)
+                # The margin is for client buffers and for hash tables while they grow.
+                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
+                if [ "$$(field cluster_enabled)" = 1 ]; then
+                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+                elif [ "$$(field role)" != master ]; then
+                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+                elif ((${limit:-0} > 0 && needed > limit)); then
+                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
+                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                # A key that expired in 1970 is checked but not stored.
+                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
+                    local payload = redis.call("DUMP", KEYS[1])
+                    redis.call("DEL", KEYS[1])
+                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
+                  # A full server has room once it is erased, but does not look at the payload.
+                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
+                  case $$(cause) in
+                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
+                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                  esac
+                fi
+              }
+
+              accepts_functions() {
+                libraries remote >/dev/null 2>errors || return
+                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
+              }
+
+              # Runs Lua for each key, a page at a time, and prints the lines that it emits.
+              each_key() { # SERVER LUA
+                local all database cursor
+                all=$$(databases "$1") || return
+                for database in $all; do
+                  cursor=0
+                  while :; do
+                    "$1" eval "$encode"'
+                      local call, database, out = redis.call, ARGV[1], {}
+                      local function emit(text) out[#out + 1] = text end
+                      local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
+                      local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
+                      local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
+                      -- In milliseconds since 1970, or 0 for none.
+                      local function expiry(key)
+                        if absolute then return math.max(call("PEXPIRETIME", key), 0) end
+                        while true do
+                          local before, left = now(), call("PTTL", key)
+                          if left < 0 then return 0 elseif now() == before then return before + left end
+                        end
+                      end
+                      call("SELECT", database)
+                      local page = call("SCAN", ARGV[2], "COUNT", 1000)
+                      emit(page[1])
+                      for _, key in ipairs(page[2]) do '"$2"' end
+                      return out' 0 "$database" "$cursor" "$probe" >page || return
+                    read -r cursor <page && tail -n +2 page || return
+                    [ "$cursor" != 0 ] || break
+                  done
+                done
+              }
+
+              as_command='local payload = call("DUMP", key)
+                if payload then
+                  if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
+                  if #out == 1 then emit(encode("SELECT", database)) end
+                  emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+                end'
+
+              # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
+              as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
+                local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
+                local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
+                local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
+                local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
+                if kind == "string" then add(call("GET", key))
+                elseif kind == "list" then
+                  for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
+                elseif kind == "zset" then
+                  for at = 0, call("ZCARD", key) - 1, 1000 do
+                    for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
+                  end
+                elseif kind == "set" then
+                  local part = { "0" }
+                  repeat
+                    part = call("SSCAN", key, part[1], "COUNT", 1000)
+                    for _, member in ipairs(part[2]) do add(member) end
+                  until part[1] == "0"
+                elseif kind == "hash" then
+                  local part = { "0" }
+                  repeat
+                    part = call("HSCAN", key, part[1], "COUNT", 1000)
+                    for name, value in pairs(named(part[2])) do
+                      -- A field with its own expiry gets its own line.
+                      local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
+                      if at == -1 then add(name, value)
+                      elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
+                    end
+                  until part[1] == "0"
+                elseif kind == "stream" then
+                  add(named(call("XINFO", "STREAM", key))["last-generated-id"])
+                  for _, list in ipairs(call("XINFO", "GROUPS", key)) do
+                    local group = named(list)
+                    add(group.name, group.consumers, group.pending, group["last-delivered-id"])
+                  end
+                  local from = "-"
+                  repeat
+                    local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
+                    add(entries)
+                    from = entries[1000] and "(" .. entries[1000][1]
+                  until not from
+                elseif kind ~= "none" then add(kind) end
+                if count > 0 then line(ends, count, sum) end'
+
+              runs_digest() {
+                remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
+                    local words = {}
+                    for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
+                    local reply = redis.pcall(unpack(words))
+                    if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
+                  end' 1 "$probe" \
+                  'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
+              }
+
+              throwaway=false
+              # The message stays in the termination log if the container is killed.
+              stage() {
+                $throwaway || outcome=" $1"
+                echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
+              }
+
+              # Checks the target, and writes the files "commands", "expected" and "functions".
+              prepare() {
+                local options reason last limit
+                case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
+                [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
+                remote INFO >info 2>errors || true
+                if [ -z "$$(field role)" ]; then
+                  cat info >>errors
+                  fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
+                fi
+                # With the target's encodings, the temporary server needs as much memory as the target will.
+                mapfile -t options < <(remote config get '*' 2>/dev/null | paste - - |
+                  sed -nE 's/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)\t/--\1\n/p')
+                start temporary dump "${options[@]}"
+                temporary info >loaded
+                reason=$$(obstacle $$(($$(field used_memory loaded) - $$(field used_memory_startup loaded))))
+                [ -z "$reason" ] || fail "$reason"
+                last=$$(databases temporary | tail -n 1)
+                remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
+
+                if [ -n "$$(field number_of_libraries loaded)" ]; then
+                  libraries temporary >libraries.expected
+                  if [ -s libraries.expected ] || [[ $mode = exact && $$(field number_of_libraries) = [1-9]* ]]; then
+                    accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
+                    temporary function dump | head -c -1 >functions
+                  fi
+                fi
+
+                reader=remote
+                if ! runs_digest >/dev/null 2>errors; then
+                  reader=temporary
+                  { remote --rdb snapshot && redis-check-rdb snapshot; } >&2 ||
+                    fail "The result could not be compared: $$(cause). Allow EVAL and the read commands, or SYNC."
+                  rm snapshot
+                fi
+                limit=$$(remote config get proto-max-bulk-len 2>/dev/null | tail -n 1) || limit=
+                { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
+                  fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
+                stop temporary
+              }
+
+              erase() {
+                local all database
+                if ! remote flushall async &>/dev/null; then
+                  all=$$(databases remote) || return
+                  for database in $all; do
+                    remote -n "$database" --no-raw --scan | sed 's/^/DEL /' | remote -n "$database" --pipe --pipe-timeout 0 || return
+                  done
+                fi
+                # Memory that is still being freed counts towards maxmemory.
+                while [[ $$(remote info memory) = *lazyfree_pending_objects:[1-9]* ]]; do sleep 0.1; done
+              }
+
+              compare() {
+                local now file missing extra
+                if [ "$reader" = temporary ]; then
+                  remote --rdb snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+                  start temporary snapshot
+                fi
+                each_key "$reader" "$as_digest" >arrived 2>errors || fail "The result cannot be read: $$(cause). Restore again."
+                # Keys that have expired by now may be missing on either side.
+                now=$$({ remote time && $reader time; } | awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' | sort -n | tail -n 1)
+                for file in expected arrived; do awk -v now="$now" '$1 == 0 || $1 > now' $file | sort -u -T . >$file.live; done
+                missing=$$(comm -23 expected.live arrived.live | wc -l)
+                extra=$$(comm -13 expected.live arrived.live | wc -l)
+                ((missing == 0)) ||
+                  fail "$missing of $$(wc -l <expected.live) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
+                ((extra == 0)) || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+                if [ -f functions ]; then
+                  libraries remote >libraries.arrived
+                  [ -z "$$(comm -23 libraries.expected libraries.arrived)" ] || fail "Functions are missing or different. Restore again."
+                fi
+              }
+
+              restore() {
+                local mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}} policy=replace reader
+                [ "$mode" != exact ] || policy=flush
+                stage "The target was not changed."
+                prepare
+                stage "The target was changed: its previous data is gone."
+                erase 2>errors || fail "Erasing the target failed: $$(cause). Fix that and restore again."
+                remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
+                if [ -f functions ]; then
+                  {
+                    printf '*4\r\n'
+                    printf '$%d\r\n%s\r\n' 8 function 7 restore
+                    printf '$%d\r\n' "$$(wc -c <functions)"
+                    cat functions
+                    printf '\r\n$%d\r\n%s\r\n' ${#policy} $policy
+                  } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
+                fi
+                compare
+                : >"$log"
+              }
+
+              [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
+              restore
+              expired=$$(field rdb_last_load_keys_expired loaded)
+              [ "${expired:-0}" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+  verifyTemplate:
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        fsGroup: 999
+        seccompProfile: { type: RuntimeDefault }
+      volumes: [ { name: work, emptyDir: {} } ]
+      initContainers:
+        - name: download
+          image: docker.io/rclone/rclone:1.73
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
+          workingDir: /work
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom:
+            - { secretRef: { name: backup-s3 } }
+            - prefix: ENCRYPTION_
+              secretRef:
+                name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+                optional: true
+          env:
+            - name: URI
+              value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
+            - name: CHECKSUM
+              value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
+            - name: STEM
+              value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+            - { name: EXTENSION, value: rdb }
+            - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
+            - name: KEY_SECRET
+              value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+          command: [ sh, -c ]
+          args:
+            - |
+              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
+              set -eu
+              outcome=" The target was not changed."
+              # Without a recorded URI, the artifact has the name of the Backup.
+              URI=${URI:-$STEM.$EXTENSION}
+              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+
+              fail() {
+                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+                exit 1
+              }
+
+              case ${VOLUME:+volume:}$URI in
+                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                s3://?*/?*) object=:s3:${URI#s3://} ;;
+                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
+                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              directory=${object%/*}/
+              name=${object##*/}
+
+              explain() { # ACTION
+                cat rclone.log >&2
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                case $cause in
+                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
+                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+                esac
+                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                case $cause in
+                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+                esac
+              }
+
+              storage() { # ACTION RCLONE_ARGUMENT...
+                action=$1
+                shift
+                rclone "$@" 2>rclone.log || explain "$action"
+              }
+
+              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+              list() { storage list lsf --files-only "$directory" >listing; }
+              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+              # The formats that upload and download share.
+
+              # Prints a top-level string of the record. These follow the nested Backup.
+              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+
+              # Makes ":crypt:" the decrypted view of the directory "stored".
+              use_passphrase() { # REASON
+                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
+                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+                # rclone would use the first line only.
+                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
+                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+              }
+
+              : >listing
+              if [ -z "${VOLUME:-}" ] || [ -d "$directory" ]; then list; fi
+              exists "" || fail "The artifact $URI does not exist. Use another Backup."
+              : >record
+              if exists .json; then storage read cat "$object.json" >record; fi
+
+              # A Backup has no checksum if its pod was deleted before a tick saw it.
+              expected=${CHECKSUM:-$$(recorded checksum)}
+              if [ -z "$expected" ]; then
+                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
+                storage read cat "$object.sha256" >sha256
+                expected=sha256:$$(cat sha256)
+              fi
+
+              storage read copyto "$object" stored/dump
+              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
+                size=$$(wc -c <stored/dump)
+                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
+                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
+                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
+              fi
+
+              roles=$$(recorded rolesChecksum)
+              if exists .roles; then
+                storage read copyto "$object.roles" stored/roles
+                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
+              elif [ -n "$roles" ]; then
+                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
+              fi
+
+              if is_encrypted stored/dump; then
+                use_passphrase "$URI is encrypted"
+                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
+              else
+                mv stored/* .
+              fi
+              rm -rf stored listing record sha256 rclone.log
+      containers:
+        - name: verify
+          image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
+          workingDir: /work
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          env:
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
+          command: [ bash, -c ]
+          args:
+            - |
+              # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.
+              # Defines "restore", which replaces the data of the remote server with ./dump.
+              # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
+              # Shared by the Redis containers.
+              set -euo pipefail
+              shopt -s inherit_errexit
+              export LC_ALL=C
+              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
+              log=${TERMINATION_LOG:-/dev/termination-log}
+              outcome=
+              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
+              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+
+              fail() {
+                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                exit 1
+              }
+              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
+              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
+              remote() { redis-cli -e "${address[@]}" "$@"; }
+              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
+              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
+              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
+              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
+              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+
+              declare -A servers=()
+              start() { # NAME RDB_FILE [OPTION...]
+                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
+                servers[$1]=$!
+                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
+                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
+                    cat "$1.log" >&2
+                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
+                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+                  fi
+                  sleep 0.05
+                done
+              }
+              stop() {
+                kill -9 "${servers[$1]}" || true
+                wait "${servers[$1]}" || true
+                unset "servers[$1]"
+              } 2>/dev/null
+              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              trap stop_all EXIT
+              trap 'exit 143' TERM
+
+              # Lua that encodes a command for "redis-cli --pipe".
+              encode='local function encode(...)
+                local out = { "*" .. select("#", ...) }
+                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
+                return table.concat(out, "\r\n") .. "\r\n"
+              end'
+
+              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+              # It needs the server's INFO in ./info, and a temporary server.
+              obstacle() { # BYTES_OF_DATA
+                local limit needed version
+                limit=$$(field maxmemory)
+                version=$$(field redis_version)
+                # The margin is for client buffers and for hash tables while they grow.
+                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
+                if [ "$$(field cluster_enabled)" = 1 ]; then
+                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+                elif [ "$$(field role)" != master ]; then
+                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+                elif ((${limit:-0} > 0 && needed > limit)); then
+                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
+                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                # A key that expired in 1970 is checked but not stored.
+                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
+                    local payload = redis.call("DUMP", KEYS[1])
+                    redis.call("DEL", KEYS[1])
+                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
+                  # A full server has room once it is erased, but does not look at the payload.
+                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
+                  case $$(cause) in
+                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
+                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                  esac
+                fi
+              }
+
+              accepts_functions() {
+                libraries remote >/dev/null 2>errors || return
+                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
+              }
+
+              # Runs Lua for each key, a page at a time, and prints the lines that it emits.
+              each_key() { # SERVER LUA
+                local all database cursor
+                all=$$(databases "$1") || return
+                for database in $all; do
+                  cursor=0
+                  while :; do
+                    "$1" eval "$encode"'
+                      local call, database, out = redis.call, ARGV[1], {}
+                      local function emit(text) out[#out + 1] = text end
+                      local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
+                      local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
+                      local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
+                      -- In milliseconds since 1970, or 0 for none.
+                      local function expiry(key)
+                        if absolute then return math.max(call("PEXPIRETIME", key), 0) end
+                        while true do
+                          local before, left = now(), call("PTTL", key)
+                          if left < 0 then return 0 elseif now() == before then return before + left end
+                        end
+                      end
+                      call("SELECT", database)
+                      local page = call("SCAN", ARGV[2], "COUNT", 1000)
+                      emit(page[1])
+                      for _, key in ipairs(page[2]) do '"$2"' end
+                      return out' 0 "$database" "$cursor" "$probe" >page || return
+                    read -r cursor <page && tail -n +2 page || return
+                    [ "$cursor" != 0 ] || break
+                  done
+                done
+              }
+
+              as_command='local payload = call("DUMP", key)
+                if payload then
+                  if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
+                  if #out == 1 then emit(encode("SELECT", database)) end
+                  emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+                end'
+
+              # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
+              as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
+                local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
+                local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
+                local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
+                local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
+                if kind == "string" then add(call("GET", key))
+                elseif kind == "list" then
+                  for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
+                elseif kind == "zset" then
+                  for at = 0, call("ZCARD", key) - 1, 1000 do
+                    for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
+                  end
+                elseif kind == "set" then
+                  local part = { "0" }
+                  repeat
+                    part = call("SSCAN", key, part[1], "COUNT", 1000)
+                    for _, member in ipairs(part[2]) do add(member) end
+                  until part[1] == "0"
+                elseif kind == "hash" then
+                  local part = { "0" }
+                  repeat
+                    part = call("HSCAN", key, part[1], "COUNT", 1000)
+                    for name, value in pairs(named(part[2])) do
+                      -- A field with its own expiry gets its own line.
+                      local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
+                      if at == -1 then add(name, value)
+                      elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
+                    end
+                  until part[1] == "0"
+                elseif kind == "stream" then
+                  add(named(call("XINFO", "STREAM", key))["last-generated-id"])
+                  for _, list in ipairs(call("XINFO", "GROUPS", key)) do
+                    local group = named(list)
+                    add(group.name, group.consumers, group.pending, group["last-delivered-id"])
+                  end
+                  local from = "-"
+                  repeat
+                    local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
+                    add(entries)
+                    from = entries[1000] and "(" .. entries[1000][1]
+                  until not from
+                elseif kind ~= "none" then add(kind) end
+                if count > 0 then line(ends, count, sum) end'
+
+              runs_digest() {
+                remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
+                    local words = {}
+                    for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
+                    local reply = redis.pcall(unpack(words))
+                    if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
+                  end' 1 "$probe" \
+                  'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
+              }
+
+              throwaway=false
+              # The message stays in the termination log if the container is killed.
+              stage() {
+                $throwaway || outcome=" $1"
+                echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
+              }
+
+              # Checks the target, and writes the files "commands", "expected" and "functions".
+              prepare() {
+                local options reason last limit
+                case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
+                [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
+                remote INFO >info 2>errors || true
+                if [ -z "$$(field role)" ]; then
+                  cat info >>errors
+                  fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
+                fi
+                # With the target's encodings, the temporary server needs as much memory as the target will.
+                mapfile -t options < <(remote config get '*' 2>/dev/null | paste - - |
+                  sed -nE 's/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)\t/--\1\n/p')
+                start temporary dump "${options[@]}"
+                temporary info >loaded
+                reason=$$(obstacle $$(($$(field used_memory loaded) - $$(field used_memory_startup loaded))))
+                [ -z "$reason" ] || fail "$reason"
+                last=$$(databases temporary | tail -n 1)
+                remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
+
+                if [ -n "$$(field number_of_libraries loaded)" ]; then
+                  libraries temporary >libraries.expected
+                  if [ -s libraries.expected ] || [[ $mode = exact && $$(field number_of_libraries) = [1-9]* ]]; then
+                    accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
+                    temporary function dump | head -c -1 >functions
+                  fi
+                fi
+
+                reader=remote
+                if ! runs_digest >/dev/null 2>errors; then
+                  reader=temporary
+                  { remote --rdb snapshot && redis-check-rdb snapshot; } >&2 ||
+                    fail "The result could not be compared: $$(cause). Allow EVAL and the read commands, or SYNC."
+                  rm snapshot
+                fi
+                limit=$$(remote config get proto-max-bulk-len 2>/dev/null | tail -n 1) || limit=
+                { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
+                  fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
+                stop temporary
+              }
+
+              erase() {
+                local all database
+                if ! remote flushall async &>/dev/null; then
+                  all=$$(databases remote) || return
+                  for database in $all; do
+                    remote -n "$database" --no-raw --scan | sed 's/^/DEL /' | remote -n "$database" --pipe --pipe-timeout 0 || return
+                  done
+                fi
+                # Memory that is still being freed counts towards maxmemory.
+                while [[ $$(remote info memory) = *lazyfree_pending_objects:[1-9]* ]]; do sleep 0.1; done
+              }
+
+              compare() {
+                local now file missing extra
+                if [ "$reader" = temporary ]; then
+                  remote --rdb snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+                  start temporary snapshot
+                fi
+                each_key "$reader" "$as_digest" >arrived 2>errors || fail "The result cannot be read: $$(cause). Restore again."
+                # Keys that have expired by now may be missing on either side.
+                now=$$({ remote time && $reader time; } | awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' | sort -n | tail -n 1)
+                for file in expected arrived; do awk -v now="$now" '$1 == 0 || $1 > now' $file | sort -u -T . >$file.live; done
+                missing=$$(comm -23 expected.live arrived.live | wc -l)
+                extra=$$(comm -13 expected.live arrived.live | wc -l)
+                ((missing == 0)) ||
+                  fail "$missing of $$(wc -l <expected.live) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
+                ((extra == 0)) || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+                if [ -f functions ]; then
+                  libraries remote >libraries.arrived
+                  [ -z "$$(comm -23 libraries.expected libraries.arrived)" ] || fail "Functions are missing or different. Restore again."
+                fi
+              }
+
+              restore() {
+                local mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}} policy=replace reader
+                [ "$mode" != exact ] || policy=flush
+                stage "The target was not changed."
+                prepare
+                stage "The target was changed: its previous data is gone."
+                erase 2>errors || fail "Erasing the target failed: $$(cause). Fix that and restore again."
+                remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
+                if [ -f functions ]; then
+                  {
+                    printf '*4\r\n'
+                    printf '$%d\r\n%s\r\n' 8 function 7 restore
+                    printf '$%d\r\n' "$$(wc -c <functions)"
+                    cat functions
+                    printf '\r\n$%d\r\n%s\r\n' ${#policy} $policy
+                  } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
+                fi
+                compare
+                : >"$log"
+              }
+
+              unset REDISCLI_AUTH
+              throwaway=true
+              address=(-s throwaway.sock)
+              start throwaway none
+              SECONDS=0
+              restore
+              seconds=$SECONDS
+
+              if [ -n "${CHECK:-}" ]; then
+                # redis-cli splits and unquotes the commands on its input, but its exit code ignores their replies.
+                redis-cli "${address[@]}" --no-raw <<<"$CHECK" >replies 2>&1 || echo "(error) redis-cli failed" >>replies
+                [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
+                if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
+                  fail "The Backup was restored, but the check returned $$(cause). Look at the data, or correct the check."
+                fi
+              fi
+              printf '{"restoreSeconds":%d}' "$seconds" >"$log"
   deleteTemplate:
     spec:
       automountServiceAccountToken: false
@@ -132,24 +1194,90 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [{ name: work, emptyDir: {} }]
+      volumes: [ { name: work, emptyDir: {} } ]
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [{ name: work, mountPath: /work }]
-          envFrom: [{ secretRef: { name: backup-s3 } }]
+          volumeMounts: [ { name: work, mountPath: /work } ]
+          envFrom: [ { secretRef: { name: backup-s3 } } ]
           env:
-            - name: RCLONE_CONFIG
-              value: /dev/null
-            - name: KEY
-              value: "{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}.rdb"
             - name: URI
-              value: "{{ Backup.Artifact.URI }}"
-          command: [sh, -euc]
+              value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
+            - name: CHECKSUM
+              value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
+            - name: STEM
+              value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+            - { name: EXTENSION, value: rdb }
+          command: [ sh, -c ]
           args:
             - |
-              [ "$URI" = "s3://$KEY" ] || { echo "the Backup records $URI, not s3://$KEY" >&2; exit 1; }
-              # Succeeds if the objects are already gone.
-              rclone delete ":s3:${KEY%/*}" --include "/${KEY##*/}" --include "/${KEY##*/}.sha256"
+              # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
+              set -eu
+              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+
+              fail() {
+                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+                exit 1
+              }
+
+              case ${VOLUME:+volume:}$URI in
+                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                s3://?*/?*) object=:s3:${URI#s3://} ;;
+                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
+                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              directory=${object%/*}/
+              name=${object##*/}
+
+              explain() { # ACTION
+                cat rclone.log >&2
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                case $cause in
+                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
+                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+                esac
+                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                case $cause in
+                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+                esac
+              }
+
+              storage() { # ACTION RCLONE_ARGUMENT...
+                action=$1
+                shift
+                rclone "$@" 2>rclone.log || explain "$action"
+              }
+
+              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+              list() { storage list lsf --files-only "$directory" >listing; }
+              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+
+              keep="To remove only the record, delete the Backup with kubectl."
+              # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
+              case $URI in
+                "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+                *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
+              esac
+              [ -z "${VOLUME:-}" ] || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
+
+              list
+              # Two clusters can have written the same key if it has no uid.
+              if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+                storage read cat "$object.sha256" >sha256
+                [ "sha256:$$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
+              fi
+              for suffix in "" .roles .sha256 .json; do
+                if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
+              done
+              list
+              for suffix in "" .roles .sha256 .json; do
+                if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
+              done

@@ -31,7 +31,7 @@ spec:
   strategies:
     - application: { apiGroup: apps, kind: StatefulSet }
       strategyRef: { apiGroup: jobdriver.backups.cozystack.io, kind: JobBackupStrategy, name: postgres-s3 }
-      parameters: { bucket: backups }
+      parameters: { bucket: backups, restoreMode: exact }
 ---
 apiVersion: backups.cozystack.io/v1alpha1
 kind: Plan
@@ -41,6 +41,7 @@ metadata:
   annotations:
     minutehand.dev/concurrency-policy: Forbid
     minutehand.dev/retention: latest=6,daily=7,weekly=4,monthly=12
+    minutehand.dev/verify: each
     minutehand.dev/successful-history-limit: "3"
     minutehand.dev/failed-history-limit: "3"
     minutehand.dev/restore-history-limit: "3"
@@ -82,7 +83,7 @@ spec:
   strategies:
     - application: { apiGroup: apps, kind: StatefulSet }
       strategyRef: { apiGroup: jobdriver.backups.cozystack.io, kind: JobBackupStrategy, name: redis-s3 }
-      parameters: { bucket: backups }
+      parameters: { bucket: backups, restoreMode: exact }
 ---
 apiVersion: backups.cozystack.io/v1alpha1
 kind: Plan
@@ -92,6 +93,7 @@ metadata:
   annotations:
     minutehand.dev/concurrency-policy: Forbid
     minutehand.dev/retention: latest=6,daily=7,weekly=4,monthly=12
+    minutehand.dev/verify: each
     minutehand.dev/successful-history-limit: "3"
     minutehand.dev/failed-history-limit: "3"
     minutehand.dev/restore-history-limit: "3"

@@ -11,6 +11,7 @@ import { OWN_RULES } from './own-rules.ts';
 import { REFERENCES } from './reference.ts';
 import { ROLE_GRANTS } from './role-grants.ts';
 import { SCHEMAS } from './schema.ts';
+import { STRATEGIES } from './strategies.ts';
 import { TIMELINE_PAGE } from './timeline-page.ts';
 
 const FILES: readonly Generated[] = [
@@ -24,6 +25,7 @@ const FILES: readonly Generated[] = [
   KUBERNETES_TYPES,
   PROMETHEUS_RULE,
   DASHBOARD,
+  ...STRATEGIES,
   ...EXAMPLES,
   ...REFERENCES,
   // Last, because it reads other generated files.

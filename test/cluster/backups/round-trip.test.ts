@@ -4,85 +4,31 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
 import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { formatInstant, instant } from '#core/time/instant.ts';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
-import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import { listAll, must, patchStatus } from '#test/cluster/world/api.ts';
-import { runHere } from '#test/cluster/world/command-line.ts';
-import { runJobs, type Secrets } from './kubelet.ts';
+import { patchStatus } from '#test/cluster/world/api.ts';
 import { MISSING, PATH, startServices } from './services.ts';
+import { EXAMPLES, installSite, SERVER_OPTIONS, type Site, SLOT } from './site.ts';
 
-const EXAMPLES = join(POLICIES, '../examples/strategies');
 const SLOW = { timeout: 300_000 };
-const SLOT = 4 * 3600;
-const OPTIONS = { ownerReferencesPermissionEnforcement: true };
 
 let services: Awaited<ReturnType<typeof startServices>>;
-let server: ApiServer;
-/** The kubeconfig of the ticks, which run with the shipped roles and admission policies. */
-let account: string;
-let now = Math.floor(Date.now() / 1000);
+let site: Site;
 let data: unknown;
 
-const kubectl = (line: string, input?: JsonObject) =>
-  mustKubectl(server, ['-n', 'shop', ...line.split(' ')], input);
-const list = async (type: ResourceType) => (await listAll(server, type, 'shop')) as unknown as KubeObject[];
-const phases = async (type: ResourceType) =>
-  (await list(type)).map(({ status }) => (status as JsonObject | undefined)?.phase);
-const points = async () => (await list(BACKUP)).map(restorePointOf);
 const fileOf = ({ uri = '' }: { uri: string | undefined }) => uri.replace('s3://backups', services.bucket);
 
-async function install(): Promise<void> {
-  await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
-  await areServed(server);
-  await must(server, 'POST', '/api/v1/namespaces', {
-    metadata: { name: 'shop', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
-  });
-  for (const name of ['default', 'minutehand-reconcile'])
-    await must(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
-  await mustKubectl(server, ['apply', '-f', EXAMPLES]);
-  for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
-    await kubectl(
-      `create clusterrolebinding ${role} --clusterrole=minutehand-${role} --serviceaccount=shop:minutehand-reconcile`,
-    );
-  account = await server.kubeconfigFor(await server.tokenFor('shop', 'minutehand-reconcile'));
-  await writeFile(join(server.folder, 'config.yaml'), 'jobDriver: manage\n');
-}
-
-async function minutehand(line: string, kubeconfig = server.kubeconfig): Promise<void> {
-  const flags = ['--kubeconfig', kubeconfig, '--config', join(server.folder, 'config.yaml'), '-n', 'shop'];
-  const { code, stdout, stderr } = await runHere([
-    ...line.split(' '),
-    ...flags,
-    ...(line.startsWith('adopt') ? [] : ['--now', formatInstant(instant(++now))]),
-  ]);
-  expect(code, stdout + stderr).toBe(0);
-}
-
-/** Starts, runs and records all waiting work. Returns the failed containers. */
-async function work(secrets: Secrets = services.secrets, tick = 'reconcile'): Promise<string[]> {
-  await minutehand(tick, account);
-  const failures = await runJobs(server, 'shop', secrets, formatInstant(instant(now)));
-  await minutehand(tick, account);
-  return failures;
-}
-const sweep = () => work(services.secrets, 'reconcile --full');
-
-async function nextSlot(secrets?: Secrets): Promise<string[]> {
-  now = (Math.floor(Math.max(now, Date.now() / 1000) / SLOT) + 1) * SLOT;
-  await minutehand('reconcile', account);
-  return work(secrets);
+async function install(server: ApiServer): Promise<void> {
+  site = await installSite(server, services, site?.now);
+  await site.kubectl('annotate plans --all minutehand.dev/verify-');
 }
 
 async function restoreAll(): Promise<string[]> {
-  for (const { key } of await points()) await minutehand(`run restorejob --backup ${key.name}`);
-  return work();
+  for (const { key } of await site.points()) await site.minutehand(`run restorejob --backup ${key.name}`);
+  return site.work();
 }
 
 const REDIS_DIGEST = `local all = {}
@@ -109,14 +55,20 @@ async function destroyData(): Promise<unknown> {
 async function expectNoOrphans(): Promise<void> {
   const directory = join(services.bucket, 'shop');
   const stored = (await readdir(directory)).map((name) => join(directory, name));
-  expect(stored.sort()).toEqual((await points()).flatMap((one) => [fileOf(one), `${fileOf(one)}.sha256`]));
+  expect(stored.sort()).toEqual(
+    (await site.points()).flatMap((one) =>
+      ['', '.json', ...(one.uri?.endsWith('.pgdump') ? ['.roles'] : []), '.sha256'].map(
+        (suffix) => fileOf(one) + suffix,
+      ),
+    ),
+  );
 }
 
 function defineStrategyTests(): void {
   test('a Plan uploads each database and records its size and checksum', SLOW, async () => {
-    expect(await nextSlot()).toEqual([]);
-    expect(await phases(BACKUP)).toEqual(['Ready', 'Ready']);
-    for (const point of await points()) {
+    expect(await site.nextSlot()).toEqual([]);
+    expect(await site.phases(BACKUP)).toEqual(['Ready', 'Ready']);
+    for (const point of await site.points()) {
       const bytes = await readFile(fileOf(point));
       expect(point).toMatchObject({
         sizeBytes: bytes.length,
@@ -141,28 +93,28 @@ function defineStrategyTests(): void {
         secrets['orders-backup'].PGPASSWORD = 'wrong';
         secrets['sessions-backup'].REDISCLI_AUTH = 'wrong';
       }
-      expect((await nextSlot(secrets)).map((one) => one.split(':')[0])).toEqual([container, container]);
-      expect(await points()).toHaveLength(2);
+      expect((await site.nextSlot(secrets)).map((one) => one.split(':')[0])).toEqual([container, container]);
+      expect(await site.points()).toHaveLength(2);
       await expectNoOrphans();
     },
   );
 
   test('a damaged artifact fails the restore before it touches the database', SLOW, async () => {
-    for (const point of await points()) await writeFile(fileOf(point), 'x', { flag: 'r+' });
+    for (const point of await site.points()) await writeFile(fileOf(point), 'x', { flag: 'r+' });
     expect(await restoreAll()).toEqual(Array(2).fill(expect.stringMatching(/^download: .*does not match/s)));
     expect(await readData()).toEqual(data);
   });
 
   test('retention deletes artifacts and records, also if an artifact is already gone', SLOW, async () => {
-    const old = await points();
+    const old = await site.points();
     for (const point of old.slice(1)) await rm(fileOf(point));
-    await nextSlot();
-    await kubectl(
+    await site.nextSlot();
+    await site.kubectl(
       'annotate plans --all --overwrite minutehand.dev/retention=latest=1 minutehand.dev/failed-history-limit=1 minutehand.dev/restore-history-limit=1',
     );
-    expect(await sweep()).toEqual([]);
-    expect((await points()).map(({ takenAt = 0 }) => takenAt > now - SLOT)).toEqual([true, true]);
-    expect([(await list(BACKUP_JOB)).length, (await list(RESTORE_JOB)).length]).toEqual([6, 2]);
+    expect(await site.sweep()).toEqual([]);
+    expect((await site.points()).map(({ takenAt = 0 }) => takenAt > site.now - SLOT)).toEqual([true, true]);
+    expect([(await site.list(BACKUP_JOB)).length, (await site.list(RESTORE_JOB)).length]).toEqual([6, 2]);
     await expectNoOrphans();
   });
 }
@@ -171,48 +123,47 @@ function defineStrategyTests(): void {
 function defineRecoveryDrill(): void {
   let exported: { items: KubeObject[] };
   let before: unknown;
-  const results = async () => [await points(), await phases(BACKUP_JOB)];
+  const results = async () => [await site.points(), await site.phases(BACKUP_JOB)];
 
   test('the cluster is exported and lost', SLOW, async () => {
     await restoreAll();
     before = await results();
     const env = {
       PATH: `${dirname(readAssets().path('kubectl'))}:${PATH}`,
-      KUBECACHEDIR: join(server.folder, 'kubectl'),
+      KUBECACHEDIR: join(site.server.folder, 'kubectl'),
     };
     exported = JSON.parse(
-      (await execa(join(EXAMPLES, 'export.sh'), ['--kubeconfig', server.kubeconfig], { env })).stdout,
+      (await execa(join(EXAMPLES, 'export.sh'), ['--kubeconfig', site.server.kubeconfig], { env })).stdout,
     );
     expect(exported.items.filter(({ kind }) => kind === 'Backup')).toHaveLength(2);
-    server = await startApiServer(OPTIONS);
-    await install();
+    await install(await startApiServer(SERVER_OPTIONS));
   });
 
   test.each(['without', 'with'])(
     'an import %s status replays nothing, and the data can be restored',
     SLOW,
     async (mode) => {
-      await kubectl('delete --all --wait=false plans,backups,backupjobs,restorejobs,jobs,pods');
+      await site.kubectl('delete --all --wait=false plans,backups,backupjobs,restorejobs,jobs,pods');
       const empty = await destroyData();
-      await kubectl('apply -f -', exported as unknown as JsonObject);
+      await site.kubectl('apply -f -', exported as unknown as JsonObject);
       for (const { kind, metadata, status } of mode === 'with' ? exported.items : []) {
         const type = [PLAN, BACKUP, BACKUP_JOB, RESTORE_JOB].find((one) => one.kind === kind);
         if (type)
           await patchStatus(
-            server,
+            site.server,
             { type, namespace: 'shop', name: metadata.name },
             status as JsonObject,
             'velero',
           );
       }
-      await minutehand('reconcile --full', account);
+      await site.minutehand('reconcile --full', site.account);
       expect(await results()).toEqual(before);
-      expect((await phases(RESTORE_JOB)).filter((phase) => phase !== 'Failed')).toEqual([
+      expect((await site.phases(RESTORE_JOB)).filter((phase) => phase !== 'Failed')).toEqual([
         'Succeeded',
         'Succeeded',
       ]);
-      await nextSlot();
-      expect([await list(JOB), await readData()]).toEqual([[], empty]);
+      await site.nextSlot();
+      expect([await site.list(JOB), await readData()]).toEqual([[], empty]);
 
       expect(await restoreAll()).toEqual([]);
       expect(await readData()).toEqual(data);
@@ -221,9 +172,9 @@ function defineRecoveryDrill(): void {
 
   test('the Plans resume, and retention covers the imported Backups', SLOW, async () => {
     for (const plan of ['orders', 'sessions'])
-      for (const command of ['adopt', 'resume']) await minutehand(`${command} plan/${plan}`);
-    expect([...(await nextSlot()), ...(await sweep())]).toEqual([]);
-    expect((await points()).map(({ takenAt = 0 }) => takenAt > now - SLOT)).toEqual([true, true]);
+      for (const command of ['adopt', 'resume']) await site.minutehand(`${command} plan/${plan}`);
+    expect([...(await site.nextSlot()), ...(await site.sweep())]).toEqual([]);
+    expect((await site.points()).map(({ takenAt = 0 }) => takenAt > site.now - SLOT)).toEqual([true, true]);
     await expectNoOrphans();
   });
 }
@@ -234,9 +185,9 @@ else
     'the shipped strategies',
     () => {
       beforeAll(async () => {
-        server = await sharedServer();
+        const server = await sharedServer();
         services = await startServices(server.start);
-        await install();
+        await install(server);
         await services.sql(
           'create table orders as select id, md5(id::text) as item from generate_series(1, 5000) id',
         );
@@ -251,10 +202,10 @@ else
       }, SLOW.timeout);
       afterAll(async () => {
         await services?.stop();
-        if (server !== (await sharedServer())) await server.stop();
+        if (site?.server !== (await sharedServer())) await site?.server.stop();
       });
       defineStrategyTests();
       defineRecoveryDrill();
     },
-    OPTIONS,
+    SERVER_OPTIONS,
   );

@@ -15,14 +15,13 @@ const DIRECTORIES = [
   join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools/rclone/bin'),
 ];
 export const PATH = DIRECTORIES.join(':');
-export const MISSING = ['initdb', 'redis-server', 'rclone', 'jq'].filter(
-  (name) => !DIRECTORIES.some((one) => existsSync(join(one, name))),
-);
+export const locate = (name: string) => DIRECTORIES.map((one) => join(one, name)).find(existsSync);
+export const MISSING = ['initdb', 'redis-server', 'rclone', 'busybox', 'jq'].filter((name) => !locate(name));
 
 const HOST = '127.0.0.1';
 const PASSWORD = 'open $esame';
-/** PostgreSQL does not run as root. */
-const UNPRIVILEGED =
+/** PostgreSQL does not run as root, and needs a user that has a name. */
+export const UNPRIVILEGED =
   process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
 
 /** Forwards to a port, and drops each connection after 20 kB from the client. */
@@ -44,6 +43,9 @@ export async function startServices(start: Start) {
   const bucket = join(root, 's3', 'backups');
   await chmod(root, 0o777);
   await mkdir(bucket, { recursive: true });
+  const claims = { backups: join(root, 'volume') };
+  await mkdir(claims.backups);
+  await chmod(claims.backups, 0o777);
   await writeFile(join(root, 'password'), PASSWORD);
   const [pgPort, redisPort, s3Port, cutPort] = await Promise.all([
     freePort(),
@@ -131,5 +133,5 @@ export async function startServices(start: Start) {
     await Promise.all(processes.map((one) => one.stop('SIGINT')));
     await rm(root, { recursive: true, force: true });
   };
-  return { secrets, bucket, cutEndpoint: `http://${HOST}:${cutPort}`, sql, redis, stop };
+  return { secrets, bucket, claims, cutEndpoint: `http://${HOST}:${cutPort}`, sql, redis, stop };
 }

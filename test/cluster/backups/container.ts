@@ -1,0 +1,108 @@
+import { chmod, copyFile, link, mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { locate, PATH, UNPRIVILEGED } from './services.ts';
+
+interface Container {
+  name: string;
+  image: string;
+  command: string[];
+  args?: string[];
+  env?: { name: string; value?: string }[];
+  envFrom?: { prefix?: string; secretRef: { name: string; optional?: boolean } }[];
+  volumeMounts?: { name: string; mountPath: string }[];
+  terminationMessagePolicy?: string;
+}
+export type PodSpec = {
+  initContainers?: Container[];
+  containers: Container[];
+  volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
+};
+export type Secrets = Record<string, Record<string, string>>;
+/** The directory of each PersistentVolumeClaim. Any user must be able to write to it. */
+export type Claims = Record<string, string>;
+
+/** Expands `$$` and `$(VAR)` as Kubernetes does. An unknown reference stays as it is. */
+function expand(text: string, variables: Record<string, string>): string {
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === '$$' ? '$' : (variables[name] ?? all)));
+}
+
+/** Returns a PATH with only rclone and busybox, as in the rclone image. */
+async function rcloneImage(root: string): Promise<string> {
+  const bin = await mkdtemp(join(root, 'bin-'));
+  await chmod(bin, 0o755);
+  // The original may be in a home directory that the pod's user cannot enter.
+  const rclone = await realpath(locate('rclone') ?? 'rclone');
+  await link(rclone, join(bin, 'rclone')).catch(() => copyFile(rclone, join(bin, 'rclone')));
+  await execa(locate('busybox') ?? 'busybox', ['--install', '-s', bin]);
+  return bin;
+}
+
+function environmentOf(container: Container, { volumes = [] }: PodSpec, secrets: Secrets, claims: Claims) {
+  const variables: Record<string, string> = {};
+  for (const { prefix = '', secretRef } of container.envFrom ?? []) {
+    const secret = secrets[secretRef.name];
+    if (!secret && !secretRef.optional) throw new Error(`Secret ${secretRef.name} does not exist`);
+    for (const [key, value] of Object.entries(secret ?? {})) variables[prefix + key] = value;
+  }
+  const mounts = new Map<string, string>();
+  for (const { name, mountPath } of container.volumeMounts ?? []) {
+    const claim = volumes.find((one) => one.name === name)?.persistentVolumeClaim?.claimName;
+    if (claim === undefined) continue;
+    if (claims[claim] === undefined) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
+    mounts.set(mountPath, claims[claim]);
+  }
+  for (const { name, value = '' } of container.env ?? [])
+    variables[name] = mounts.get(value) ?? expand(value, variables);
+  return variables;
+}
+
+async function runContainer(container: Container, root: string, variables: Record<string, string>) {
+  const log = join(root, 'termination-log');
+  await writeFile(log, '');
+  await chmod(log, 0o666);
+  const words = [...container.command, ...(container.args ?? [])].map((word) =>
+    expand(word, variables).replaceAll('/dev/termination-log', log),
+  );
+  const path = container.image.includes('rclone') ? await rcloneImage(root) : PATH;
+  const { exitCode = 137, all: output } = await execa(
+    'env',
+    [...UNPRIVILEGED, 'env', `PATH=${path}`, ...words],
+    {
+      cwd: join(root, 'work'),
+      env: { PATH, HOME: root, ...variables },
+      extendEnv: false,
+      reject: false,
+      all: true,
+      stdin: 'ignore',
+    },
+  );
+  let message = (await readFile(log, 'utf8')).slice(-4096);
+  if (message === '' && exitCode !== 0 && container.terminationMessagePolicy === 'FallbackToLogsOnError')
+    message = output.split('\n').slice(-80).join('\n').slice(-2048);
+  return { name: container.name, exitCode, output, message };
+}
+
+/**
+ * Runs a pod's containers in order until one fails, with the host's programs and never as root. A temporary directory
+ * is the working directory. A variable whose value is a claim's mount path gets the claim's directory.
+ */
+export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Claims = {}) {
+  const root = await mkdtemp(join(tmpdir(), 'minutehand-pod-'));
+  try {
+    await chmod(root, 0o755);
+    await mkdir(join(root, 'work'));
+    // The mode of an emptyDir with fsGroup.
+    await chmod(join(root, 'work'), 0o2777);
+    const results = [];
+    for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
+      const result = await runContainer(container, root, environmentOf(container, spec, secrets, claims));
+      results.push(result);
+      if (result.exitCode !== 0) break;
+    }
+    return results;
+  } finally {
+    await rm(root, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,103 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { BACKUP } from '#api/backups/resources.ts';
+import { restorePointOf } from '#api/backups/restore-point.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
+import { listAll, must } from '#test/cluster/world/api.ts';
+import { runHere } from '#test/cluster/world/command-line.ts';
+import type { Claims } from './container.ts';
+import { runJobs, type Secrets } from './kubelet.ts';
+
+export const EXAMPLES = join(POLICIES, '../examples/strategies');
+/** Seconds between the slots of the example Plans. */
+export const SLOT = 4 * 3600;
+export const SERVER_OPTIONS = { ownerReferencesPermissionEnforcement: true };
+export type Site = Awaited<ReturnType<typeof installSite>>;
+
+/** Installs Minutehand and the example strategies, and returns commands for the namespace "shop". */
+export async function installSite(
+  server: ApiServer,
+  services: { secrets: Secrets; claims?: Claims },
+  now = Math.floor(Date.now() / 1000),
+) {
+  const kubectl = (line: string, input?: JsonObject) =>
+    mustKubectl(server, ['-n', 'shop', ...line.split(' ')], input);
+  const list = async (type: ResourceType) => (await listAll(server, type, 'shop')) as unknown as KubeObject[];
+  await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
+  await areServed(server);
+  await must(server, 'POST', '/api/v1/namespaces', {
+    metadata: { name: 'shop', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
+  });
+  for (const name of ['default', 'minutehand-reconcile'])
+    await must(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
+  await mustKubectl(server, ['apply', '-f', EXAMPLES]);
+  for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
+    await kubectl(
+      `create clusterrolebinding ${role} --clusterrole=minutehand-${role} --serviceaccount=shop:minutehand-reconcile`,
+    );
+  const config = join(server.folder, 'config.yaml');
+  await writeFile(config, 'jobDriver: manage\n');
+
+  const site = {
+    server,
+    /** The clock, in seconds. Each command advances it by one. */
+    now,
+    /** The kubeconfig of the ticks, which run with the shipped roles and admission policies. */
+    account: await server.kubeconfigFor(await server.tokenFor('shop', 'minutehand-reconcile')),
+    kubectl,
+    list,
+    phases: async (type: ResourceType) =>
+      (await list(type)).map(({ status }) => (status as JsonObject | undefined)?.phase),
+    points: async () => (await list(BACKUP)).map(restorePointOf),
+
+    /** Runs a command that may fail. */
+    run(line: string, kubeconfig = server.kubeconfig): ReturnType<typeof runHere> {
+      const clock = line.startsWith('adopt') ? [] : ['--now', formatInstant(instant(++site.now))];
+      return runHere([
+        ...line.split(' '),
+        '--kubeconfig',
+        kubeconfig,
+        '--config',
+        config,
+        '-n',
+        'shop',
+        ...clock,
+      ]);
+    },
+
+    /** Runs a command that must succeed, and returns its output. */
+    async minutehand(line: string, kubeconfig?: string): Promise<string> {
+      const { code, stdout, stderr } = await site.run(line, kubeconfig);
+      expect(code, stdout + stderr).toBe(0);
+      return stdout;
+    },
+
+    /** Starts, runs and records all waiting work. Returns the failed containers. */
+    async work(secrets = services.secrets, tick = 'reconcile'): Promise<string[]> {
+      await site.minutehand(tick, site.account);
+      const failures = await runJobs(
+        server,
+        'shop',
+        secrets,
+        formatInstant(instant(site.now)),
+        services.claims,
+      );
+      await site.minutehand(tick, site.account);
+      return failures;
+    },
+
+    sweep: (): Promise<string[]> => site.work(services.secrets, 'reconcile --full'),
+
+    async nextSlot(secrets?: Secrets): Promise<string[]> {
+      site.now = (Math.floor(Math.max(site.now, Date.now() / 1000) / SLOT) + 1) * SLOT;
+      await site.minutehand('reconcile', site.account);
+      return site.work(secrets);
+    },
+  };
+  return site;
+}

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Document, isCollection, visit } from 'yaml';
+import type { Generated } from './generated.ts';
+
+export const SCRIPTS = join(import.meta.dirname, '../../examples/strategies/scripts');
+
+const DATABASES = [
+  {
+    name: 'postgres',
+    subject: 'one PostgreSQL database',
+    image: 'docker.io/library/postgres:17',
+    extension: 'pgdump',
+  },
+  {
+    name: 'redis',
+    subject: 'all databases of one Redis server',
+    image: 'docker.io/library/redis:7.4',
+    extension: 'rdb',
+  },
+];
+const DESTINATIONS = [
+  { name: 's3', subject: 'S3', root: 's3://{{ Parameters.bucket }}' },
+  { name: 'volume', subject: 'a volume', root: 'pvc://{{ Parameters.claim }}' },
+];
+type Database = (typeof DATABASES)[number];
+type Destination = (typeof DESTINATIONS)[number];
+
+const KEY_SECRET = '{{ Parameters.encryptionSecret | default: "backup-encryption" }}';
+const PASSPHRASE = { prefix: 'ENCRYPTION_', secretRef: { name: KEY_SECRET, optional: true } };
+const BACKUP_SECRET = { secretRef: { name: '{{ Release.Name }}-backup' } };
+const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
+
+/** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
+const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
+const read = (file: string) => readFileSync(join(SCRIPTS, file), 'utf8');
+
+function inline(file: string): string {
+  return read(file)
+    .replace(/^(#!| *# shellcheck ).*\n/gm, '')
+    .replace(/^ *\. "\$\{0%\/\*\}\/([\w-]+\.sh)"\n/gm, (_, name) => inline(name));
+}
+
+function commandOf(file: string) {
+  const script = inline(file);
+  const forbidden = /\{\{|\{%|\$\{0%/.exec(script);
+  if (forbidden) throw new Error(`${file} contains ${forbidden[0]}, which does not work in a pod template`);
+  return {
+    command: [/^#!.*bash/.test(read(file)) ? 'bash' : 'sh', '-c'],
+    args: [script.replace(/\$(?=[$(])/g, () => '$$')],
+  };
+}
+
+interface Inputs {
+  readonly envFrom?: readonly object[];
+  readonly env?: object;
+  readonly mounts?: readonly object[];
+}
+
+function container(
+  name: string,
+  image: string,
+  file: string,
+  { envFrom = [], env = {}, mounts = [] }: Inputs,
+) {
+  const variables = Object.entries(env).map(([key, value]) => ({ name: key, value }));
+  return {
+    name,
+    image,
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+    workingDir: '/work',
+    volumeMounts: [{ name: 'work', mountPath: '/work' }, ...mounts],
+    ...(envFrom.length > 0 && { envFrom }),
+    ...(variables.length > 0 && { env: variables }),
+    ...commandOf(file),
+  };
+}
+
+function specOf(database: Database, destination: Destination) {
+  const onVolume = destination.name === 'volume';
+  const pod = (...steps: object[]) => ({
+    spec: {
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      securityContext: {
+        runAsNonRoot: true,
+        runAsUser: 999,
+        fsGroup: 999,
+        ...(onVolume && { fsGroupChangePolicy: 'OnRootMismatch' }),
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
+      volumes: [
+        { name: 'work', emptyDir: {} },
+        ...(onVolume
+          ? [{ name: 'backups', persistentVolumeClaim: { claimName: '{{ Parameters.claim }}' } }]
+          : []),
+      ],
+      ...(steps.length > 1 && { initContainers: steps.slice(0, -1) }),
+      containers: steps.slice(-1),
+    },
+  });
+  const client = (name: string, { envFrom = [], env }: Inputs) =>
+    container(name, `{{ Parameters.image | default: "${database.image}" }}`, `${database.name}-${name}.sh`, {
+      envFrom,
+      env: { DEFAULT_RESTORE_MODE: '{{ Parameters.restoreMode | default: "" }}', ...env },
+    });
+  const storage = (name: string, { envFrom = [], env }: Inputs) =>
+    container(name, 'docker.io/rclone/rclone:1.73', `${name}.sh`, {
+      envFrom: onVolume ? envFrom : [{ secretRef: { name: 'backup-s3' } }, ...envFrom],
+      env: { ...env, ...(onVolume && { VOLUME: '/backups' }) },
+      mounts: onVolume ? [{ name: 'backups', mountPath: '/backups', readOnly: name === 'download' }] : [],
+    });
+
+  const uri = `${destination.root}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.${database.extension}`;
+  const recorded = {
+    URI: literal('Backup.Artifact.URI | default: ""'),
+    CHECKSUM: literal('Backup.Artifact.Checksum | default: ""'),
+    STEM: `${destination.root}/{{ Backup.Namespace }}/{{ Backup.Name }}`,
+    EXTENSION: database.extension,
+  };
+  const upload = storage('upload', {
+    envFrom: [PASSPHRASE],
+    env: {
+      URI: uri,
+      BACKUP_JOB_UID: '{{ BackupJob.UID }}',
+      RECORD: literal('BackupJob.Record'),
+      PARAMETERS: literal('Parameters | json'),
+      KEY_SECRET,
+    },
+  });
+  const download = storage('download', {
+    envFrom: [PASSPHRASE],
+    env: { ...recorded, SIZE: '{{ Backup.Artifact.SizeBytes | default: "" }}', KEY_SECRET },
+  });
+  return {
+    activeDeadlineSeconds: 14400,
+    artifact: { uri },
+    template: pod(client('dump', { envFrom: [BACKUP_SECRET] }), upload),
+    restoreTemplate: pod(download, client('restore', { envFrom: [BACKUP_SECRET, RESTORE_SECRET] })),
+    verifyTemplate: pod(download, client('verify', { env: { CHECK: literal('Verify.Check') } })),
+    deleteTemplate: pod(storage('delete', { env: recorded })),
+  };
+}
+
+function manifest(database: Database, destination: Destination): string {
+  const document = new Document(
+    {
+      apiVersion: 'jobdriver.backups.cozystack.io/v1alpha1',
+      kind: 'JobBackupStrategy',
+      metadata: { name: `${database.name}-${destination.name}` },
+      spec: specOf(database, destination),
+    },
+    { aliasDuplicateObjects: false },
+  );
+  visit(document, (_, node) => {
+    if (isCollection(node) && JSON.stringify(node).length < 90) node.flow = true;
+  });
+  return `# Generated from scripts/ by "npm run gen".
+# Backs up ${database.subject} to ${destination.subject}. See docs/backups.md for the Secrets.
+# Set the BackupClass parameter "image" to the server's version.
+${document.toString({ lineWidth: 0, blockQuote: 'literal' })}`;
+}
+
+export const STRATEGIES: readonly Generated[] = DATABASES.flatMap((database) =>
+  DESTINATIONS.map((destination) => ({
+    path: `examples/strategies/${database.name}-${destination.name}.yaml`,
+    make: async () => manifest(database, destination),
+  })),
+);
