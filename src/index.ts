@@ -2,6 +2,7 @@ import { capture } from '#app/capture/capture.ts';
 import { diff } from '#app/diff/diff.ts';
 import type { DiffOptions } from '#app/diff/request.ts';
 import type { SideSource } from '#app/diff/side.ts';
+import { type ImportOptions, importBackups } from '#app/import/import-backups.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef, DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
 import { adopt, adoptMany } from '#app/manual/adopt.ts';
@@ -12,6 +13,7 @@ import { restore } from '#app/manual/restore.ts';
 import type { RunOptions } from '#app/manual/run.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
+import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
 import type { CommonOptions, WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, Ports } from '#app/ports.ts';
 import type { BackupsOptions } from '#app/query/backups.ts';
@@ -144,6 +146,12 @@ export function createMinutehand({
     /** Creates a RestoreJob for the named Backup. */
     restore: (store: StoreRef, backup: string, options: Abortable<RestoreOptions> = {}) =>
       call(options, (ports) => restore(ports, store, backup, options)),
+    /** Requests a restore test of the named Backup. */
+    verify: (store: StoreRef, backup: string, options: Abortable<VerifyOptions> = {}) =>
+      call(options, (ports) => verifyBackup(ports, store, backup, options)),
+    /** Rebuilds Backups from the storage of the cluster's Plans. */
+    importBackups: (store: StoreRef, options: Abortable<ImportOptions> = {}) =>
+      call(options, (ports) => importBackups(ports, store, options)),
     /** Creates runs for missed slots. */
     backfill: (store: StoreRef, name: string, options: Abortable<BackfillOptions>) =>
       call(options, (ports) => backfill(ports, store, name, options)),

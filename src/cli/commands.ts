@@ -23,6 +23,8 @@ export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
   },
   'Manual commands': {
     run: () => import('./command/run.ts'),
+    verify: () => import('./command/verify.ts'),
+    import: () => import('./command/import.ts'),
     backfill: () => import('./command/backfill.ts'),
     suspend: () => import('./command/suspend.ts'),
     resume: () => import('./command/resume.ts'),

@@ -15,6 +15,16 @@ export function statusJsonSchema(): object {
     consecutiveFailures: z.nullable(count()),
     activeRun: z.nullable(z.strictObject({ name: z.nullable(z.string()), since: z.nullable(time()) })),
     next: z.nullable(time()),
+    verification: z.optional(
+      z.strictObject({
+        backup: z.string(),
+        result: z.enum(['Passed', 'Failed']),
+        completedAt: time(),
+        restoreSeconds: z.nullable(count()),
+        message: z.nullable(z.string()),
+      }),
+    ),
+    warnings: z.optional(z.array(z.string())),
   });
   const document = z.strictObject({
     formatVersion: z.literal(1),

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { verificationOf } from '#api/backups/verification.ts';
 import { nameOf, Site, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { FAULTS } from './support/crash-at-write.ts';
@@ -8,9 +9,11 @@ const LIMITS = { 'successful-history-limit': '1', 'failed-history-limit': '1', '
 const SLOW = { timeout: 120_000 };
 
 async function story(fault?: Site['fault']): Promise<Site> {
-  const site = new Site({ ...LIMITS, retention: 'latest=1', 'restore-history-limit': '0' });
+  const site = new Site({ ...LIMITS, retention: 'latest=1', 'restore-history-limit': '0', verify: 'each' });
   site.fault = fault;
-  await site.days(2);
+  await site.days(1, 'verify');
+  expect((await site.health())?.reason).toBe('VerificationFailed');
+  await site.days(1);
   await site.days(1, 'backup');
   expect(statusField(site.first('Plan'), 'consecutiveFailures')).toBe(1);
   // The second RestoreJob is the first one, re-created after it was pruned.
@@ -25,12 +28,19 @@ async function story(fault?: Site['fault']): Promise<Site> {
 
 function endOf(site: Site) {
   const objects = site.store.objects().map((one) => [one.kind, nameOf(one), statusField(one, 'phase')]);
-  return { objects, bucket: [...site.bucket], restored: site.restored };
+  return {
+    objects,
+    bucket: [...site.bucket],
+    restored: site.restored,
+    verified: site.verified,
+    results: site.all('Backup').map((one) => verificationOf(one).verification?.result),
+  };
 }
 
 test.each(Object.keys(FAULTS))('ends the same if a tick %s any one write', SLOW, async (kind) => {
   const clean = await story();
   expect([clean.dates(), clean.restored, clean.orphans()]).toEqual([['01-03'], ['undo-restore'], []]);
+  expect(endOf(clean)).toMatchObject({ verified: [...clean.bucket], results: ['Passed'] });
   for (let write = 0; write < clean.writes; write++)
     expect(endOf(await story({ write, kind })), `write ${write}`).toEqual(endOf(clean));
 });
@@ -49,7 +59,7 @@ function actions(site: Site, pinned: string[]): readonly ((n: number) => unknown
     tick,
     () => site.nextDay(),
     () => site.days(1),
-    (n) => site.runJobs(['backup', 'restore', 'delete'][n % 6]),
+    (n) => site.runJobs(['backup', 'restore', 'delete', 'verify'][n % 6]),
     (n) =>
       site.annotate(site.first('Plan'), {
         retention: pick(['latest=1', 'daily=3', 'weekly=2', 'typo'], n) ?? '',
@@ -80,7 +90,7 @@ function actions(site: Site, pinned: string[]): readonly ((n: number) => unknown
 test('random histories lose no data, replay no restore and leave no orphan', SLOW, async () => {
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(10), fc.nat(1000))), { maxLength: 80, size: 'max' });
   const property = fc.asyncProperty(steps, async (history) => {
-    const site = await new Site({ ...LIMITS, retention: 'latest=2' }).days(2);
+    const site = await new Site({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
     const pinned: string[] = [];
     const all = actions(site, pinned);
     for (const [action, n] of history) await all[action]?.(n);

@@ -12,6 +12,17 @@ export const PINNED_ANNOTATION = 'minutehand.dev/pinned';
 /** The time since which a Backup's data may be gone. */
 export const DELETING_ANNOTATION = 'minutehand.dev/deleting';
 
+/** The time at which a Backup was rebuilt from its storage. Retention ignores it until this is removed. */
+export const IMPORTED_ANNOTATION = 'minutehand.dev/imported';
+/** The warnings of the pod that took a Backup. */
+export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
+/** The time at which a Backup's latest restore test was requested. */
+export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
+/** The result of a Backup's latest restore test, as JSON. */
+export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
+/** On a Plan: the Backup of the latest manual test, for ticks that list Backups only hourly. */
+export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';
+
 /** On a Backup: the uid of the RestoreJob of this name that used it. */
 export function restoreAnnotation(restoreJob: string): string {
   return `minutehand.dev/restore.${restoreJob}`;

@@ -1,5 +1,12 @@
 import * as z from 'zod/mini';
-import { LocalReference, TypedReference } from './reference.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { ARTIFACT_ANNOTATION } from './annotations.ts';
+import { provenanceOf } from './provenance.ts';
+import { applicationOf, LocalReference, TypedReference } from './reference.ts';
+import { BACKUP, BACKUP_JOB_LABEL, PARAMETER_PREFIX } from './resources.ts';
 
 export const BackupSpec = z.object({
   applicationRef: TypedReference,
@@ -16,3 +23,44 @@ export const BackupArtifact = z.object({
   checksum: z.optional(z.string()),
 });
 export type BackupArtifact = z.infer<typeof BackupArtifact>;
+
+export interface BackupFields extends Pick<BackupSpec, 'applicationRef' | 'planRef' | 'strategyRef'> {
+  readonly name: string;
+  readonly namespace: string;
+  readonly takenAt: Instant;
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly artifact: BackupArtifact | undefined;
+  readonly annotations: Readonly<Record<string, string>>;
+}
+
+/** Builds a Ready Backup of the Job driver. It has no owner reference, because it must outlive its BackupJob. */
+export function newBackup(fields: BackupFields): KubeObject {
+  const { name, namespace, applicationRef, planRef, strategyRef, artifact } = fields;
+  const { labels, annotations } = provenanceOf({
+    plan: planRef?.name,
+    application: applicationOf(applicationRef),
+  });
+  const parameters = Object.entries(fields.parameters).map(([key, value]) => [PARAMETER_PREFIX + key, value]);
+  return {
+    apiVersion: apiVersionOf(BACKUP),
+    kind: BACKUP.kind,
+    metadata: {
+      name,
+      ...(namespace === '' ? {} : { namespace }),
+      labels: { ...labels, [BACKUP_JOB_LABEL]: name },
+      annotations: {
+        ...annotations,
+        ...fields.annotations,
+        [ARTIFACT_ANNOTATION]: canonicalJson(artifact ?? {}),
+      },
+    },
+    spec: {
+      applicationRef: applicationRef as JsonObject,
+      ...(planRef && { planRef }),
+      strategyRef: strategyRef as JsonObject,
+      takenAt: formatInstant(fields.takenAt),
+      ...(parameters.length > 0 && { driverMetadata: Object.fromEntries(parameters) }),
+    },
+    status: { phase: 'Ready', ...(artifact && { artifact: artifact as JsonObject }) },
+  };
+}

@@ -1,17 +1,27 @@
 import type { Referents, Referred } from '#core/model/referents.ts';
+import {
+  LAST_APPLIED_ANNOTATION,
+  MANUAL_ANNOTATION,
+  OWNER_UID_ANNOTATION,
+} from '#core/object/annotations.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Blocker } from '#core/run/plan.ts';
-import { CONFIRM_ANNOTATION } from './annotations.ts';
+import { parseInstant } from '#core/time/instant.ts';
+import { CONFIRM_ANNOTATION, IMPORTED_ANNOTATION } from './annotations.ts';
+import { isJobBackup } from './backup-status.ts';
 import { orderPhase } from './order-phase.ts';
 import { type Application, looseReference } from './reference.ts';
 import { BACKUP, RESTORE_JOB } from './resources.ts';
 import { targetOf } from './restore-job.ts';
 
-/** The condition reason of a re-created RestoreJob. */
+/** The condition reasons of a RestoreJob that waits for confirmation. */
 export const ALREADY_REQUESTED = 'RestoreAlreadyRequested';
+export const PREDATES_BACKUP = 'RestorePredatesBackup';
+export const IN_DOUBT = 'RestoreInDoubt';
 
 export function isConfirmed({ metadata: { uid, annotations } }: KubeObject): boolean {
   return uid !== undefined && annotations?.[CONFIRM_ANNOTATION] === uid;
@@ -30,14 +40,34 @@ export function openOrdersIn(referents: Referents, type: ResourceType, namespace
   return listed.state === 'read' ? { ...listed, objects: listed.objects.filter(isOpenOrder) } : listed;
 }
 
+/** The time within which a tick records a finished backup. */
+const RECORDING_DELAY = 300;
+
+/** Whether the Backup was imported after the RestoreJob was created. A RestoreJob may also wait for a new backup. */
+export function predatesImport(restore: KubeObject, backup: KubeObject | undefined): boolean {
+  if (backup === undefined || !isJobBackup(backup) || orderPhase(restore) === 'running') return false;
+  const [asked, recorded] = [restore, backup].map(({ metadata }) =>
+    parseInstant(metadata.creationTimestamp ?? ''),
+  );
+  if (asked === undefined || recorded === undefined || restore.metadata.annotations?.[MANUAL_ANNOTATION])
+    return false;
+  const { annotations = {} } = backup.metadata;
+  if (IMPORTED_ANNOTATION in annotations) return asked <= recorded;
+  const isFromDriver = OWNER_UID_ANNOTATION in annotations && !(LAST_APPLIED_ANNOTATION in annotations);
+  const takenAt = timeOf(readTime(backup.spec, 'takenAt')) ?? 0;
+  return asked < recorded && !(isFromDriver && takenAt >= asked - RECORDING_DELAY);
+}
+
 /** A re-created RestoreJob blocks nothing, because its manifest may stay in Git for good. */
-export function isHeldRepeat(restore: KubeObject): boolean {
-  return conditionOf(restore.status, 'Ready')?.reason === ALREADY_REQUESTED && !isConfirmed(restore);
+export function isHeldRepeat(restore: KubeObject, backup: KubeObject | undefined): boolean {
+  const reason = conditionOf(restore.status, 'Ready')?.reason;
+  if (isConfirmed(restore) || reason === IN_DOUBT) return false;
+  return reason === ALREADY_REQUESTED || reason === PREDATES_BACKUP || predatesImport(restore, backup);
 }
 
 function mayWriteTo(restore: KubeObject, application: Application, referents: Referents): boolean {
-  if (isHeldRepeat(restore)) return false;
   const backup = referents.find(BACKUP, restore.metadata.namespace ?? '', backupNameOf(restore));
+  if (isHeldRepeat(restore, backup.state === 'found' ? backup.object : undefined)) return false;
   const asked = isObject(restore.spec) ? restore.spec.targetApplicationRef : undefined;
   const target = isObject(asked) ? looseReference(asked) : undefined;
   if (backup.state === 'found') {

@@ -1,9 +1,13 @@
+import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, KindSetting, Settings } from '#core/kind/kind.ts';
 import { ANNOTATION_PREFIX, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
+import { PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type GfsRule, keepsNothing } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { intendedName } from './annotations.ts';
+import { readVerifySchedule } from './verify-schedule.ts';
 
 export const PLAN_KIND_ID = 'backup-plan';
 
@@ -20,6 +24,12 @@ const PERIODS = new Map<string, keyof GfsRule>([
 function readCount(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new Error('is not a whole number of 0 or more');
   return Number(text);
+}
+
+function readInstant(text: string): Instant {
+  const at = parseInstant(text);
+  if (at === undefined) throw new Error('is not an RFC 3339 time');
+  return at;
 }
 
 function readLimit(text: string): number | undefined {
@@ -87,6 +97,13 @@ const SETTINGS = {
   ...PLAN_DEFAULTS,
   suspend: { annotation: SUSPEND_ANNOTATION, example: 'true', read: oneOf('true', 'false') },
   deadline: { annotation: 'minutehand.dev/starting-deadline-seconds', example: 3600, read: readCount },
+  verify: { annotation: 'minutehand.dev/verify', example: '0 5 * * 0', read: readVerifySchedule },
+  verifyCheck: { annotation: 'minutehand.dev/verify-check', example: 'select true', read: String },
+  acceptSize: {
+    annotation: 'minutehand.dev/accept-size',
+    example: '2026-11-29T03:00:00Z',
+    read: readInstant,
+  },
 };
 type Name = keyof typeof SETTINGS;
 type Values = { readonly [N in Name]?: ReturnType<(typeof SETTINGS)[N]['read']> | undefined };
@@ -98,6 +115,7 @@ const SHORT_NAMES = Object.values(SETTINGS).map(({ annotation }) =>
 const NO_CLEANUP = 'nothing is deleted for this Plan until it is fixed';
 
 export interface PlanSettings extends Values {
+  /** While there is one, no deletion may start or be retried. */
   readonly findings: readonly Finding[];
   /** A setting that decides when backups start is invalid. */
   readonly isInvalid: boolean;
@@ -120,7 +138,7 @@ function misspellings(keys: readonly string[]): Finding[] {
   });
 }
 
-/** Reads a Plan's annotations over the configured defaults. Any error turns off retention and history limits. */
+/** Reads a Plan's annotations over the configured defaults. Any finding turns off retention and history limits. */
 export function planSettings(plan: KubeObject | undefined, settings: Settings): PlanSettings {
   const annotations = plan?.metadata.annotations ?? {};
   const findings = misspellings(Object.keys(annotations));
@@ -142,6 +160,21 @@ export function planSettings(plan: KubeObject | undefined, settings: Settings): 
       );
     }
   }
-  const { suspend, deadline, concurrencyPolicy, ...cleanup } = values as Values;
-  return { suspend, deadline, concurrencyPolicy, ...(findings.length === 0 && cleanup), findings, isInvalid };
+  if (plan !== undefined)
+    findings.push(
+      ...keyFindings(plan, findings, PLAN_ANNOTATIONS).map((one) => ({ ...one, why: NO_CLEANUP })),
+    );
+  const { suspend, deadline, concurrencyPolicy, verify, verifyCheck, acceptSize, ...cleanup } =
+    values as Values;
+  return {
+    suspend,
+    deadline,
+    concurrencyPolicy,
+    verify,
+    verifyCheck,
+    acceptSize,
+    ...(findings.length === 0 && cleanup),
+    findings,
+    isInvalid,
+  };
 }

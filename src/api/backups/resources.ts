@@ -56,6 +56,8 @@ export const PLAN: ResourceType = {
 /** The API group of the Job driver's strategies, and the prefix of its labels. */
 export const JOB_DRIVER_GROUP = 'jobdriver.backups.cozystack.io';
 export const BACKUP_JOB_LABEL = `${JOB_DRIVER_GROUP}/backupjob`;
+/** Prefix of parameter keys in a Backup's `driverMetadata`. */
+export const PARAMETER_PREFIX = `${JOB_DRIVER_GROUP}/parameter/`;
 
 export const JOB_BACKUP_STRATEGY: ResourceType = {
   group: JOB_DRIVER_GROUP,

@@ -1,11 +1,14 @@
+import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { IMPORTED_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
 import { backupStatus } from './backup-status.ts';
 import { PLAN_LABEL } from './provenance.ts';
 import { applicationOf, looseReference, type TypedReference } from './reference.ts';
+import { type VerificationState, verificationOf } from './verification.ts';
 
 interface Named {
   readonly group: string;
@@ -14,7 +17,8 @@ interface Named {
 }
 
 /** A summary of a Backup. */
-export interface RestorePoint {
+export interface RestorePoint extends VerificationState {
+  readonly object: KubeObject;
   readonly key: ObjectKey;
   readonly application: Named;
   /** From the spec, or else from the label. */
@@ -26,6 +30,9 @@ export interface RestorePoint {
   readonly uri: string | undefined;
   readonly sizeBytes: number | undefined;
   readonly checksum: string | undefined;
+  /** Another cluster may own the data. */
+  readonly imported: boolean;
+  readonly warnings: string | undefined;
 }
 
 function named({ apiGroup = '', kind, name }: TypedReference): Named {
@@ -39,6 +46,7 @@ export function restorePointOf(object: KubeObject): RestorePoint {
   const { artifact } = status;
   const size = isObject(artifact) ? artifact.sizeBytes : undefined;
   return {
+    object,
     key: keyOf(object),
     application: named(applicationOf(looseReference(spec.applicationRef))),
     plan: textMember(spec.planRef, 'name') ?? object.metadata.labels?.[PLAN_LABEL],
@@ -48,6 +56,9 @@ export function restorePointOf(object: KubeObject): RestorePoint {
     uri: textMember(artifact, 'uri'),
     sizeBytes: typeof size === 'number' ? size : undefined,
     checksum: textMember(artifact, 'checksum'),
+    imported: object.metadata.annotations?.[IMPORTED_ANNOTATION] !== undefined,
+    warnings: object.metadata.annotations?.[WARNINGS_ANNOTATION],
+    ...verificationOf(object),
   };
 }
 
@@ -62,6 +73,7 @@ export function compareRestorePoints(a: RestorePoint, b: RestorePoint): number {
 /** The JSON form. Unknown values are omitted. */
 export function toRestorePointDocument(point: RestorePoint): object {
   const { key, application, plan, strategy, takenAt, phase, uri, sizeBytes, checksum } = point;
+  const { imported, warnings, verification, verifyingSince } = point;
   return {
     namespace: key.namespace,
     name: key.name,
@@ -73,5 +85,9 @@ export function toRestorePointDocument(point: RestorePoint): object {
     ...(uri === undefined ? {} : { uri }),
     ...(sizeBytes === undefined ? {} : { sizeBytes }),
     ...(checksum === undefined ? {} : { checksum }),
+    ...(imported && { imported }),
+    ...(warnings && { warnings }),
+    ...(verification && { verification: toVerificationDocument(verification) }),
+    ...(verifyingSince && { verifyingSince: formatInstant(verifyingSince) }),
   };
 }

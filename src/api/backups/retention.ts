@@ -1,15 +1,18 @@
 import type { DriverInput } from '#core/kind/driver.ts';
-import { canonicalJson, isObject, textMember } from '#core/object/canonical.ts';
-import { compareText } from '#core/object/key.ts';
+import type { Finding } from '#core/kind/kind.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { keptByGfs } from '#core/run/gfs.ts';
+import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { plural } from '#core/text/plural.ts';
 import { intendedName, PINNED_ANNOTATION } from './annotations.ts';
-import { isJobBackup } from './backup-status.ts';
+import { isJobBackup, isMarkedDeleting } from './backup-status.ts';
 import { backupNameOf, openOrdersIn } from './open-restores.ts';
-import { planSettings } from './plan-settings.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from './resources.ts';
-import { compareRestorePoints, restorePointOf } from './restore-point.ts';
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from './plan-backups.ts';
+import { type PlanSettings, planSettings } from './plan-settings.ts';
+import { BACKUP_JOB, RESTORE_JOB } from './resources.ts';
+import { compareRestorePoints } from './restore-point.ts';
+import { sizeCollapses } from './size-collapse.ts';
 
 function isPin(key: string): boolean {
   if (key === PINNED_ANNOTATION) return true;
@@ -22,10 +25,6 @@ export function isPinnedBackup({ metadata: { annotations, labels } }: KubeObject
   return [annotations, labels].some((marks) =>
     Object.entries(marks ?? {}).some(([key, value]) => value !== 'false' && isPin(key)),
   );
-}
-
-export function planNameOf({ spec }: KubeObject): string | undefined {
-  return textMember(isObject(spec) ? spec.planRef : undefined, 'name');
 }
 
 /** The names of the Backups that unfinished orders use. Undefined if those could not be read. */
@@ -42,6 +41,36 @@ export function backupsInUse(
   ]);
 }
 
+function keptByRule(rule: GfsRule, backups: readonly ReadyBackup[]): readonly (ReadyBackup | undefined)[] {
+  // A tie goes to the lowest ID.
+  const items = backups.map(({ takenAt }, rank) => ({ id: String(rank).padStart(9, '0'), endedAt: takenAt }));
+  return [...keptByGfs(rule, items).keys()].map((id) => backups[Number(id)]);
+}
+
+/** @param backups of one application, newest first */
+function notKept(
+  backups: readonly ReadyBackup[],
+  rule: GfsRule,
+  { verify, acceptSize }: PlanSettings,
+): readonly ReadyBackup[] {
+  const own = backups.filter(({ object, imported }) => !imported && !isPinnedBackup(object));
+  const kept = new Set([
+    ...keptByRule(rule, own),
+    // A Backup that failed its test displaces no other.
+    ...keptByRule(
+      rule,
+      own.filter(({ verification }) => verification?.result !== 'Failed'),
+    ),
+    own.find(({ verification }) => verification?.result === 'Passed'),
+    // The latest result is the anchor of the test schedule.
+    verify && own.find(({ verification }) => verification),
+    // A Backup whose pod was lost has no size, and so cannot show a collapse.
+    own.find(({ sizeBytes }) => sizeBytes !== undefined),
+    ...sizeCollapses(backups, acceptSize).keys(),
+  ]);
+  return own.filter((one) => !kept.has(one) && one.verifyingSince === undefined);
+}
+
 /**
  * Returns the Backups that a Plan's retention does not keep, oldest first. Returns none unless all Backups of the
  * namespace were read. Every valid rule keeps the newest Ready Backup of each application.
@@ -53,36 +82,35 @@ export function expiredBackups(
   future: readonly KubeObject[] = [],
 ): readonly KubeObject[] {
   const { name, namespace = '', deletionTimestamp } = plan.metadata;
-  const { retention, suspend } = planSettings(plan, settings);
+  const own = planSettings(plan, settings);
+  const { retention, suspend } = own;
   if (retention === undefined || suspend === 'true' || deletionTimestamp !== undefined) return [];
-  const listed = referents.inNamespace(BACKUP, namespace);
+  const index = backupsIn(referents, namespace);
   const inUse = backupsInUse(referents, namespace);
-  if (listed.state !== 'read' || inUse === undefined) return [];
-  const all = [...listed.objects, ...future].map((object) => ({ ...restorePointOf(object), object }));
-  const candidates = all.flatMap((point) => {
-    const { object, phase, takenAt } = point;
-    const isOwn = planNameOf(object) === name && isJobBackup(object) && !isPinnedBackup(object);
-    const isUsable = phase === 'Ready' && object.metadata.deletionTimestamp === undefined;
-    // A Backup dated in the future must not displace real ones.
-    return isOwn && isUsable && takenAt !== undefined && takenAt <= now
-      ? [{ ...point, endedAt: takenAt }]
-      : [];
-  });
-  const expired = [
-    ...Map.groupBy(candidates, ({ application }) => canonicalJson(application)).values(),
-  ].flatMap((points) => {
-    // A tie goes to the lowest ID. Give that to the latest slot, whose name sorts last.
-    const ranked = points
-      .sort((a, b) => compareText(b.key.name, a.key.name))
-      .map((point, rank) => ({ ...point, id: String(rank).padStart(9, '0') }));
-    const kept = keptByGfs(retention, ranked);
-    return ranked.filter(({ id, key }) => !kept.has(id) && !inUse.has(key.name));
-  });
+  if (index === undefined || inUse === undefined) return [];
+  const ready = readyBackups([...(index.byPlan.get(name) ?? []), ...future], now);
+  const expired = [...Map.groupBy(ready, ({ application }) => canonicalJson(application)).values()]
+    .flatMap((backups) => notKept(backups, retention, own))
+    .filter(({ key }) => !inUse.has(key.name));
   // A strategy with a fixed key gives several Backups the same artifact.
-  const going = new Set(expired.map(({ object }) => object));
-  const needed = new Set(all.filter(({ object }) => !going.has(object)).map(({ uri }) => uri));
+  const going = Map.groupBy(expired, ({ uri }) => uri);
   return expired
-    .filter(({ uri }) => uri === undefined || !needed.has(uri))
+    .filter(({ uri }) => uri === undefined || going.get(uri)?.length === index.uriUses.get(uri))
     .sort((a, b) => compareRestorePoints(b, a))
     .map(({ object }) => object);
+}
+
+/** Returns at most one warning for all Backups of a Plan that does not exist. */
+export function orphanWarning(backups: readonly KubeObject[]): readonly (readonly [KubeObject, Finding])[] {
+  const orphans = backups.filter((one) => isJobBackup(one) && !isPinnedBackup(one) && !isMarkedDeleting(one));
+  return orphans.slice(-1).map((backup) => [
+    backup,
+    {
+      code: 'PlanGone',
+      severity: 'warning',
+      path: ['spec', 'planRef', 'name'],
+      what: `Plan ${planNameOf(backup)} does not exist, so no retention applies to its ${plural(orphans.length, 'Backup')}`,
+      fix: `re-create the Plan, annotate the Backups with ${PINNED_ANNOTATION}=true, or delete them and their artifacts`,
+    },
+  ]);
 }

@@ -1,15 +1,20 @@
-import { isHeldRepeat, isOpenOrder } from '#api/backups/open-restores.ts';
+import { backupNameOf, isHeldRepeat, isOpenOrder } from '#api/backups/open-restores.ts';
 import { type Application, applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
 import { targetOf } from '#api/backups/restore-job.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { MinutehandError } from '#app/result.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
+
+function sourceOf(restore: KubeObject, points: readonly RestorePoint[]): RestorePoint | undefined {
+  const name = backupNameOf(restore);
+  return points.find(({ key }) => key.name === name && key.namespace === (restore.metadata.namespace ?? ''));
+}
 
 /** The application that a RestoreJob overwrites: its target, or else its Backup's application. */
 export function restoreTargetOf(
@@ -18,9 +23,7 @@ export function restoreTargetOf(
 ): Application | undefined {
   const spec = isObject(object.spec) ? object.spec : {};
   const target = spec.targetApplicationRef ?? undefined;
-  const backup = textMember(spec.backupRef, 'name');
-  const namespace = object.metadata.namespace ?? '';
-  const point = points.find(({ key }) => key.name === backup && key.namespace === namespace);
+  const point = sourceOf(object, points);
   if (target === undefined && point === undefined) return undefined;
   const { group: apiGroup, kind, name } = point?.application ?? { group: '', kind: '', name: '' };
   return targetOf({ apiGroup, kind, name }, target === undefined ? undefined : looseReference(target));
@@ -91,10 +94,7 @@ export async function assertNoConflictingOrder(
   for (const work of found.rivals) {
     const all = await objectsOf(store, work.type, obstacles);
     const objects = all.filter(
-      (object) =>
-        object.metadata.namespace === wanted.metadata.namespace &&
-        isOpenOrder(object) &&
-        !isHeldRepeat(object),
+      (object) => object.metadata.namespace === wanted.metadata.namespace && isOpenOrder(object),
     );
     if (objects.length > 0) candidates.push({ work, objects });
   }
@@ -104,7 +104,11 @@ export async function assertNoConflictingOrder(
   if (application === undefined) return;
   for (const { work, objects } of candidates) {
     const rivals = objects
-      .filter((object) => sameValue(work.worksOn(object, points), application))
+      .filter(
+        (object) =>
+          sameValue(work.worksOn(object, points), application) &&
+          !isHeldRepeat(object, sourceOf(object, points)?.object),
+      )
       .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
     if (rivals.length > 0) obstacles.push({ state: 'unfinished', work, objects: rivals });
   }

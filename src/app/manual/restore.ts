@@ -1,26 +1,24 @@
-import { recoveryAdvice } from '#api/backups/backup-status.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
 import type { Application } from '#api/backups/reference.ts';
-import { BACKUP, JOB_DRIVER_GROUP, RESTORE_JOB } from '#api/backups/resources.ts';
+import { RESTORE_JOB } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import type { Session, StoreRef } from '#app/load/session.ts';
+import type { StoreRef } from '#app/load/session.ts';
 import { load, prepareStore, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
+import type { Ports } from '#app/ports.ts';
 import type { ApplicationRef } from '#app/query/application-ref.ts';
 import { parseApplicationRef } from '#app/query/application-ref.ts';
-import { preferContextNamespace, warnOutsideContext } from '#app/query/context-namespace.ts';
-import { ambiguousName } from '#app/query/object-ref.ts';
+import { warnOutsideContext } from '#app/query/context-namespace.ts';
 import type { UseCaseResult } from '#app/result.ts';
-import { didYouMean, invalidOptions, MinutehandError } from '#app/result.ts';
+import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { shortened } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { findReadyBackup, readRestorePoints } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
 import { checkTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
@@ -80,40 +78,6 @@ function restoreJob(
   };
 }
 
-function findReadyBackup(points: readonly RestorePoint[], name: string, session: Session): RestorePoint {
-  const { namespace } = session.options;
-  const inScope = points.filter(({ key }) => namespace === undefined || key.namespace === namespace);
-  const matches = preferContextNamespace(
-    session,
-    inScope.filter(({ key }) => key.name === name),
-  );
-  const [backup] = matches;
-  if (backup === undefined) {
-    const elsewhere = points.find(({ key }) => key.name === name);
-    const names = inScope.map(({ key }) => key.name);
-    const hint = elsewhere
-      ? `; there is one in namespace ${elsewhere.key.namespace}`
-      : didYouMean(name, names);
-    throw new MinutehandError('NotFound', `no Backup named ${name} was found${hint}`);
-  }
-  if (matches.length > 1) throw ambiguousName(matches, 'Backups');
-  if (backup.phase === 'Ready') return backup;
-  const isRecoverable = backup.phase === '' && backup.strategy.group === JOB_DRIVER_GROUP;
-  const advice = isRecoverable ? `; ${recoveryAdvice(backup.key.namespace, name)}` : '';
-  const phase = backup.phase === '' ? 'no phase yet' : `the phase ${backup.phase}`;
-  throw new MinutehandError(
-    'Rejected',
-    `${name} has ${phase}: only a Backup that is Ready can be restored${advice}`,
-  );
-}
-
-async function readRestorePoints(store: OpenedStore): Promise<readonly RestorePoint[]> {
-  const listing = await store.list(BACKUP);
-  if (listing.state === 'read') return listing.objects.map(({ object }) => restorePointOf(object));
-  const reason = listing.state === 'unreadable' ? `: ${listing.reason}` : '';
-  throw new MinutehandError('Unavailable', `backups could not be read${reason}`);
-}
-
 /** Creates a RestoreJob for a Backup that is Ready. */
 export async function restore(
   ports: Ports,
@@ -131,6 +95,10 @@ export async function restore(
     const points = await readRestorePoints(store);
     const backup = findReadyBackup(points, backupName, session);
     warnOutsideContext(session, backup.key);
+    if (backup.verification?.result === 'Failed')
+      session.notices.push(
+        notice(`${backupName} failed its restore test: ${backup.verification.message}`, 'warning'),
+      );
     const job = restoreJob(backup, await checkTarget(session, backup, target), options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, points);

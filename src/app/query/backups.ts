@@ -1,18 +1,21 @@
 import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#api/backups/provenance.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { BACKUP, PLAN } from '#api/backups/resources.ts';
 import {
   compareRestorePoints,
   type RestorePoint,
   restorePointOf,
   toRestorePointDocument,
 } from '#api/backups/restore-point.ts';
+import { orphanWarning } from '#api/backups/retention.ts';
 import type { StoreRef } from '#app/load/session.ts';
 import { load, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
+import type { OpenedStore, Ports } from '#app/ports.ts';
+import type { Notice, UseCaseResult } from '#app/result.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
+import { typeId } from '#core/model/observed.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ApplicationRef } from './application-ref.ts';
@@ -95,6 +98,20 @@ function applicationsOf(candidates: readonly Candidate[], { group }: Application
   );
 }
 
+/** Ticks do not see these Backups if there are many and their namespace has no Plan left. */
+async function orphanNotices(
+  store: OpenedStore,
+  backups: readonly RestorePoint[],
+): Promise<readonly Notice[]> {
+  const { find } = referentsOf(new Map([[typeId(PLAN), await store.list(PLAN)]]));
+  const orphans = backups.filter(
+    ({ key, plan }) => plan && find(PLAN, key.namespace, plan).state === 'missing',
+  );
+  return [...Map.groupBy(orphans, ({ key, plan }) => `${key.namespace}/${plan}`).values()]
+    .flatMap((group) => orphanWarning(group.map(({ object }) => object)))
+    .map(([{ metadata }, { what, fix }]) => notice(`in ${metadata.namespace}, ${what}; ${fix}`, 'warning'));
+}
+
 /** `application` is `KIND/NAME` or `KIND.GROUP/NAME`; `plan` is the name of a Plan. */
 export type BackupsOptions = CommonOptions & Optional<{ application: string; plan: string }>;
 
@@ -118,7 +135,7 @@ export async function listBackups(
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
   return withSession(
     await load(ports, ref, options),
-    async ({ store, input, now }): Promise<BackupsResult> => {
+    async ({ store, input, now, origin }): Promise<BackupsResult> => {
       const listing = await store.list(BACKUP);
       const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);
       if (listing.state !== 'read') {
@@ -138,7 +155,10 @@ export async function listBackups(
         status: hasGaps || input.failedReads || diagnostics.length > 0 ? 'partial' : 'complete',
         diagnostics,
         // An unreadable Backup may be the one that the filter asks for.
-        notices: hasGaps ? [] : unmatchedFilters(candidates, filter).map((message) => notice(message)),
+        notices: [
+          ...(hasGaps ? [] : unmatchedFilters(candidates, filter).map((message) => notice(message))),
+          ...(origin === 'cluster' ? await orphanNotices(store, backups) : []),
+        ],
         backups,
         now,
         document: () => ({ formatVersion: 1, backups: backups.map(toRestorePointDocument) }),

@@ -26,6 +26,11 @@ import type { ExternalDocument } from '#core/explain/external-document.ts';
 import { toExternalDocument } from '#core/explain/external-document.ts';
 import { toOrderDocument } from '#core/explain/order-document.ts';
 import type { ExternalSchedule } from '#core/forecast/external.ts';
+import {
+  type RestoreEvidence,
+  toVerificationDocument,
+  type VerificationDocument,
+} from '#core/kind/restore-evidence.ts';
 import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -46,7 +51,11 @@ type OrderJson = ReturnType<typeof toOrderDocument>;
 
 export type ExplainDocument =
   | OrderJson
-  | (ReturnType<typeof toExplanationDocument> & { readonly orders?: readonly OrderJson[] })
+  | (ReturnType<typeof toExplanationDocument> & {
+      readonly orders?: readonly OrderJson[];
+      readonly verification?: VerificationDocument;
+      readonly warnings?: readonly string[];
+    })
   | (ObjectDocument &
       Partial<ExternalDocument> & {
         readonly verdict: VerdictDocument;
@@ -60,6 +69,7 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
   /** Set in place of `explanation` for a forecast-only schedule. */
   readonly external?: { readonly schedule: ExternalSchedule; readonly now: Instant };
   readonly orders: readonly PlannedOrder[];
+  readonly evidence?: RestoreEvidence | undefined;
 }
 
 /** Explains the decision for a schedule, or the state of an order. `name` is `KIND/NAME`. */
@@ -129,11 +139,14 @@ function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult 
   explanation = withManualRuns(explanation, entry, tick.observed);
   explanation = withEvents(explanation, entry.schedule.object, tick.observed);
   const orders = ordersOf(entry, tick.reconciliation.works);
+  const evidence = entry.schedule.restoreEvidence?.();
   const document = (): ExplainDocument => ({
     ...toExplanationDocument(explanation),
+    ...(evidence?.verification && { verification: toVerificationDocument(evidence.verification) }),
+    ...(evidence?.warnings.length ? { warnings: evidence.warnings } : {}),
     ...(orders.length === 0 ? {} : { orders: orders.map((order) => toOrderDocument(order, now)) }),
   });
-  return { status, diagnostics, explanation, orders, document };
+  return { status, diagnostics, explanation, orders, evidence, document };
 }
 
 function orderNotFoundMessage(

@@ -182,6 +182,7 @@ export async function observeForHealth(store: Store, kinds: readonly ScheduleKin
   const optional = await observeTypes(
     store,
     used.flatMap(({ healthTypes = [] }) => healthTypes),
+    () => ({ compact: runCompactor() }),
   );
-  return new Map([...first, ...runs, ...[...optional].filter(([, { state }]) => state === 'read')]);
+  return new Map([...first, ...runs, ...optional]);
 }

@@ -9,6 +9,7 @@ import type { ExternalSchedule } from '#core/forecast/external.ts';
 import { evaluateExternal } from '#core/forecast/external.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
+import { keyFindings } from '#core/kind/key-findings.ts';
 import type { BaseKind, Decision, Finding, Opened, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { typesOf } from '#core/kind/types-of.ts';
@@ -168,7 +169,8 @@ export function kindOf<Kind extends BaseKind>(
 /** Points to the key of an unknown field instead of its value. */
 function located(source: SourcedObject, finding: Finding): Diagnostic {
   const diagnostic = diagnosticOf(source, finding);
-  if (finding.code !== 'UnknownField' || source.placeOf === undefined) return diagnostic;
+  const isAboutKey = finding.code === 'UnknownField' || finding.code === 'UnknownKey';
+  if (!isAboutKey || source.placeOf === undefined) return diagnostic;
   return { ...diagnostic, place: keyPlace(source.placeOf, finding.path) };
 }
 
@@ -202,7 +204,11 @@ export function checkObject(source: SourcedObject, context: CheckContext): reado
           ...(externalOf(source, context)?.findings ?? []),
         ]
       : kindFindings(source, kind, context);
-  const found = [...ownMetadataFindings(source, context.registry), ...own];
+  const found = [
+    ...ownMetadataFindings(source, context.registry),
+    ...own,
+    ...keyFindings(source.object, own),
+  ];
   const isSupported = kind !== undefined || concernsDrivers([source], context.drivers);
   const bySchema = isSupported ? context.checkSchema(source.object, found) : [];
   return [...found, ...bySchema].map((finding) => located(source, applyFieldValidation(finding, context)));

@@ -8,6 +8,7 @@ import { defineCommand } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
+import { evidenceSections } from '#render/explain/evidence-text.ts';
 import { explainText } from '#render/explain/explain-text.ts';
 import { externalText } from '#render/explain/external-text.ts';
 import { orderText } from '#render/explain/order-text.ts';
@@ -28,7 +29,8 @@ time, and the next slots. For a BackupJob or RestoreJob, shows its class, strate
 and what it is waiting for. For a managed Job, shows the deciding rule and the next pod. Nothing is
 written.
 
-Without -n, all namespaces are searched. An ambiguous name is an error.
+Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
+Otherwise, a name with several matches is an error.
 
 With -f, add --state to include the status and runs that reconcile recorded. Otherwise a slot that has
 already run can appear to be due.`,
@@ -37,7 +39,10 @@ already run can appear to be due.`,
   run,
 });
 
-function text({ explanation, undecided, external, orders }: ExplainResult, style: TextOptions): string {
+function text(
+  { explanation, undecided, external, orders, evidence }: ExplainResult,
+  style: TextOptions,
+): string {
   if (external !== undefined) return externalText(external.schedule, external.now, style);
   if (undecided !== undefined) {
     const { key, verdict } = undecided;
@@ -45,6 +50,7 @@ function text({ explanation, undecided, external, orders }: ExplainResult, style
     return `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
   }
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
+  if (explanation && evidence) sections.push(...evidenceSections(evidence, explanation.now, style));
   return (explanation ? [explainText(explanation, style), ...sections] : sections).join('\n');
 }
 

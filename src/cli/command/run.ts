@@ -66,16 +66,18 @@ manual run does not use up a slot or count against a budget, and it works for a 
 usual history and retention rules of the kind apply; a Snapshot gets the origin "manual".
 
 If concurrencyPolicy is Forbid or Replace, an unfinished run blocks a manual run and is never replaced.
-An unfinished restore into a Plan's application blocks a manual run of that Plan, but not its scheduled
-runs. --despite-running overrides these checks.
+An unfinished restore into a Plan's application blocks a manual run of that Plan, and holds its
+scheduled runs too. --despite-running overrides these checks for the manual run.
 
 With restorejob, creates a RestoreJob for a Backup that is Ready. The next tick, or another driver's
 controller, executes it and overwrites the target. An unfinished backup or restore of the target blocks
 it. The target must have the kind and namespace of the original application. A missing target is a
 warning, or an error if --target names it on a cluster.
 
-With -f, objects are written to the state directory (default: ./.minutehand). Without -n, all namespaces
-are searched. An ambiguous name is an error.`,
+With -f, objects are written to the state directory (default: ./.minutehand).
+
+Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
+Otherwise, a name with several matches is an error.`,
   flags: FLAGS,
   positional: {
     kind: 'array',

@@ -136,6 +136,17 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, readonly Example[]>> = {
     { about: 'Preview the effect of resuming', line: 'resume cronjob/nightly -n shop --dry-run=client' },
     { about: 'Resume a CronJob', line: 'resume cronjob/nightly -n shop' },
   ],
+  verify: [
+    { about: 'Request a restore test', line: 'verify backup/orders-29932800 -n shop' },
+    {
+      about: 'Fail unless the test passes in time',
+      line: 'verify backup/orders-29932800 -n shop --wait 30m',
+    },
+  ],
+  import: [
+    { about: 'Compare the buckets with the Backups', line: 'import backups --dry-run=client' },
+    { about: 'Rebuild the Backups of one namespace', line: 'import backups -n shop' },
+  ],
   adopt: [
     {
       about: 'Show the field managers of the status',

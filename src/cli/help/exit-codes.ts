@@ -39,6 +39,20 @@ const ADOPT: ExitCodes = {
   ...USAGE,
 };
 
+const VERIFY: ExitCodes = {
+  0: 'the test was requested, and with --wait it passed',
+  1: 'the Backup was not found or cannot be tested, or the request was rejected',
+  3: 'with --wait, the test failed or had no result in time',
+  ...USAGE,
+};
+
+const IMPORT: ExitCodes = {
+  0: 'every artifact has a Backup, and every record has an artifact',
+  1: 'no Plan was found, or no storage could be read',
+  3: 'some artifacts are missing, damaged or were not imported, or some storage could not be read',
+  ...USAGE,
+};
+
 const VALIDATE: ExitCodes = {
   0: 'no errors, and with --strict no warnings',
   1: 'a report could not be written',
@@ -105,6 +119,8 @@ export const EXIT_CODES: Readonly<Record<string, ExitCodes>> = {
   backfill: BACKFILL,
   suspend: SUSPENSION,
   resume: SUSPENSION,
+  verify: VERIFY,
+  import: IMPORT,
   adopt: ADOPT,
   capture: CAPTURE,
   completion: PLAIN,

@@ -1,10 +1,10 @@
 import type { Settings } from '#core/kind/kind.ts';
 import { type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { keyId, keyText } from '#core/object/key.ts';
+import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type ChangeSet, countChanges, deletedBy } from './change-set.ts';
-import { type CheckInput, factsOf } from './check-facts.ts';
+import { type CheckInput, type Facts, factsOf } from './check-facts.ts';
 import { checkLanes } from './check-lanes.ts';
 import { checkOrderChanges } from './check-order.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
@@ -71,6 +71,24 @@ function checkReported({ works, diagnostics }: ChangeSet): Problem[] {
   return unreported.map(({ key }) => problemOf(key, 'an invalid job without an error diagnostic'));
 }
 
+/** One wrong expiry casts doubt on the others, so all of them are held back. */
+function checkExpiries({ works, now }: ChangeSet, facts: Facts): Problem[] {
+  const marking = works.filter(({ changes }) =>
+    changes.some(({ verb, reason }) => verb === 'annotate' && reason === 'Retention'),
+  );
+  const owners = marking.map(({ key }) => keyId(key));
+  return facts.drivers.flatMap(({ id, checkExpiry }) => {
+    const objects = marking
+      .filter(({ driver }) => driver === id)
+      .flatMap(({ key, uid }) => facts.run(key, uid) ?? []);
+    return [...(checkExpiry?.(objects, { ...facts, now }) ?? [])].map(([object, what]) => ({
+      key: keyOf(object),
+      owners,
+      what: `a deletion of ${what}`,
+    }));
+  });
+}
+
 export function toDiagnostic({ key, what }: Problem, why = 'none of the changes are applied'): Diagnostic {
   return {
     code: 'SelfCheckFailed',
@@ -92,7 +110,12 @@ export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[
   for (const one of set.works)
     problems.push(...checkOrderChanges(one, facts).map((what) => problemOf(one.key, what)));
   problems.push(...checkLanes(set, facts, input).map((what): Problem => ({ what })));
-  problems.push(...checkReported(set), ...checkDeleted(set), ...checkDoubles(set));
+  problems.push(
+    ...checkReported(set),
+    ...checkDeleted(set),
+    ...checkDoubles(set),
+    ...checkExpiries(set, facts),
+  );
   return [...problems, ...checkCounts(set, input.settings)];
 }
 

@@ -1,5 +1,5 @@
 import type { ChangeSetDocument } from '#core/change/document.ts';
-import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
@@ -35,7 +35,7 @@ export function readPlan(value: unknown): ReadPlan {
 }
 
 export const LISTS = ['schedules', 'retention', 'works'] as const;
-const TOP = ['graceSeconds', 'diagnostics'] as const;
+const TOP = ['now', 'graceSeconds'] as const;
 
 export type Entries = ReadonlyMap<string, JsonObject>;
 
@@ -87,21 +87,23 @@ function entryText(saved: JsonObject | undefined, current: JsonObject | undefine
 }
 
 const PROSE = new Set(['message', 'note', 'detail', 'actor', 'what', 'why', 'fix']);
-/** Derived records that plans saved by version 0.1.0 lack. They start and delete nothing. */
+/** Status fields that only report results. Plans saved by an earlier version lack them. */
 const RESULTS = ['lastSuccessfulTime', 'lastFailureTime', 'consecutiveFailures'];
-const ARTIFACT_RECORD = 'minutehand.dev/artifact';
+/** The same, for the annotations of a created object. */
+const RECORDS = ['minutehand.dev/artifact', 'minutehand.dev/warnings'];
 
+/** Whether a change, or a whole finished order, starts and deletes nothing. */
 function onlyRecords(value: Json): boolean {
   if (!isObject(value)) return false;
-  const { reason, state, code, changes } = value;
+  const { verb, reason, state, changes } = value;
   if (state === 'finished' && Array.isArray(changes)) return changes.every(onlyRecords);
-  return reason === 'Recorded' || code === 'RestoreUnsupported';
+  return verb === 'event' || (verb === 'annotate' && reason === 'Recorded');
 }
 
-function withoutArtifactRecord(metadata: Json): Json {
+function withoutRecords(metadata: Json): Json {
   if (!isObject(metadata) || !isObject(metadata.annotations)) return metadata;
-  const { [ARTIFACT_RECORD]: _record, ...annotations } = metadata.annotations;
-  return { ...metadata, annotations };
+  const kept = Object.entries(metadata.annotations).filter(([key]) => !RECORDS.includes(key));
+  return { ...metadata, annotations: Object.fromEntries(kept) };
 }
 
 /** Whether a diff entry, or a whole status write, changes nothing but messages. */
@@ -123,40 +125,50 @@ function withoutProse(value: Json): Json {
       .filter(([name, member]) => !RESULTS.includes(name) && !(PROSE.has(name) && typeof member === 'string'))
       .map(([name, member]) => [
         name,
-        name === 'spec' || name === 'metadata' ? withoutArtifactRecord(member) : withoutProse(member),
+        name === 'spec' || name === 'metadata' ? withoutRecords(member) : withoutProse(member),
       ]),
   );
 }
 
-/** Wording also affects the order of diagnostics and the count of status writes. */
-function comparable(document: JsonObject): JsonObject {
-  const { counts: _counts, diagnostics, ...rest } = withoutProse(document) as JsonObject;
-  return {
-    works: [],
-    ...rest,
-    diagnostics: [diagnostics ?? []]
-      .flat()
-      .map((item) => canonicalJson(item))
-      .sort(),
-  };
+/** The fields that are compared. Any other field only informs, so a later version may add it. */
+const ENTRY_FIELDS = ['apiVersion', 'kind', 'namespace', 'name', 'uid', 'resourceVersion', 'state'];
+const VERDICT_FIELDS = ['code', 'slot', 'next'];
+
+function pick(value: Json | undefined, names: readonly string[]): JsonObject {
+  const members = isObject(value) ? Object.entries(value) : [];
+  return Object.fromEntries(members.filter(([name]) => names.includes(name)));
 }
 
-/** Describes how a recomputed plan differs from the saved one, ignoring wording. Empty if they agree. */
-export function planDifferences(savedPlan: JsonObject, currentPlan: JsonObject): readonly string[] {
-  const [saved, current] = [comparable(savedPlan), comparable(currentPlan)];
-  if (sameValue(saved, current)) return [];
+/** Changes are compared whole, because a new field in one may alter the write. */
+function comparableEntries(list: Json = []): Entries {
+  return new Map(
+    [...entriesOf(withoutProse(list))].map(([id, entry]) => [
+      id,
+      {
+        ...pick(entry, [...ENTRY_FIELDS, 'changes']),
+        ...(entry.verdict !== undefined && { verdict: pick(entry.verdict, VERDICT_FIELDS) }),
+      },
+    ]),
+  );
+}
+
+/**
+ * Describes how a recomputed plan differs from the saved one in its objects, decisions and writes. Empty if they
+ * agree. Diagnostics, events, counts and wording are ignored.
+ */
+export function planDifferences(saved: JsonObject, current: JsonObject): readonly string[] {
   const lists = LISTS.flatMap((list) => {
-    const before = entriesOf(saved[list]);
-    const after = entriesOf(current[list]);
+    const before = comparableEntries(saved[list]);
+    const after = comparableEntries(current[list]);
     return [...new Set([...before.keys(), ...after.keys()])].sort(compareText).flatMap((id) => {
       const [one, other] = [before.get(id), after.get(id)];
+      // A later version may list an object only to report on it.
+      if (list !== 'schedules' && one === undefined && sameValue(other?.changes, [])) return [];
       const text = entryText(one, other);
       return text === undefined ? [] : [`${nameOf(one ?? other ?? {})}: ${text}`];
     });
   });
-  const rest = TOP.filter((name) => !sameValue(saved[name], current[name]));
-  const found = lists.length > 0 ? lists : rest.map((name) => `${name} differ`);
-  return found.length > 0 ? found : ['the document as a whole'];
+  return [...lists, ...TOP.flatMap((name) => fieldText(name, saved[name], current[name]))];
 }
 
 const IDENTITY: readonly string[] = ['uid', 'resourceVersion', 'precondition', 'body', 'diff', 'fields'];

@@ -2,6 +2,7 @@ import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule, timingInput } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { ForecastKind, ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
+import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -58,7 +59,11 @@ export function evaluateExternal(
 ): ExternalSchedule {
   const schedule = kind.open(source.object, context);
   const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source, context));
-  const all = [...schedule.findings, ...compiled.flatMap((one) => one.findings)];
+  const all = [
+    ...schedule.findings,
+    ...compiled.flatMap((one) => one.findings),
+    ...keyFindings(source.object),
+  ];
   // Triggers that share a time zone report the same problem.
   const findings = [...new Map(all.map((one) => [`${one.path} ${one.what}`, one])).values()];
   const base = { kind, source, schedule, findings, triggers: [] };

@@ -124,14 +124,18 @@ function diagnose(
 }
 
 /** Earlier successes do not make a schedule healthy if a setting is ignored or its next run cannot succeed. */
-function withMisconfiguration(diagnosis: Diagnosis, { schedule }: Entry): Diagnosis {
-  if (schedule.suspended) return diagnosis;
-  const problem =
+function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
+  const message =
     schedule.findings.find(({ severity }) => severity === 'error')?.what ?? schedule.misconfiguration?.();
+  return message === undefined ? undefined : { reason: 'Misconfigured', message };
+}
+
+/** The first unhealthy diagnosis gives the reason. A doubt only replaces a healthy one. */
+function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
   if (problem === undefined) return diagnosis;
-  return isUnhealthy(STATE_BY_REASON[diagnosis.reason])
-    ? { ...diagnosis, message: `${diagnosis.message}; ${problem}` }
-    : { reason: 'Misconfigured', message: problem };
+  const state = STATE_BY_REASON[diagnosis.reason];
+  if (!isUnhealthy(STATE_BY_REASON[problem.reason])) return state === 'healthy' ? problem : diagnosis;
+  return isUnhealthy(state) ? { ...diagnosis, message: `${diagnosis.message}; ${problem.message}` } : problem;
 }
 
 /** The health of a valid schedule whose runs were read. */
@@ -144,5 +148,7 @@ export function entryHealth(entry: Entry, clock: HealthClock): Diagnosis & RunFa
     ...outcomeFacts(entry),
     activeRun: oldest && { name: oldest.object.metadata.name, since: startOfRun(oldest) },
   };
-  return { ...facts, ...withMisconfiguration(diagnose(entry, facts, active, clock), entry) };
+  const { problem, ...evidence } = entry.schedule.restoreEvidence?.() ?? {};
+  const problems = entry.schedule.suspended ? [] : [misconfiguration(entry), problem];
+  return { ...facts, ...evidence, ...problems.reduce(withProblem, diagnose(entry, facts, active, clock)) };
 }

@@ -1,3 +1,4 @@
+import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -23,7 +24,10 @@ export const STATE_BY_REASON = {
   RunTooLong: 'stuck',
   AnchorInFuture: 'stuck',
   SlotNotStarted: 'overdue',
+  VerificationOverdue: 'overdue',
   RunFailed: 'failing',
+  VerificationFailed: 'failing',
+  NotVerified: 'unknown',
   Unreadable: 'unknown',
   NotRecorded: 'unknown',
   NoOutcome: 'unknown',
@@ -39,7 +43,7 @@ export interface Diagnosis {
   readonly since?: Instant | undefined;
 }
 
-export interface RunFacts {
+export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problem'>> {
   readonly lastSuccess?: Instant | undefined;
   /** A lower bound, because failed runs may have been deleted. */
   readonly consecutiveFailures?: number | undefined;

@@ -1,6 +1,7 @@
 import type { ObjectDocument } from '#core/change/change-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
+import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
@@ -23,6 +24,8 @@ export interface StatusDocument {
     readonly consecutiveFailures: number | null;
     readonly activeRun: { readonly name: string | null; readonly since: string | null } | null;
     readonly next: string | null;
+    readonly verification?: VerificationDocument;
+    readonly warnings?: readonly string[];
   })[];
 }
 
@@ -50,6 +53,8 @@ export function toStatusDocument({ rows, now, complete }: HealthReport): StatusD
       consecutiveFailures: row.consecutiveFailures ?? null,
       activeRun: activeRun ? { name: activeRun.name ?? null, since: formatOrNull(activeRun.since) } : null,
       next: formatOrNull(row.next),
+      ...(row.verification && { verification: toVerificationDocument(row.verification) }),
+      ...(row.warnings?.length ? { warnings: row.warnings } : {}),
     })),
   };
 }

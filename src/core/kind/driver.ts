@@ -259,6 +259,11 @@ export interface Driver {
   readonly creates: readonly ResourceType[];
   /** For the self-check: whether the driver may delete, or remove a finalizer from, the order or one of its parts. */
   readonly mayEnd: (object: KubeObject, order: KubeObject, verb: 'delete' | 'release') => boolean;
+  /** For the self-check: describes each of these objects that retention must not mark for deletion. */
+  readonly checkExpiry?: (
+    expiring: readonly KubeObject[],
+    input: Omit<DriverInput, 'observed'>,
+  ) => ReadonlyMap<KubeObject, string>;
   /** Known field names by `typeId` and parent path. */
   readonly knownFields: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
   /** Validates one object offline. Returns no findings for types that Minutehand does not validate. */

@@ -21,6 +21,7 @@ import type { Pin } from '#core/slot/due-window.ts';
 import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { KindRules } from './kind-rules.ts';
+import type { RestoreEvidence } from './restore-evidence.ts';
 
 /** Settings that apply to the whole tick. */
 export interface Settings {
@@ -198,6 +199,8 @@ export interface Schedule extends ScheduleWithRuns {
   readonly absent: () => readonly Finding[];
   /** Explains why the next run cannot succeed, if the kind's `healthTypes` show that. */
   readonly misconfiguration?: () => string | undefined;
+  /** Set if the kind's backups can be tested by restoring them. */
+  readonly restoreEvidence?: () => RestoreEvidence;
   /** The retention rules for its successful runs. Used for display only. */
   readonly retainedBy: () => readonly RetentionRule[];
   /** Returns a test for whether a run's result is recorded in the status. Only such runs can be pruned. */

@@ -1,6 +1,7 @@
 import type { SourcedObject } from '#core/object/object.ts';
 import { handoverFindings, isHandedOver, openHandedOver } from './handover.ts';
 import { withHeldAnchor } from './held-anchor.ts';
+import { keyFindings } from './key-findings.ts';
 import type { OpenContext, Opened, ScheduleKind } from './kind.ts';
 
 export function openSchedule(
@@ -11,11 +12,13 @@ export function openSchedule(
   const whole = withHeldAnchor(kind.rules, object);
   const full = assumedCreation === true ? { ...context, assumedCreation } : context;
   const opened = isHandedOver(kind, whole) ? openHandedOver(kind, whole, full) : kind.open(whole, full);
+  const reported = opened.state === 'invalid' ? opened.findings : opened.schedule.findings;
   const problems = handoverFindings(kind, object);
-  if (problems.length === 0) return opened;
-  if (opened.state === 'invalid') return { ...opened, findings: [...problems, ...opened.findings] };
+  const keys = keyFindings(object, reported);
+  if (problems.length + keys.length === 0) return opened;
+  const findings = [...problems, ...reported, ...keys];
+  if (opened.state === 'invalid') return { ...opened, findings };
   const { schedule } = opened;
-  const findings = [...problems, ...schedule.findings];
   return problems.some(({ severity }) => severity === 'error')
     ? { state: 'invalid', findings, timing: schedule.timing }
     : { state: 'open', schedule: { ...schedule, findings } };

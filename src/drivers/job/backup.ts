@@ -1,23 +1,19 @@
-import { ARTIFACT_ANNOTATION } from '#api/backups/annotations.ts';
-import type { BackupArtifact } from '#api/backups/backup.ts';
+import { WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
+import { type BackupArtifact, newBackup } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { provenanceOf } from '#api/backups/provenance.ts';
-import { applicationOf } from '#api/backups/reference.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { canonicalJson, isObject } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { formatInstant } from '#core/time/instant.ts';
 import { isLeaving } from './job-state.ts';
 import type { Order } from './order.ts';
 import { failedEnd, rejectedEnd } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { BACKUP_JOB_LABEL, PARAMETER_PREFIX } from './resources.ts';
+import { PARAMETER_PREFIX } from './resources.ts';
 import { BACKUP_REJECTED, startedAt } from './status.ts';
 
 export interface BackupSource {
@@ -26,6 +22,7 @@ export interface BackupSource {
   readonly pinned: PinnedStrategy;
   readonly job: KubeObject;
   readonly artifact: BackupArtifact | undefined;
+  readonly warnings: string;
 }
 
 /** Extracts this driver's parameters from a Backup's `driverMetadata`. */
@@ -34,46 +31,11 @@ export function parametersIn(metadata: Readonly<Record<string, string>>): Record
   return Object.fromEntries(own.map(([key, value]) => [key.slice(PARAMETER_PREFIX.length), value]));
 }
 
-function driverMetadata({ parameters }: PinnedStrategy): JsonObject {
-  const entries = Object.entries(parameters);
-  if (entries.length === 0) return {};
-  return {
-    driverMetadata: Object.fromEntries(entries.map(([key, value]) => [`${PARAMETER_PREFIX}${key}`, value])),
-  };
-}
-
-function statusOf({ artifact }: BackupSource): JsonObject {
-  return { phase: 'Ready', ...(artifact === undefined ? {} : { artifact: artifact as JsonObject }) };
-}
-
-/** The Backup has no owner reference, because it must outlive its BackupJob. */
-function buildBackup(source: BackupSource): KubeObject {
-  const { order, spec, pinned, job } = source;
-  const takenAt = timeOf(readTime(job.status as Json | undefined, 'completionTime')) ?? order.now;
-  const application = applicationOf(spec.applicationRef);
-  const { labels, annotations } = provenanceOf({ plan: spec.planRef?.name, application });
-  return {
-    apiVersion: apiVersionOf(BACKUP),
-    kind: BACKUP.kind,
-    metadata: {
-      name: order.name,
-      ...(order.namespace === '' ? {} : { namespace: order.namespace }),
-      labels: { ...labels, [BACKUP_JOB_LABEL]: order.name },
-      annotations: {
-        ...annotations,
-        [OWNER_UID_ANNOTATION]: order.uid ?? '',
-        [ARTIFACT_ANNOTATION]: canonicalJson(source.artifact ?? {}),
-      },
-    },
-    spec: {
-      applicationRef: spec.applicationRef as JsonObject,
-      ...(spec.planRef === undefined ? {} : { planRef: spec.planRef }),
-      strategyRef: pinned.strategyRef as JsonObject,
-      takenAt: formatInstant(takenAt),
-      ...driverMetadata(pinned),
-    },
-    status: statusOf(source),
-  };
+function buildBackup({ order, spec, pinned, job, artifact, warnings }: BackupSource): KubeObject {
+  const { name, namespace, uid = '' } = order;
+  const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
+  const annotations = { [OWNER_UID_ANNOTATION]: uid, ...(warnings && { [WARNINGS_ANNOTATION]: warnings }) };
+  return newBackup({ ...spec, ...pinned, name, namespace, takenAt, artifact, annotations });
 }
 
 function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {
@@ -138,7 +100,7 @@ export function backupSteps(source: BackupSource): readonly OrderStep[] {
         type: BACKUP,
         key,
         reason: 'StatusChanged',
-        fields: statusOf(source),
+        fields: backup.status as JsonObject,
         before: {},
       },
     },

@@ -1,9 +1,11 @@
-import { backupStatus, isJobBackup, recoveredStatus } from '#api/backups/backup-status.ts';
+import { isJobBackup, recoveredStatus } from '#api/backups/backup-status.ts';
 import { BACKUP_FINALIZERS, carriedFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
 import { isOpenOrder } from '#api/backups/open-restores.ts';
 import { applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_JOB } from '#api/backups/resources.ts';
+import { restorePointOf } from '#api/backups/restore-point.ts';
 import type { DriverInput, OrderFact, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { verificationText } from '#core/kind/restore-evidence.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
@@ -41,16 +43,20 @@ export function restoreRelease(order: Order, input: DriverInput): OrderPlan {
   return orderPlan(order, 'releasing', { detail, steps: releaseSteps(carried) });
 }
 
-function backupFacts(backup: KubeObject): readonly OrderFact[] {
+function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFact[] {
   const { spec } = backup;
   const fields = isObject(spec) ? spec : {};
   const taken = textMember(fields, 'takenAt');
-  const uri = textMember(backupStatus(backup).artifact, 'uri');
+  const { uri, verification, warnings, imported } = restorePointOf(backup);
   return [
     { label: 'application', text: referenceText(applicationOf(looseReference(fields.applicationRef))) },
     { label: 'strategy', text: referenceText(looseReference(fields.strategyRef)) },
     ...(taken === undefined ? [] : [{ label: 'taken', text: taken }]),
     ...(uri === undefined ? [] : [{ label: 'artifact', text: uri }]),
+    ...(imported ? [{ label: 'imported', text: 'retention ignores it until import backups --own' }] : []),
+    ...(warnings ? [{ label: 'warning', text: warnings }] : []),
+    ...(verification ? [{ label: 'restore test', text: verificationText(verification, now) }] : []),
+    ...(verification?.message ? [{ label: 'cause', text: verification.message }] : []),
   ];
 }
 
@@ -59,7 +65,7 @@ export function planBackupRelease(source: SourcedObject, input: DriverInput): Or
   const { object } = source;
   const carried = isLeaving(object) ? carriedFinalizers(object, BACKUP_FINALIZERS) : [];
   const ours = isJobBackup(object);
-  const base = { type: BACKUP, source, events: [], findings: [], facts: backupFacts(object) };
+  const base = { type: BACKUP, source, events: [], findings: [], facts: backupFacts(object, input) };
   if (carried.length > 0 && ours && isManaged(input)) {
     const detail = `removing finalizers ${carried.join(', ')}; the stored data is kept`;
     return { ...base, state: 'releasing', detail, steps: releaseSteps(carried) };

@@ -2,27 +2,32 @@ import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/bac
 import { KNOWN_FIELDS } from '#api/backups/known-fields.ts';
 import { backupNameOf, isOpenOrder } from '#api/backups/open-restores.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
+import { verificationOf } from '#api/backups/verification.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { podsOf } from './artifact.ts';
 import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
+import { type BackupGroup, groupBackups } from './backup-groups.ts';
 import { lookAtBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
-import { cleanupsOf, decideDeletions, type PlanCleanup } from './cleanup/deletion.ts';
+import { cleanupsOf, decideDeletions } from './cleanup/deletion.ts';
 import { finishedRestore, surplusRestores } from './cleanup/restore-history.ts';
+import { checkExpiry } from './cleanup/self-check.ts';
+import { retentionWarnings } from './cleanup/warnings.ts';
 import { planBackupRelease } from './finalizers.ts';
 import { followObject } from './follow.ts';
 import { isLeaving } from './job-state.ts';
 import type { Look } from './look.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
 import { plansOf } from './plans.ts';
+import { podsOf } from './pod-reports.ts';
 import { withRecord } from './recovery/record.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { lookAtRestoreJob } from './restore-order.ts';
+import { decideTest, hintedBackup, readsOfTest, restoreTestsOf } from './restore-test.ts';
 import { planRunning, wantsPods } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
@@ -61,12 +66,15 @@ function openIn(observed: Observed): readonly string[] {
 function needsWork(backup: KubeObject): boolean {
   return (
     isJobBackup(backup) &&
-    (isLeaving(backup) || isMarkedDeleting(backup) || recoveredStatus(backup) !== undefined)
+    (isLeaving(backup) ||
+      isMarkedDeleting(backup) ||
+      recoveredStatus(backup) !== undefined ||
+      verificationOf(backup).verifyingSince !== undefined)
   );
 }
 
-function cleanupsIn(input: DriverInput): readonly PlanCleanup[] {
-  return cleanupsOf(
+function groupsIn(input: DriverInput): readonly BackupGroup[] {
+  return groupBackups(
     objectsOf(input.observed, BACKUP).map(({ object }) => object),
     input,
   );
@@ -74,11 +82,14 @@ function cleanupsIn(input: DriverInput): readonly PlanCleanup[] {
 
 function wants(input: DriverInput): Wants {
   const looks = looksOf(input);
-  const cleanups = cleanupsIn(input);
+  const groups = groupsIn(input);
+  const cleanups = cleanupsOf(groups, input);
+  const tests = groups.flatMap((group) => restoreTestsOf(group, input));
   return {
-    templates: cleanups.length > 0 || looks.some(({ at }) => at === 'start'),
+    templates: cleanups.length + tests.length > 0 || looks.some(({ at }) => at === 'start'),
     objects: looks.flatMap((look) => (look.at === 'start' ? [applicationReference(look.start)] : [])),
     labelled: [
+      ...tests.flatMap(readsOfTest),
       ...(cleanups.length > 0 ? [ALL_STRATEGIES] : []),
       ...cleanups.flatMap(({ marked }) => marked.map((one) => artifactJobsOf(one, 'delete'))),
       ...looks.flatMap((look) =>
@@ -117,14 +128,23 @@ function works(input: OrderInput): readonly OrderPlan[] {
       ? finishedRestore(order, work, surplus.has(order.object), input)
       : withRecord(order, work, input);
   });
-  const deletions = decideDeletions(cleanupsIn(input), input);
-  return [
-    ...orders,
-    ...objectsOf(input.observed, BACKUP).map((source) => ({
-      ...planBackupRelease(source, input),
-      ...deletions.get(source.object),
-    })),
-  ];
+  return [...orders, ...planBackups(input)];
+}
+
+function planBackups(input: OrderInput): readonly OrderPlan[] {
+  const groups = groupsIn(input);
+  const decisions = new Map([
+    ...decideDeletions(cleanupsOf(groups, input), input),
+    ...groups
+      .flatMap((group) => restoreTestsOf(group, input))
+      .map((test) => [test.backup, decideTest(test, input)] as const),
+  ]);
+  const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
+  return objectsOf(input.observed, BACKUP).map((source) => {
+    const work = { ...planBackupRelease(source, input), ...decisions.get(source.object) };
+    const warning = warnings.get(source.object);
+    return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
+  });
 }
 
 function mayDelete(object: KubeObject, order: KubeObject): boolean {
@@ -143,11 +163,15 @@ export const JOB_DRIVER: Driver = {
   types: [BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB],
   beside: [JOB],
   archives: [{ type: BACKUP, sweptWith: [PLAN, RESTORE_JOB], needsWork }],
-  lookups,
+  lookups: (observed) => [
+    ...lookups(observed),
+    ...objectsOf(observed, PLAN).flatMap(({ object }) => hintedBackup(object)),
+  ],
   openIn,
   schedulesOf: plansOf,
   creates: [JOB, BACKUP],
   mayEnd: (object, order, verb) => (verb === 'release' ? isLeaving(object) : mayDelete(object, order)),
+  checkExpiry,
   knownFields: {
     ...KNOWN_FIELDS,
     [typeId(JOB_BACKUP_STRATEGY)]: {

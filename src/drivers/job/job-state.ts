@@ -1,7 +1,10 @@
 import { JOB } from '#api/resources.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
+import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import type { Instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
 import { type Pinned, readPinned } from './pinned.ts';
 
@@ -24,4 +27,10 @@ export function findJob({ uid, namespace, jobName }: Order, { referents }: Drive
   const { object: job } = found;
   if (isControlledBy(job, uid)) return { state: 'own', job, pinned: readPinned(job) };
   return { state: isLeaving(job) ? 'leaving' : 'taken', job };
+}
+
+/** Returns the time at which a finished Job ended, if its status has one. */
+export function jobEnd({ status }: KubeObject, type: 'Complete' | 'Failed'): Instant | undefined {
+  const completion = type === 'Complete' ? timeOf(readTime(status, 'completionTime')) : undefined;
+  return completion ?? timeOf(readTime(conditionOf(status, type), 'lastTransitionTime'));
 }

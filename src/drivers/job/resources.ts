@@ -1,15 +1,17 @@
 import { JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 
-export { BACKUP_JOB_LABEL, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+export {
+  BACKUP_JOB_LABEL,
+  JOB_BACKUP_STRATEGY,
+  JOB_DRIVER_GROUP,
+  PARAMETER_PREFIX,
+} from '#api/backups/resources.ts';
 
 /** The driver's name in the configuration. */
 export const DRIVER_ID = 'job-driver';
 
 export const MODE_LABEL = `${JOB_DRIVER_GROUP}/mode`;
 export const RESTORE_JOB_LABEL = `${JOB_DRIVER_GROUP}/restorejob`;
-
-/** Prefix of parameter keys in a Backup's `driverMetadata`. */
-export const PARAMETER_PREFIX = `${JOB_DRIVER_GROUP}/parameter/`;
 
 /** Set on pods by the Job controller. */
 export const POD_JOB_LABEL = 'batch.kubernetes.io/job-name';

@@ -1,19 +1,17 @@
-import type { BackupArtifact } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase, oddJobPart } from '#api/job-phase.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
-import { conditionOf, isConditionTrue } from '#core/object/condition.ts';
+import { isObject } from '#core/object/canonical.ts';
+import { isConditionTrue } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { readTime, timeOf } from '#core/object/time-field.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { artifactOf, podsOf } from './artifact.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { backupSteps, stateOfBackup, takenFinding, takenMessage } from './backup.ts';
-import { isLeaving } from './job-state.ts';
+import { isLeaving, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
+import { artifactOf, failureOf, podsOf, warningsOf, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -36,22 +34,6 @@ export interface Running {
 
 function statusOfJob({ status }: KubeObject): JsonObject {
   return isObject(status) ? status : {};
-}
-
-/** Returns the end time in the Job's status, or now. */
-function endOf({ job, order }: Running, type: 'Complete' | 'Failed'): Instant {
-  const status = statusOfJob(job);
-  const completion = type === 'Complete' ? timeOf(readTime(status, 'completionTime')) : undefined;
-  return completion ?? timeOf(readTime(conditionOf(status, type), 'lastTransitionTime')) ?? order.now;
-}
-
-/** Returns the reason and message of the Job's Failed condition. */
-function failureOf(job: KubeObject): string {
-  const condition = conditionOf(statusOfJob(job), 'Failed');
-  const reason = textMember(condition, 'reason') ?? '';
-  const message = textMember(condition, 'message') ?? '';
-  const told = [reason, message].filter((part) => part !== '').join(': ');
-  return told === '' ? `Job ${job.metadata.name} failed` : told;
 }
 
 function jobFact({ job }: Running, text: string): OrderFact {
@@ -104,14 +86,16 @@ interface Done {
   readonly message: string;
   /** The name of the Backup. */
   readonly backup?: string;
+  readonly warnings?: string;
 }
 
-function succeeded(running: Running, { steps, message, backup }: Done): OrderPlan {
+function succeeded(running: Running, { steps, backup, warnings, ...done }: Done): OrderPlan {
+  const message = warnings ? `${done.message}; warning: ${warnings}` : done.message;
   const { order, facts } = running;
   const status = statusOf(order, {
     phase: 'Succeeded',
     startedAt: startedAt(order) ?? order.now,
-    completedAt: endOf(running, 'Complete'),
+    completedAt: jobEnd(running.job, 'Complete') ?? order.now,
     ...(backup === undefined ? {} : { backup }),
     condition: { status: 'True', reason: order.sort.completed, message },
   });
@@ -120,29 +104,28 @@ function succeeded(running: Running, { steps, message, backup }: Done): OrderPla
     detail: message,
     facts: [...facts, jobFact(running, 'complete')],
     steps: [...steps, ...statusSteps(order, status)],
+    findings: warnings
+      ? [{ code: 'BackupWarning', severity: 'warning', path: ['metadata', 'name'], what: warnings }]
+      : [],
     events: [eventOf(order, 'Normal', order.sort.completed, message)],
   });
 }
 
-/** Pods are needed for their termination message if there is an artifact that no Backup records yet. */
-export function wantsPods(running: Running, { referents }: DriverInput): boolean {
-  const { order, job, pinned, backup } = running;
-  if (backup === undefined || pinned.artifact === undefined || jobPhase(job) !== 'succeeded') return false;
+/** Pods are needed for their termination messages, unless a Backup has recorded those. */
+export function wantsPods({ order, job, pinned, backup }: Running, { referents }: DriverInput): boolean {
+  if (jobPhase(job) !== 'succeeded') return jobPhase(job) === 'failed';
+  if (backup === undefined) return true;
+  if (pinned.artifact === undefined) return false;
   const found = referents.find(BACKUP, order.namespace, order.name);
   if (found.state === 'unreadable') return false;
   const state = stateOfBackup(found.state === 'found' ? found.object : undefined, order);
   return state === 'missing' || state === 'withoutStatus';
 }
 
-type Artifact =
-  | { readonly ok: true; readonly artifact: BackupArtifact | undefined }
-  | { readonly ok: false; readonly reason: string };
-
-function readArtifact({ order, pinned, job }: Running, { live }: OrderInput): Artifact {
-  if (pinned.artifact === undefined) return { ok: true, artifact: undefined };
+/** A result does not wait for pods that would only explain it. */
+function knownPods({ order }: Running, { live }: OrderInput): readonly KubeObject[] {
   const pods = live.labelled(podsOf(order));
-  if (pods.state === 'unreadable') return { ok: false, reason: `pods: ${pods.reason}` };
-  return { ok: true, artifact: artifactOf(pinned.artifact.uri, pods.objects, job) };
+  return pods.state === 'read' ? pods.objects : [];
 }
 
 /** Creates the Backup before the BackupJob's status references it. */
@@ -167,12 +150,24 @@ function completeBackup(running: Running, spec: BackupJobSpec, input: OrderInput
       });
     case 'missing':
     case 'withoutStatus': {
-      const read = readArtifact(running, input);
-      if (!read.ok) return planUnreadable(order, read.reason, facts);
-      const steps = backupSteps({ order, spec, pinned, job, artifact: read.artifact });
-      return succeeded(running, { steps, message, backup: name });
+      const read = input.live.labelled(podsOf(order));
+      if (pinned.artifact && read.state !== 'read')
+        return planUnreadable(order, `pods: ${read.reason}`, facts);
+      const pods = knownPods(running, input);
+      const artifact = pinned.artifact && artifactOf(pinned.artifact.uri, pods, job);
+      const warnings = warningsOf(pods, job);
+      const steps = backupSteps({ order, spec, pinned, job, artifact, warnings });
+      return succeeded(running, { steps, message, warnings, backup: name });
     }
   }
+}
+
+function failureText(running: Running, input: OrderInput): string {
+  const pods = knownPods(running, input);
+  const text = failureOf(pods, running.job);
+  return running.backup === undefined && wasInterrupted(pods, running.job)
+    ? `${text}; the restore was interrupted, so the target may have been changed`
+    : text;
 }
 
 export function planRunning(running: Running, input: OrderInput): OrderPlan {
@@ -180,10 +175,14 @@ export function planRunning(running: Running, input: OrderInput): OrderPlan {
   switch (jobPhase(job)) {
     case 'succeeded':
       if (backup !== undefined) return completeBackup(running, backup, input);
-      return succeeded(running, { steps: [], message: `Job ${job.metadata.name} is complete` });
+      return succeeded(running, {
+        steps: [],
+        message: `Job ${job.metadata.name} is complete`,
+        warnings: warningsOf(knownPods(running, input), job),
+      });
     case 'failed':
-      return planFailure(order, failureOf(job), {
-        at: endOf(running, 'Failed'),
+      return planFailure(order, failureText(running, input), {
+        at: jobEnd(job, 'Failed') ?? order.now,
         facts: [...facts, jobFact(running, 'failed')],
       });
     case 'unknown':

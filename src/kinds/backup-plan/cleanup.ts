@@ -1,10 +1,11 @@
-import { RECORD_ANNOTATION } from '#api/backups/annotations.ts';
+import { RECORD_ANNOTATION, VERIFICATION_ANNOTATION } from '#api/backups/annotations.ts';
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
 import { strategyRefOf } from '#api/backups/backup-status.ts';
-import type { PlanSettings } from '#api/backups/plan-settings.ts';
+import { backupsIn, readyBackups } from '#api/backups/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
 import { applicationOf } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#api/backups/resources.ts';
-import { expiredBackups, planNameOf } from '#api/backups/retention.ts';
+import { expiredBackups } from '#api/backups/retention.ts';
 import type { OpenContext, RetentionForecast } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -66,21 +67,26 @@ export function forecastRetention(
     'strategyRef' in resolved
       ? (resolved.strategyRef as JsonObject)
       : { apiGroup: JOB_BACKUP_STRATEGY.group };
+  const existing = backupsIn(referents, namespace)?.byPlan.get(name) ?? [];
+  // The forecast assumes that the size stays the same and that scheduled tests pass.
+  const sizeBytes = readyBackups(existing, context.now)[0]?.sizeBytes ?? null;
+  const { verify } = planSettings(plan, context.settings);
+  const passed = (at: string): Record<string, string> => ({
+    [VERIFICATION_ANNOTATION]: JSON.stringify({ result: 'Passed', requestedAt: at, completedAt: at }),
+  });
   const future = successes.map(
     (at, index): KubeObject => ({
       apiVersion: apiVersionOf(BACKUP),
       kind: BACKUP.kind,
-      metadata: { name: `#${index}`, namespace },
+      metadata: { name: `#${index}`, namespace, ...(verify && { annotations: passed(formatInstant(at)) }) },
       spec: { planRef: { name }, applicationRef, strategyRef, takenAt: formatInstant(at) },
-      status: { phase: 'Ready' },
+      status: { phase: 'Ready', artifact: { sizeBytes } },
     }),
   );
   const now = successes.at(-1) ?? context.now;
   const expired = new Set(
     expiredBackups(plan, { ...context, now }, future).filter((one) => canDelete(one, referents)),
   );
-  const listed = referents.inNamespace(BACKUP, namespace);
-  const existing = listed.state === 'read' ? listed.objects.filter((one) => planNameOf(one) === name) : [];
   return {
     kept: existing.length + future.length - expired.size,
     deleted: expired.size,

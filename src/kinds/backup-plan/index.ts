@@ -3,7 +3,7 @@ import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts'
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
 import { APPLICATION_GROUP, applicationOf, TypedReference } from '#api/backups/reference.ts';
-import { BACKUP_CLASS, BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { zodFindings } from '#api/zod-findings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
@@ -20,6 +20,7 @@ import { buildRun, runName } from './build.ts';
 import { forecastRetention, historyOf, prunableTest } from './cleanup.ts';
 import { lifecycle } from './lifecycle.ts';
 import { phaseOf, readRun } from './observe.ts';
+import { restoreEvidence } from './restore-evidence.ts';
 import { RESULT_ANNOTATIONS, recordedResults } from './results.ts';
 import { PlanSchedule, PlanSpec } from './schema.ts';
 import { moveAnchor, STATUS_FIELDS, settlePlan } from './status.ts';
@@ -129,6 +130,7 @@ function scheduleOf(
       }),
     ],
     misconfiguration: () => classProblem(spec, referents),
+    restoreEvidence: () => restoreEvidence(object, own, context),
     readRun: (run) => readRun(run, object),
     judged: () => (historyOf(own).length === 0 ? () => true : prunableTest(referents, namespace)),
     isRunName: (run, slot) => run === runName(name, slot),
@@ -186,7 +188,7 @@ export const backupPlan: ScheduleKind = {
   },
   suspension: { field: undefined, annotation: SUSPEND_ANNOTATION },
   referents: [],
-  healthTypes: [BACKUP_CLASS],
+  healthTypes: [BACKUP_CLASS, BACKUP],
   isSameTarget: () => true,
   mayPrune: () => false,
   runKeys: controllerKeys,

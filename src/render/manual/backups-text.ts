@@ -1,3 +1,4 @@
+import { type Verification, verificationText } from '#core/kind/restore-evidence.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -15,6 +16,9 @@ export interface BackupRow {
   readonly phase: string;
   readonly uri: string | undefined;
   readonly sizeBytes: number | undefined;
+  readonly imported?: boolean;
+  readonly verification?: Verification | undefined;
+  readonly verifyingSince?: Instant | undefined;
 }
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
@@ -27,6 +31,11 @@ function sizeText(bytes: number | undefined): string {
   return `${power === 0 ? value : value.toFixed(1)} ${UNITS[power] ?? ''}`;
 }
 
+function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
+  if (verifyingSince !== undefined) return 'in progress';
+  return verification === undefined ? '-' : verificationText(verification, now);
+}
+
 function cells(backup: BackupRow, now: Instant): readonly string[] {
   const { key, application, plan, takenAt, phase, uri, sizeBytes } = backup;
   return [
@@ -36,8 +45,9 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
     plan ?? '-',
     takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
     takenAt === undefined ? '?' : distanceText(takenAt - now),
-    phase === '' ? '-' : phase,
+    (phase || '-') + (backup.imported ? ',Imported' : ''),
     sizeText(sizeBytes),
+    testText(backup, now),
     uri ?? '-',
   ].map(escapeText);
 }
@@ -46,7 +56,18 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
 export function backupsText(backups: readonly BackupRow[], now: Instant, { palette }: TextOptions): string {
   if (backups.length === 0) return 'No backups were found.\n';
   const [head = '', ...lines] = table(
-    ['NAMESPACE', 'NAME', 'APPLICATION', 'PLAN', 'TAKEN (UTC)', 'AGE', 'PHASE', 'SIZE', 'ARTIFACT'],
+    [
+      'NAMESPACE',
+      'NAME',
+      'APPLICATION',
+      'PLAN',
+      'TAKEN (UTC)',
+      'AGE',
+      'PHASE',
+      'SIZE',
+      'RESTORE TEST',
+      'ARTIFACT',
+    ],
     backups.map((backup) => cells(backup, now)),
   );
   return `${[palette.faint(head), ...lines].join('\n')}\n`;

@@ -86,4 +86,22 @@ export const HEALTH_METRICS = {
     SCHEDULE_LABELS,
     'Failed runs since the last success.',
   ),
+  verified: metric(
+    'health.verification_passed',
+    '{test}',
+    SCHEDULE_LABELS,
+    '1 if the last restore test passed, 0 if it failed.',
+  ),
+  verifiedAt: metric(
+    'health.verification_timestamp',
+    's',
+    SCHEDULE_LABELS,
+    'Unix time of the last restore test.',
+  ),
+  restoreDuration: metric(
+    'health.verification_restore_duration',
+    's',
+    SCHEDULE_LABELS,
+    'Duration of the restore in the last restore test.',
+  ),
 } as const;

@@ -100,6 +100,12 @@ function healthFamilies(rows: readonly ScheduleHealth[]): readonly MetricFamily[
     family(HEALTH_METRICS.state, () => 1),
     family(HEALTH_METRICS.lastSuccess, (row) => row.lastSuccess),
     family(HEALTH_METRICS.failures, (row) => row.consecutiveFailures),
+    family(
+      HEALTH_METRICS.verified,
+      ({ verification }) => verification && Number(verification.result === 'Passed'),
+    ),
+    family(HEALTH_METRICS.verifiedAt, (row) => row.verification?.completedAt),
+    family(HEALTH_METRICS.restoreDuration, (row) => row.verification?.restoreSeconds),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { HealthState, ScheduleHealth } from '#core/health/health.ts';
 import { countHealth, isUnhealthy } from '#core/health/health.ts';
 import type { HealthReport } from '#core/health/status-document.ts';
+import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -35,7 +36,12 @@ export const HEALTH_COLUMNS = [
 
 /** The cells are safe for a terminal. Markup needs its own escaping. */
 export function healthCells(row: ScheduleHealth, now: Instant): readonly string[] {
-  const { lastSuccess, activeRun, next } = row;
+  const { lastSuccess, activeRun, next, verification, warnings = [] } = row;
+  const remarks = [
+    ...(row.state === 'healthy' ? [] : [row.message]),
+    ...warnings.map((one) => `warning: ${one}`),
+    ...(verification?.result === 'Passed' ? [`restore test ${verificationText(verification, now)}`] : []),
+  ];
   const minute = (at: Instant): string => formatInstant(at).slice(0, 16).replace('T', ' ');
   const activeFor = activeRun?.since === undefined ? 'yes' : spanText(now - activeRun.since);
   return [
@@ -45,7 +51,7 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
     String(row.consecutiveFailures ?? '-'),
     activeRun === undefined ? '-' : activeFor,
     next === undefined ? '-' : distanceText(next - now),
-    row.state === 'healthy' ? '' : maskedText(row.message),
+    maskedText(remarks.join('; ')),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { keyOf } from '#core/object/key.ts';
 import { backupClass } from './support/given.ts';
 import { Site, statusField } from './support/site.ts';
 
@@ -154,3 +155,29 @@ test("warns when a backup starts on a cluster with Cozystack's strategies", asyn
   await site.tick();
   expect((await site.tick())?.changeSet.diagnostics).toMatchObject([{ code: 'RestoreUnsupported' }]);
 });
+
+test.each([
+  ['an import', { 'minutehand.dev/imported': '2026-01-03T00:00:00Z' }],
+  ['a written record', {}],
+  ['an export', { 'minutehand.dev/owner-uid': 'old' }],
+])(
+  'a RestoreJob that is older than its Backup from %s waits for confirmation',
+  async (_name, annotations) => {
+    const site = await new Site().days(2);
+    const backup = site.first('Backup');
+    site.store.remove(keyOf(backup));
+    site.restore('from-git', nameOf(backup));
+    await site.settle();
+    site.put({ ...backup, metadata: { ...backup.metadata, annotations } });
+    await site.days(1);
+    const held = site.first('RestoreJob');
+    expect([statusField(held, 'conditions', 0, 'reason'), site.restored, site.bucket.size]).toEqual([
+      'RestorePredatesBackup',
+      [],
+      3,
+    ]);
+    site.annotate(held, { 'confirm-restore': held.metadata.uid ?? '' });
+    await site.settle();
+    expect(site.restored).toEqual(['from-git-restore']);
+  },
+);

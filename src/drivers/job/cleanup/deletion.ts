@@ -1,16 +1,14 @@
 import { DELETING_ANNOTATION } from '#api/backups/annotations.ts';
-import { isJobBackup, isMarkedDeleting } from '#api/backups/backup-status.ts';
-import { planSettings } from '#api/backups/plan-settings.ts';
-import { BACKUP, PLAN } from '#api/backups/resources.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
-import { backupsInUse, expiredBackups, isPinnedBackup, planNameOf } from '#api/backups/retention.ts';
+import { isMarkedDeleting } from '#api/backups/backup-status.ts';
+import type { PlanSettings } from '#api/backups/plan-settings.ts';
+import { BACKUP } from '#api/backups/resources.ts';
+import { backupsInUse, expiredBackups, isPinnedBackup } from '#api/backups/retention.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { DriverInput, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { preconditionOf } from '#core/model/change.ts';
-import { conditionOf } from '#core/object/condition.ts';
-import { compareText, keyOf } from '#core/object/key.ts';
+import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -21,8 +19,8 @@ import {
   buildArtifactJob,
   createJobStep,
 } from '#drivers/job/artifact-job.ts';
-import { isManaged } from '#drivers/job/finalizers.ts';
-import { isLeaving } from '#drivers/job/job-state.ts';
+import type { BackupGroup } from '#drivers/job/backup-groups.ts';
+import { isLeaving, jobEnd } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
 
 /** Seconds for which a failed delete Job and its logs are kept. */
@@ -37,27 +35,18 @@ export interface PlanCleanup {
   readonly marked: readonly KubeObject[];
   readonly expired: readonly KubeObject[];
   readonly limit: number;
-  readonly isSuspended: boolean;
+  readonly settings: PlanSettings;
 }
 
-/** Groups the Backups that are expired or being deleted by Plan. */
-export function cleanupsOf(backups: readonly KubeObject[], input: DriverInput): readonly PlanCleanup[] {
-  if (!isManaged(input)) return [];
-  const own = backups.filter((one) => isJobBackup(one) && !isLeaving(one));
-  const groups = Map.groupBy(own, (one) => `${one.metadata.namespace ?? ''}/${planNameOf(one) ?? ''}`);
-  return [...groups]
-    .sort(([a], [b]) => compareText(a, b))
-    .flatMap(([id, group]) => {
-      const [namespace = '', name = ''] = id.split('/');
-      const found = input.referents.find(PLAN, namespace, name);
-      const plan = found.state === 'found' ? found.object : undefined;
-      const expired = plan === undefined ? [] : expiredBackups(plan, input);
-      const marked = group.filter(isMarkedDeleting);
-      if (expired.length + marked.length === 0) return [];
-      const recent = group.filter((one) => (restorePointOf(one).takenAt ?? 0) > input.now - RECENT);
-      const isSuspended = planSettings(plan, input.settings).suspend === 'true';
-      return [{ marked, expired, limit: MIN_DELETIONS + recent.length, isSuspended }];
-    });
+/** Selects the Backups that are expired or being deleted. */
+export function cleanupsOf(groups: readonly BackupGroup[], input: DriverInput): readonly PlanCleanup[] {
+  return groups.flatMap(({ backups, plan, settings }) => {
+    const expired = plan === undefined ? [] : expiredBackups(plan, input);
+    const marked = backups.filter(isMarkedDeleting);
+    if (expired.length + marked.length === 0) return [];
+    const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
+    return [{ marked, expired, limit: MIN_DELETIONS + recent.length, settings }];
+  });
 }
 
 function deleteEvent(type: EventDraft['type'], reason: string, note: string): EventDraft {
@@ -117,7 +106,7 @@ function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): De
   if (phase !== 'failed')
     return { state: 'deleting', reason: 'DeleteStarted', detail: `Job ${name} is running` };
   const failure = blocked(`Job ${name} failed and is retried after an hour`);
-  const failedAt = timeOf(readTime(conditionOf(job.status, 'Failed'), 'lastTransitionTime')) ?? 0;
+  const failedAt = jobEnd(job, 'Failed') ?? 0;
   if (now < failedAt + RETRY_AFTER || isLeaving(job)) return failure;
   const change = {
     verb: 'delete',
@@ -129,7 +118,7 @@ function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): De
   return { ...failure, steps: [{ verb: 'remove', batch: 0, change, isStill: () => true }] };
 }
 
-function continueDeletion(backup: KubeObject, isSuspended: boolean, input: OrderInput): Deletion {
+function continueDeletion(backup: KubeObject, settings: PlanSettings, input: OrderInput): Deletion {
   const { uid, name, namespace = '' } = backup.metadata;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'delete'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
@@ -139,7 +128,8 @@ function continueDeletion(backup: KubeObject, isSuspended: boolean, input: Order
     return blocked(
       `it was pinned after its deletion began; if its data is intact, remove the annotation ${DELETING_ANNOTATION}`,
     );
-  if (isSuspended) return { state: 'deleting', detail: 'its Plan is suspended' };
+  if (settings.findings.length > 0) return blocked('its Plan has an invalid or unknown setting');
+  if (settings.suspend === 'true') return { state: 'deleting', detail: 'its Plan is suspended' };
   if (backupsInUse(input.referents, namespace)?.has(name) !== false)
     return blocked('an unfinished RestoreJob or BackupJob may be using it');
   return startDeletion(backup, input);
@@ -169,8 +159,8 @@ export function decideDeletions(
 ): ReadonlyMap<KubeObject, Deletion> {
   const deletions = new Map<KubeObject, Deletion>();
   let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
-  for (const { marked, expired, limit, isSuspended } of cleanups) {
-    for (const backup of marked) deletions.set(backup, continueDeletion(backup, isSuspended, input));
+  for (const { marked, expired, limit, settings } of cleanups) {
+    for (const backup of marked) deletions.set(backup, continueDeletion(backup, settings, input));
     const active = marked.filter((one) => deletions.get(one)?.reason !== 'DeleteCompleted').length;
     for (const [backup, deletion] of startDeletions(expired, Math.min(budget, limit - active), input)) {
       deletions.set(backup, deletion);

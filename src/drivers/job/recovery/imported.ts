@@ -1,10 +1,16 @@
 import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#api/backups/annotations.ts';
 import { isJobBackup } from '#api/backups/backup-status.ts';
-import { ALREADY_REQUESTED, isConfirmed } from '#api/backups/open-restores.ts';
+import {
+  ALREADY_REQUESTED,
+  IN_DOUBT,
+  isConfirmed,
+  PREDATES_BACKUP,
+  predatesImport,
+} from '#api/backups/open-restores.ts';
 import { orderPhase } from '#api/backups/order-phase.ts';
+import { planNameOf } from '#api/backups/plan-backups.ts';
 import { BACKUP, PLAN } from '#api/backups/resources.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
-import { planNameOf } from '#api/backups/retention.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { LAST_APPLIED_ANNOTATION, OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
@@ -16,7 +22,6 @@ import { readyReason, statusOf, statusSteps } from '#drivers/job/status.ts';
 import { type OrderRecord, recordOf, sourceBackup } from './record.ts';
 
 const VELERO_LABEL = 'velero.io/restore-name';
-const IN_DOUBT = 'RestoreInDoubt';
 
 /** Returns the record if it predates an import: the uid has changed or the status is gone. */
 function importedRecord({ object, uid }: Order): OrderRecord | undefined {
@@ -103,6 +108,8 @@ function doubtOf(order: Order, input: DriverInput): readonly [reason: string, wh
     readyReason(order) === ALREADY_REQUESTED
   )
     return [ALREADY_REQUESTED, 'an earlier RestoreJob with this name has already used the Backup'];
+  if (predatesImport(object, backup) || readyReason(order) === PREDATES_BACKUP)
+    return [PREDATES_BACKUP, 'the RestoreJob is older than its imported Backup and may be left over in Git'];
   return undefined;
 }
 

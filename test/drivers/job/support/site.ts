@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Reading } from '#app/tick/tick.ts';
+import { assessHealth } from '#core/health/assess.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -8,7 +9,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { FAULTS } from '#test/properties/support/crash-at-write.ts';
 import { Crash, faultyStore } from '#test/properties/support/faulty-store.ts';
-import { runTick, SETTINGS, type Tick } from '#test/properties/support/tick.ts';
+import { read, runTick, SETTINGS, type Tick } from '#test/properties/support/tick.ts';
 import { backupClass, GROUP, restoreJob, strategy } from './given.ts';
 
 /** 2026-01-01T00:30:00Z, a Thursday. */
@@ -34,6 +35,8 @@ export class Site {
   readonly bucket = new Set<string>();
   /** The names of the restore Jobs that ran. */
   readonly restored: string[] = [];
+  /** The artifact of each test that passed. */
+  readonly verified: string[] = [];
   writes = 0;
   fault: { write: number; kind: string } | undefined;
   #uids = 0;
@@ -48,6 +51,7 @@ export class Site {
         template: pod(uri),
         restoreTemplate: stored,
         deleteTemplate: stored,
+        verifyTemplate: stored,
         ...strategySpec,
       }),
     );
@@ -146,7 +150,10 @@ export class Site {
 
   #write(mode: string, uri: string): void {
     if (mode === 'backup') this.bucket.add(uri);
-    else {
+    else if (mode === 'verify') {
+      assert(this.bucket.has(uri), `${uri} was deleted before its test`);
+      this.verified.push(uri);
+    } else {
       assert.notEqual(uri, this.all('Backup').map(nameOf).at(-1), 'the newest Backup was deleted');
       this.bucket.delete(uri);
     }
@@ -185,6 +192,12 @@ export class Site {
       ...rest
     } of objects)
       this.put({ ...rest, metadata, ...(keepStatus && status !== undefined && { status }) });
+  }
+
+  /** The Plan's row in `status`. */
+  async health() {
+    const { reconciliation } = await read(this.store, this.now, this.settings, 'health');
+    return assessHealth(reconciliation)[0];
   }
 
   orphans(): string[] {

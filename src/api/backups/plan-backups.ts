@@ -1,0 +1,74 @@
+import type { Referents } from '#core/model/referents.ts';
+import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { compareText } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { backupStatus, isJobBackup } from './backup-status.ts';
+import { applicationOf, looseReference } from './reference.ts';
+import { BACKUP } from './resources.ts';
+import { type RestorePoint, restorePointOf } from './restore-point.ts';
+
+export type ReadyBackup = RestorePoint & { readonly takenAt: Instant };
+
+interface NamespaceBackups {
+  readonly byPlan: ReadonlyMap<string | undefined, readonly KubeObject[]>;
+  /** The number of Backups that refer to each artifact. */
+  readonly uriUses: ReadonlyMap<string | undefined, number>;
+}
+
+/** Keyed by one tick's list, so that the Plans of a namespace share one pass over it. */
+const indexes = new WeakMap<readonly KubeObject[], NamespaceBackups>();
+
+export function planNameOf({ spec }: KubeObject): string | undefined {
+  return textMember(isObject(spec) ? spec.planRef : undefined, 'name');
+}
+
+/** Undefined unless all Backups of the namespace were read. */
+export function backupsIn(referents: Referents, namespace = ''): NamespaceBackups | undefined {
+  const listed = referents.inNamespace(BACKUP, namespace);
+  if (listed.state !== 'read') return undefined;
+  if (!indexes.has(listed.objects)) {
+    const uriUses = new Map<string | undefined, number>();
+    for (const object of listed.objects) {
+      const uri = textMember(backupStatus(object).artifact, 'uri');
+      uriUses.set(uri, (uriUses.get(uri) ?? 0) + 1);
+    }
+    indexes.set(listed.objects, { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses });
+  }
+  return indexes.get(listed.objects);
+}
+
+/** The Job driver's restorable Backups, newest first. A Backup dated in the future must not displace real ones. */
+export function readyBackups(backups: readonly KubeObject[], now: Instant): readonly ReadyBackup[] {
+  return backups
+    .filter((one) => isJobBackup(one) && one.metadata.deletionTimestamp === undefined)
+    .map(restorePointOf)
+    .filter(
+      (one): one is ReadyBackup => one.phase === 'Ready' && one.takenAt !== undefined && one.takenAt <= now,
+    )
+    .sort((a, b) => b.takenAt - a.takenAt || compareText(b.key.name, a.key.name));
+}
+
+function isOfSameApplication(a: KubeObject, b: KubeObject): boolean {
+  const [first, second] = [a, b].map(({ spec }) =>
+    applicationOf(looseReference(isObject(spec) ? spec.applicationRef : undefined)),
+  );
+  return sameValue(first, second);
+}
+
+/** The `readyBackups` of the Plan's current application. Undefined if they were not all read. */
+export function backupsOfPlan(
+  plan: KubeObject,
+  referents: Referents,
+  now: Instant,
+): readonly ReadyBackup[] | undefined {
+  const index = backupsIn(referents, plan.metadata.namespace);
+  const own = index?.byPlan.get(plan.metadata.name) ?? [];
+  return (
+    index &&
+    readyBackups(
+      own.filter((one) => isOfSameApplication(one, plan)),
+      now,
+    )
+  );
+}

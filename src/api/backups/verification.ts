@@ -1,0 +1,40 @@
+import * as z from 'zod/mini';
+import type { Verification } from '#core/kind/restore-evidence.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { VERIFICATION_ANNOTATION, VERIFY_REQUEST_ANNOTATION } from './annotations.ts';
+
+const Time = z.pipe(
+  z.pipe(
+    z.string(),
+    z.transform((text) => parseInstant(text)),
+  ),
+  z.custom<Instant>((at) => at !== undefined),
+);
+
+const StoredVerification = z.object({
+  requestedAt: Time,
+  result: z.enum(['Passed', 'Failed']),
+  completedAt: Time,
+  restoreSeconds: z.optional(z.int().check(z.minimum(0))),
+  message: z.optional(z.string()),
+});
+export type StoredVerification = z.input<typeof StoredVerification>;
+
+export interface VerificationState {
+  readonly verification: (Verification & { readonly requestedAt: Instant }) | undefined;
+  /** The time of a request that has no result yet. */
+  readonly verifyingSince: Instant | undefined;
+}
+
+/** Reads a Backup's restore test. An unreadable result counts as none, so the test runs again. */
+export function verificationOf({ metadata: { name, annotations = {} } }: KubeObject): VerificationState {
+  const { [VERIFICATION_ANNOTATION]: result, [VERIFY_REQUEST_ANNOTATION]: request } = annotations;
+  const stored = result === undefined ? undefined : StoredVerification.safeParse(parseJson(result)).data;
+  const requestedAt = request === undefined ? undefined : parseInstant(request);
+  return {
+    verification: stored && { ...stored, backup: name },
+    verifyingSince: requestedAt === stored?.requestedAt ? undefined : requestedAt,
+  };
+}

@@ -1,0 +1,114 @@
+import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { applicationOf, looseReference, type TypedReference } from '#api/backups/reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import type { Session } from '#app/load/session.ts';
+import type { RenderTemplate } from '#core/kind/driver.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
+import type { StoredFiles } from '#source/backup-storage.ts';
+
+/** Where a Plan stores its artifacts. */
+export interface Destination {
+  readonly namespace: string;
+  readonly plan: string;
+  readonly applicationRef: TypedReference;
+  readonly strategyRef: TypedReference;
+  readonly parameters: Readonly<Record<string, string>>;
+  /** A URI that ends with a slash. */
+  readonly directory: string;
+  /** With its dot. */
+  readonly extension: string;
+  readonly secrets: readonly string[];
+}
+
+/** Stands for the parts of a URI that differ between backups. */
+const VARYING = '*';
+const LAYOUT = /^([^*]*\/)\*[^/]*?(\.[^*/]+)$/;
+
+/** The pod that deletes artifacts has the storage's credentials, and no others. */
+function secretTemplates(strategy: Json): readonly string[] {
+  return [valueAt(strategy, ['deleteTemplate', 'spec', 'containers'])]
+    .flat()
+    .flatMap((container) => valueAt(container ?? null, ['envFrom']))
+    .flatMap((source) =>
+      isObject(source) && isObject(source.secretRef) && source.secretRef.optional !== true
+        ? (textMember(source.secretRef, 'name') ?? [])
+        : [],
+    );
+}
+
+/** Returns a problem as text, and undefined for a Plan of another driver. */
+export function destinationOf(
+  { metadata: { name: plan, namespace = '' }, spec = {} }: KubeObject,
+  referents: Referents,
+  templates: RenderTemplate,
+): Destination | string | undefined {
+  const applicationRef = applicationOf(looseReference(valueAt(spec, ['applicationRef'])));
+  const className = textMember(spec, 'backupClassName') ?? '';
+  const resolved = resolveBackupClass(referents.find(BACKUP_CLASS, '', className), applicationRef);
+  if (resolved.state !== 'matched')
+    return `BackupClass ${className} is missing or has no strategy for ${applicationRef.kind}; apply it first`;
+  const { strategyRef, parameters } = resolved;
+  if (strategyRef.apiGroup !== JOB_DRIVER_GROUP) return undefined;
+  const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
+  if (found.state !== 'found') return `JobBackupStrategy ${strategyRef.name} does not exist; apply it first`;
+  const strategy = found.object.spec ?? {};
+  const render = templates({
+    Parameters: parameters,
+    Release: { Name: applicationRef.name, Namespace: namespace },
+    Mode: 'backup',
+    BackupJob: { Name: VARYING, UID: VARYING, Namespace: namespace },
+  });
+  const uri = render(textMember(valueAt(strategy, ['artifact']), 'uri') ?? '');
+  const [, directory, extension] = LAYOUT.exec(uri.ok ? uri.text.trim() : '') ?? [];
+  if (directory === undefined || extension === undefined)
+    return `spec.artifact.uri of JobBackupStrategy ${strategyRef.name}: ${uri.ok ? "the file name must start with the BackupJob's name and have an extension" : uri.problem}`;
+  const secrets = secretTemplates(strategy)
+    .map(render)
+    .flatMap((one) => (one.ok ? one.text : []));
+  return { namespace, plan, applicationRef, strategyRef, parameters, directory, extension, secrets };
+}
+
+async function readSecret(
+  { store }: Session,
+  namespace: string,
+  name: string,
+): Promise<Record<string, string>> {
+  const type = {
+    group: '',
+    version: 'v1',
+    kind: 'Secret',
+    plural: 'secrets',
+    singular: 'secret',
+    shortNames: [],
+    namespaced: true,
+  };
+  const read = await store.get(type, { group: '', kind: type.kind, namespace, name });
+  if (read.state !== 'found')
+    throw new Error(
+      read.state === 'missing' ? `Secret ${namespace}/${name} does not exist; create it first` : read.message,
+    );
+  const data = Object.entries(textMembers(read.object['data'] as Json));
+  return Object.fromEntries(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]));
+}
+
+/**
+ * Throws an error that gives the cause.
+ * @param source an rclone path that stands for the root of the bucket or volume
+ */
+export async function readDestination(
+  session: Session,
+  { directory, namespace, secrets }: Destination,
+  source: string | undefined,
+): Promise<StoredFiles> {
+  const { readStorage } = await import('#source/backup-storage.ts');
+  const { cwd } = session.ports;
+  if (source !== undefined)
+    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), {}, cwd);
+  if (!directory.startsWith('s3://'))
+    throw new Error('it is not in S3; mount it, and pass its root with `source`');
+  const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
+  return readStorage(directory.replace('s3://', ':s3:'), Object.assign({}, ...values), cwd);
+}

@@ -1,0 +1,217 @@
+import { IMPORTED_ANNOTATION } from '#api/backups/annotations.ts';
+import { isOpenOrder } from '#api/backups/open-restores.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
+import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
+import { isSelected } from '#app/load/select.ts';
+import { load, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import type { Optional, WriteOptions } from '#app/options.ts';
+import type { Ports } from '#app/ports.ts';
+import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { maskText, newMask } from '#core/change/mask.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { observedOf, referentsOf } from '#core/model/referents.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { formatOrNull } from '#core/time/instant.ts';
+import type { WriteResult } from '#store/port.ts';
+import { type Destination, destinationOf, readDestination } from './destinations.ts';
+import { type StoredBackup, storedBackups } from './stored-backups.ts';
+
+export type ImportOptions = WriteOptions &
+  Optional<{
+    /** This cluster owns the artifacts, so retention may delete them. Also applies to earlier imports. */
+    own: boolean;
+    /** An rclone path or a directory to read in place of the root of the bucket or volume. */
+    source: string;
+  }>;
+
+const IN_ORDER = ['imported', 'owned', 'exists', 'in-progress'] as const;
+
+export interface ImportRow {
+  readonly state: (typeof IN_ORDER)[number] | Exclude<StoredBackup['state'], 'complete'> | 'failed';
+  readonly namespace: string;
+  readonly uri: string;
+  readonly name?: string;
+  readonly application?: RestorePoint['application'];
+  readonly takenAt?: string | null;
+  readonly message?: string;
+}
+
+export interface ImportDocument {
+  readonly formatVersion: 1;
+  readonly dryRun: boolean;
+  /** False if the storage of a Plan could not be read. */
+  readonly complete: boolean;
+  readonly artifacts: readonly ImportRow[];
+}
+
+type Outcome = Omit<ImportRow, 'namespace' | 'uri'>;
+
+async function listAll(
+  { store }: Session,
+  type: ResourceType,
+  namespace?: string,
+): Promise<readonly KubeObject[]> {
+  const listing = await store.list(type, namespace === undefined ? {} : { namespaces: [namespace] });
+  const reason =
+    listing.state === 'read'
+      ? listing.incomplete?.values().next().value
+      : listing.state === 'absent'
+        ? 'the CRD is not installed'
+        : listing.reason;
+  if (listing.state !== 'read' || reason !== undefined)
+    throw new MinutehandError('Unavailable', `${type.plural} could not be read: ${reason}`);
+  return listing.objects.map(({ object }) => object);
+}
+
+function describe({ key: { name }, application, takenAt }: RestorePoint): Omit<Outcome, 'state'> {
+  return { name, application, takenAt: formatOrNull(takenAt) };
+}
+
+async function write(
+  { options }: Session,
+  state: Outcome['state'],
+  send: () => Promise<WriteResult>,
+): Promise<Outcome> {
+  const result = options.dryRun === 'client' ? undefined : await send();
+  return result?.ok === false ? { state: 'failed', message: result.failure.message } : { state };
+}
+
+/** The Backups and unfinished BackupJobs of a namespace. */
+interface Known {
+  readonly byUri: ReadonlyMap<string | undefined, RestorePoint>;
+  readonly names: Set<string>;
+  readonly running: readonly string[];
+}
+
+async function importOne(
+  session: Session,
+  stored: StoredBackup,
+  known: Known,
+  own: boolean,
+): Promise<Outcome> {
+  const { store } = session;
+  const existing = known.byUri.get(stored.uri);
+  if (existing?.phase === 'Deleting' || known.running.some((name) => stored.uri.includes(`/${name}.`)))
+    return { state: 'in-progress' };
+  const found = { ...(existing && describe(existing)), ...(stored.message && { message: stored.message }) };
+  if (stored.state === 'no-artifact' || stored.state === 'damaged') return { ...found, state: stored.state };
+  if (existing !== undefined) {
+    const release = (): Promise<WriteResult> =>
+      store.annotate(BACKUP, existing.key, preconditionOf(existing.object), { [IMPORTED_ANNOTATION]: null });
+    return {
+      ...describe(existing),
+      ...(own && existing.imported ? await write(session, 'owned', release) : { state: 'exists' }),
+    };
+  }
+  if (stored.state !== 'complete') return { ...found, state: stored.state };
+  const { metadata } = stored.backup;
+  const isTaken = known.names.has(metadata.name);
+  if (isTaken)
+    session.notices.push(
+      notice(
+        `two backups are named ${metadata.name}, so clusters may share this storage; check which one you restore`,
+        'warning',
+      ),
+    );
+  const { [IMPORTED_ANNOTATION]: _imported, ...annotations } = metadata.annotations ?? {};
+  const backup = {
+    ...stored.backup,
+    metadata: { ...metadata, ...(isTaken && { name: stored.stem }), ...(own && { annotations }) },
+  };
+  known.names.add(backup.metadata.name);
+  // A tick writes the status from the artifact annotation.
+  return {
+    ...found,
+    ...describe(restorePointOf(backup)),
+    ...(await write(session, 'imported', () => store.create(BACKUP, backup))),
+  };
+}
+
+/** @param destinations those that share a namespace and a directory */
+async function importDirectory(
+  session: Session,
+  destinations: readonly Destination[],
+  { own = false, source }: ImportOptions,
+): Promise<readonly ImportRow[]> {
+  const first = destinations[0] as Destination;
+  const { namespace, directory } = first;
+  const files = await readDestination(session, first, source).catch((error: Error) => {
+    session.notices.push(notice(`cannot read ${directory}: ${maskText(error.message, newMask())}`, 'error'));
+  });
+  if (files === undefined) return [];
+  // In this order, every artifact of this cluster has an unfinished BackupJob or a Backup.
+  const running = (await listAll(session, BACKUP_JOB, namespace))
+    .filter(isOpenOrder)
+    .map(({ metadata }) => metadata.name);
+  const points = (await listAll(session, BACKUP, namespace)).map(restorePointOf);
+  const known = {
+    running,
+    byUri: new Map(points.map((one) => [one.uri, one])),
+    names: new Set(points.map(({ key }) => key.name)),
+  };
+  const stored = new Map(storedBackups(files, destinations, session.now).map((one) => [one.uri, one]));
+  for (const { uri = '' } of points)
+    if (uri.replace(/[^/]*$/, '') === directory && !files.has(uri.slice(directory.length)))
+      stored.set(uri, { uri, state: 'no-artifact', message: 'the Backup cannot be restored; delete it' });
+  if (stored.size === 0) session.notices.push(notice(`${directory} is empty`, 'warning'));
+  const rows: ImportRow[] = [];
+  for (const one of stored.values()) {
+    if (session.ports.isStopped()) throw new MinutehandError('Stopped');
+    rows.push({ namespace, uri: one.uri, ...(await importOne(session, one, known, own)) });
+  }
+  return rows;
+}
+
+async function findDestinations(session: Session): Promise<readonly Destination[]> {
+  const plans = (await listAll(session, PLAN)).filter((one) =>
+    isSelected(one, { namespaces: session.selection.namespaces }),
+  );
+  const definitions = [
+    ...(await listAll(session, BACKUP_CLASS)),
+    ...(await listAll(session, JOB_BACKUP_STRATEGY)),
+  ];
+  const referents = referentsOf(observedOf(definitions.map((object) => ({ object }))));
+  const templates = await session.ports.drivers
+    .find(({ orders }) => orders.includes(BACKUP))
+    ?.loadTemplates?.();
+  return plans.flatMap((plan) => {
+    const found = templates && destinationOf(plan, referents, templates.render);
+    if (typeof found !== 'string') return found ?? [];
+    session.notices.push(notice(`Plan ${plan.metadata.namespace}/${plan.metadata.name}: ${found}`, 'error'));
+    return [];
+  });
+}
+
+/** Creates a Backup for each artifact in the storage of the cluster's Plans. It never writes to the storage. */
+export async function importBackups(
+  ports: Ports,
+  ref: StoreRef,
+  options: ImportOptions,
+): Promise<UseCaseResult<ImportDocument>> {
+  if (ref.kind !== 'cluster') throw invalidOptions('Backups can only be imported into a cluster');
+  return withSession(
+    await load(ports, ref, options),
+    async (session): Promise<UseCaseResult<ImportDocument>> => {
+      const groups = Map.groupBy(
+        await findDestinations(session),
+        (one) => `${one.namespace} ${one.directory}`,
+      );
+      if (groups.size === 0)
+        throw new MinutehandError(
+          'NotFound',
+          'no usable Plan of the Job driver was found: apply your Plans, BackupClasses and strategies first',
+        );
+      const artifacts: ImportRow[] = [];
+      for (const group of groups.values())
+        artifacts.push(...(await importDirectory(session, group, options)));
+      const complete = !session.notices.some(({ severity }) => severity === 'error');
+      const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
+      return {
+        status: isInOrder ? 'complete' : artifacts.length > 0 ? 'partial' : 'failed',
+        diagnostics: [],
+        document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
+      };
+    },
+  );
+}

@@ -1,0 +1,118 @@
+import * as z from 'zod/mini';
+import { IMPORTED_ANNOTATION } from '#api/backups/annotations.ts';
+import { newBackup } from '#api/backups/backup.ts';
+import { MAX_BACKUP_JOB_NAME } from '#api/backups/name-limits.ts';
+import { LocalReference, TypedReference } from '#api/backups/reference.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { manualName } from '#core/run/manual-name.ts';
+import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import type { StoredFiles } from '#source/backup-storage.ts';
+import type { Destination } from './destinations.ts';
+
+/** The file `KEY.json` beside an artifact. */
+const StoredRecord = z.object({
+  formatVersion: z.literal(1),
+  backup: z.object({
+    name: z.string(),
+    namespace: z.string(),
+    applicationRef: TypedReference,
+    planRef: z.optional(LocalReference),
+  }),
+  takenAt: z.string(),
+  sizeBytes: z.int(),
+  checksum: z.string(),
+});
+type StoredRecord = z.infer<typeof StoredRecord>;
+
+export type StoredBackup = { readonly uri: string; readonly message?: string } & (
+  | { readonly state: 'complete'; readonly backup: KubeObject; readonly stem: string }
+  | { readonly state: 'no-record' | 'no-artifact' | 'damaged' | 'no-plan' }
+);
+
+const SIDECAR = /\.(json|sha256|roles)$/;
+
+/** Derives the record from the name of a Plan's run. A file's time is not used, because copying a bucket resets it. */
+function inferredRecord(
+  file: string,
+  files: StoredFiles,
+  { plan, namespace, applicationRef, extension }: Destination,
+): StoredRecord | undefined {
+  const [, name = '', digits, manual] =
+    /^(.+-(\d{8,10})(-manual)?)(\.[0-9a-f]{8})?$/.exec(file.slice(0, -extension.length)) ?? [];
+  const sum = files.get(`${file}.sha256`)?.text?.trim() ?? '';
+  if (digits?.length !== (manual ? 10 : 8) || !/^[0-9a-f]{64}$/.test(sum)) return undefined;
+  const at = instant(Number(digits) * (manual ? 1 : 60));
+  if (name !== (manual ? manualName(plan, at, MAX_BACKUP_JOB_NAME) : `${plan}-${digits}`)) return undefined;
+  const backup = { name, namespace, applicationRef, planRef: { name: plan } };
+  return {
+    formatVersion: 1,
+    backup,
+    takenAt: formatInstant(at),
+    sizeBytes: files.get(file)?.sizeBytes ?? 0,
+    checksum: `sha256:${sum}`,
+  };
+}
+
+function storedBackup(
+  file: string,
+  files: StoredFiles,
+  all: readonly Destination[],
+  now: Instant,
+): StoredBackup {
+  const uri = `${all[0]?.directory}${file}`;
+  const [artifact, sidecar] = [files.get(file), files.get(`${file}.json`)];
+  if (artifact === undefined)
+    return { uri, state: 'no-artifact', message: 'only its record or checksum file exists' };
+  const destinations = all.filter(({ extension }) => file.endsWith(extension));
+  const record = sidecar
+    ? StoredRecord.safeParse(parseJson(sidecar.text ?? '')).data
+    : destinations.map((one) => inferredRecord(file, files, one)).find(Boolean);
+  const takenAt = parseInstant(record?.takenAt ?? '');
+  if (record === undefined || takenAt === undefined) {
+    if (sidecar) return { uri, state: 'damaged', message: 'its record is invalid or has a newer format' };
+    const message = files.has(`${file}.sha256`)
+      ? 'its name matches no Plan'
+      : 'it has no checksum file, so its upload may be incomplete';
+    return { uri, state: 'no-record', message };
+  }
+  const { sizeBytes, checksum } = record;
+  if (sizeBytes !== artifact.sizeBytes)
+    return {
+      uri,
+      state: 'damaged',
+      message: `it has ${artifact.sizeBytes} bytes, but its record says ${sizeBytes}`,
+    };
+  // The strategy and its parameters come from Git. Write access to the bucket must not choose what a pod runs.
+  const destination =
+    destinations.find(({ plan }) => plan === record.backup.planRef?.name) ?? destinations[0];
+  if (destination === undefined)
+    return { uri, state: 'no-plan', message: 'no Plan stores this type of file here; apply its Plan first' };
+  if (record.backup.namespace !== destination.namespace)
+    return { uri, state: 'no-plan', message: `its record is for the namespace ${record.backup.namespace}` };
+  const backup = newBackup({
+    ...destination,
+    ...record.backup,
+    takenAt,
+    artifact: { uri, sizeBytes, checksum },
+    annotations: { [IMPORTED_ANNOTATION]: formatInstant(now) },
+  });
+  const stem = file.slice(0, -destination.extension.length);
+  return {
+    uri,
+    state: 'complete',
+    backup,
+    stem,
+    ...(!sidecar && { message: 'it has no record; the Plan and time come from its name' }),
+  };
+}
+
+/** @param destinations those that share the directory of `files` */
+export function storedBackups(
+  files: StoredFiles,
+  destinations: readonly Destination[],
+  now: Instant,
+): readonly StoredBackup[] {
+  const artifacts = new Set([...files.keys()].map((name) => name.replace(SIDECAR, '')));
+  return [...artifacts].sort().map((file) => storedBackup(file, files, destinations, now));
+}

@@ -1,0 +1,47 @@
+import { recoveryAdvice } from '#api/backups/backup-status.ts';
+import { BACKUP, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import type { RestorePoint } from '#api/backups/restore-point.ts';
+import { restorePointOf } from '#api/backups/restore-point.ts';
+import type { Session } from '#app/load/session.ts';
+import type { OpenedStore } from '#app/ports.ts';
+import { preferContextNamespace } from '#app/query/context-namespace.ts';
+import { ambiguousName } from '#app/query/object-ref.ts';
+import { didYouMean, MinutehandError } from '#app/result.ts';
+
+export function findReadyBackup(
+  points: readonly RestorePoint[],
+  name: string,
+  session: Session,
+): RestorePoint {
+  const { namespace } = session.options;
+  const inScope = points.filter(({ key }) => namespace === undefined || key.namespace === namespace);
+  const matches = preferContextNamespace(
+    session,
+    inScope.filter(({ key }) => key.name === name),
+  );
+  const [backup] = matches;
+  if (backup === undefined) {
+    const elsewhere = points.find(({ key }) => key.name === name);
+    const names = inScope.map(({ key }) => key.name);
+    const hint = elsewhere
+      ? `; there is one in namespace ${elsewhere.key.namespace}`
+      : didYouMean(name, names);
+    throw new MinutehandError('NotFound', `no Backup named ${name} was found${hint}`);
+  }
+  if (matches.length > 1) throw ambiguousName(matches, 'Backups');
+  if (backup.phase === 'Ready') return backup;
+  const isRecoverable = backup.phase === '' && backup.strategy.group === JOB_DRIVER_GROUP;
+  const advice = isRecoverable ? `; ${recoveryAdvice(backup.key.namespace, name)}` : '';
+  const phase = backup.phase === '' ? 'no phase yet' : `the phase ${backup.phase}`;
+  throw new MinutehandError(
+    'Rejected',
+    `${name} has ${phase}: only a Backup that is Ready can be restored${advice}`,
+  );
+}
+
+export async function readRestorePoints(store: OpenedStore): Promise<readonly RestorePoint[]> {
+  const listing = await store.list(BACKUP);
+  if (listing.state === 'read') return listing.objects.map(({ object }) => restorePointOf(object));
+  const reason = listing.state === 'unreadable' ? `: ${listing.reason}` : '';
+  throw new MinutehandError('Unavailable', `backups could not be read${reason}`);
+}

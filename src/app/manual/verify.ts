@@ -1,0 +1,115 @@
+import { VERIFY_HINT_ANNOTATION, VERIFY_REQUEST_ANNOTATION } from '#api/backups/annotations.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
+import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
+import { load, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import type { Optional, WriteOptions } from '#app/options.ts';
+import type { Ports } from '#app/ports.ts';
+import { warnOutsideContext } from '#app/query/context-namespace.ts';
+import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { isError } from '#core/model/diagnostic.ts';
+import { isObject } from '#core/object/canonical.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { findReadyBackup, readRestorePoints } from './find-backup.ts';
+
+export type VerifyOptions = WriteOptions &
+  Optional<{
+    /** Waits this long for the result. The status is then `partial` unless the test has passed. */
+    waitSeconds: number;
+  }>;
+
+export interface VerifyResult extends UseCaseResult<object> {
+  readonly backup: RestorePoint;
+}
+
+const POLL_MS = 2000;
+
+/** A tenant may not read strategies. The tick then reports a missing template. */
+async function assertTestable({ store }: Session, { key, strategy }: RestorePoint): Promise<void> {
+  if (strategy.group !== JOB_DRIVER_GROUP)
+    throw new MinutehandError(
+      'Rejected',
+      `${key.name} belongs to the driver ${strategy.group}: only Backups of the Job driver can be tested`,
+    );
+  const read = await store.get(JOB_BACKUP_STRATEGY, { ...strategy, namespace: '' });
+  if (read.state === 'found' && !(isObject(read.object.spec) && read.object.spec.verifyTemplate))
+    throw new MinutehandError(
+      'Rejected',
+      `JobBackupStrategy ${strategy.name} has no spec.verifyTemplate: add one, and apply the current CRDs first`,
+    );
+}
+
+async function request(session: Session, { key, plan }: RestorePoint, at: Instant): Promise<void> {
+  const { store } = session;
+  await prepareStore(session);
+  const annotate = async (
+    type: typeof PLAN,
+    name: string,
+    annotations: Record<string, string>,
+  ): Promise<string | undefined> => {
+    const target = { ...key, kind: type.kind, name };
+    const read = await store.get(type, target);
+    if (read.state !== 'found')
+      return read.state === 'failed' ? read.message : `${type.kind} ${name} does not exist`;
+    const written = await store.annotate(type, target, preconditionOf(read.object), annotations);
+    return written.ok ? undefined : written.failure.message;
+  };
+  const problem = await annotate(BACKUP, key.name, { [VERIFY_REQUEST_ANNOTATION]: formatInstant(at) });
+  if (problem !== undefined)
+    throw new MinutehandError('Rejected', `the restore test was not requested: ${problem}`);
+  if (session.origin !== 'cluster') return;
+  const unhinted = plan
+    ? await annotate(PLAN, plan, { [VERIFY_HINT_ANNOTATION]: key.name })
+    : 'the Backup has no Plan';
+  if (unhinted !== undefined)
+    session.notices.push(
+      notice(`if the cluster has over 1,000 Backups, the test may wait for an hour: ${unhinted}`),
+    );
+}
+
+async function awaitResult(
+  { store, ports }: Session,
+  requested: RestorePoint,
+  seconds: number,
+): Promise<RestorePoint> {
+  let backup = requested;
+  for (let left = seconds * 1000; left > 0 && backup.verifyingSince && !ports.isStopped(); left -= POLL_MS) {
+    await new Promise((resolve) => setTimeout(resolve, Math.min(left, POLL_MS)));
+    const read = await store.get(BACKUP, backup.key);
+    if (read.state === 'missing')
+      throw new MinutehandError(
+        'NotFound',
+        `Backup ${backup.key.name} was deleted before its result was read`,
+      );
+    if (read.state === 'found') backup = restorePointOf(read.object);
+  }
+  return backup;
+}
+
+/** Requests a restore test of a Backup, unless one is in progress. The next tick starts it. */
+export async function verifyBackup(
+  ports: Ports,
+  ref: StoreRef,
+  name: string,
+  options: VerifyOptions,
+): Promise<VerifyResult> {
+  const { waitSeconds, dryRun } = options;
+  if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
+    throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
+  return withSession(await load(ports, ref, options), async (session): Promise<VerifyResult> => {
+    const found = findReadyBackup(await readRestorePoints(session.store), name, session);
+    warnOutsideContext(session, found.key);
+    await assertTestable(session, found);
+    const at =
+      found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));
+    if (dryRun !== 'client') await request(session, found, at);
+    const backup = await awaitResult(session, { ...found, verifyingSince: at }, waitSeconds ?? 0);
+    const hasPassed = backup.verification?.result === 'Passed' && backup.verification.requestedAt >= at;
+    return {
+      status: waitSeconds === undefined || hasPassed ? 'complete' : 'partial',
+      diagnostics: session.input.diagnostics.filter(isError),
+      backup,
+      document: () => ({ formatVersion: 1, ...toRestorePointDocument(backup) }),
+    };
+  });
+}

@@ -1,0 +1,113 @@
+import { BACKUP } from '#api/backups/resources.ts';
+import { readText } from '#app/config/parsers.ts';
+import { type ImportDocument, type ImportRow, importBackups } from '#app/import/import-backups.ts';
+import { matchesType } from '#app/query/object-ref.ts';
+import { invalidOptions } from '#app/result.ts';
+import {
+  clusterFlags,
+  decisionFlags,
+  dryRunFlag,
+  optionalFlag,
+  outputFlags,
+  selectionFlags,
+  switchFlag,
+} from '#cli/args/flags.ts';
+import { optionsOf, storeOf } from '#cli/args/options.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import type { ExitCode } from '#cli/exit-code.ts';
+import type { Io } from '#cli/io.ts';
+import { followUp } from '#cli/output/follow-up.ts';
+import { present, printResult } from '#cli/output/present.ts';
+import { compareText } from '#core/object/key.ts';
+import { plural } from '#core/text/plural.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { table } from '#render/text/table.ts';
+
+const FLAGS = {
+  own: switchFlag(
+    'This cluster owns the artifacts: retention may delete them, also those of earlier imports',
+  ),
+  source: optionalFlag(
+    readText,
+    'PATH',
+    'Directory or rclone path to read in place of the root of the bucket or volume',
+  ),
+  'dry-run': dryRunFlag,
+  ...clusterFlags,
+  namespace: { ...selectionFlags.namespace, brief: 'Import for the Plans in this namespace' },
+  'all-namespaces': { ...selectionFlags['all-namespaces'], brief: 'Import for all Plans (default)' },
+  now: decisionFlags.now,
+  config: decisionFlags.config,
+  ...outputFlags,
+} as const;
+type Flags = FlagValues<typeof FLAGS>;
+
+export const command = defineCommand({
+  brief: 'Rebuild Backups from their bucket',
+  description: `Lists the storage of each Plan and creates a Backup for every artifact that has none. Reports
+artifacts without a record, and records or Backups without an artifact. The storage is only read.
+
+The command needs rclone. It reads the strategy's S3 Secret with your credentials, and RCLONE_S3_*
+variables in your environment override the Secret's keys.
+
+Retention ignores imported Backups until you run the command with --own.`,
+  flags: FLAGS,
+  positional: {
+    kind: 'array',
+    minimum: 1,
+    maximum: 1,
+    parameter: {
+      parse: readText,
+      proposeCompletions: () => ['backups'],
+      placeholder: 'backups',
+      brief: 'Resource to import; only backups is supported',
+    },
+  },
+  run,
+});
+
+/** Names imported Backups only, because this cluster may already have backed up its empty application. */
+function restoreAdvice(rows: readonly ImportRow[], flags: Flags): readonly string[] {
+  const imported = rows
+    .filter(({ state }) => state === 'imported')
+    .sort((a, b) => compareText(a.takenAt ?? '', b.takenAt ?? ''));
+  const newest = new Map(imported.map((row) => [JSON.stringify([row.namespace, row.application]), row]));
+  if (newest.size === 0) return [];
+  return [
+    ...(flags.own ? [] : ['Retention ignores the imported Backups until you run this command with --own.']),
+    'To restore the newest imported Backup of each application:',
+    ...[...newest.values()].map(
+      ({ name = '', namespace }) =>
+        `  ${followUp(['run', 'restorejob', '--backup', name], { ...flags, namespace })}`,
+    ),
+  ];
+}
+
+function text({ artifacts, dryRun, complete }: ImportDocument, flags: Flags): string {
+  if (artifacts.length === 0) return complete ? 'No artifacts were found.\n' : '';
+  const cells = artifacts
+    .filter(({ state }) => state !== 'exists')
+    .map(({ state, namespace, name = '-', takenAt, uri, message = '' }) =>
+      [state, namespace, name, takenAt ?? '-', uri, message].map(escapeText),
+    );
+  const counts = [...Map.groupBy(artifacts, ({ state }) => state)].map(
+    ([state, rows]) => `${rows.length} ${state}`,
+  );
+  return [
+    ...(cells.length === 0
+      ? []
+      : [...table(['RESULT', 'NAMESPACE', 'BACKUP', 'TAKEN', 'ARTIFACT', 'NOTE'], cells), '']),
+    `${plural(artifacts.length, 'artifact')}: ${counts.join(', ')}.`,
+    ...(dryRun ? ['This was a dry run; nothing was stored.'] : restoreAdvice(artifacts, flags)),
+    '',
+  ].join('\n');
+}
+
+function run(flags: Flags, io: Io, [resource = '']: readonly string[]): Promise<ExitCode> {
+  if (!matchesType(resource, BACKUP))
+    throw invalidOptions(`"${resource}" is not a supported resource: use import backups`);
+  const options = { ...optionsOf(flags), own: flags.own, source: flags.source };
+  return present(io, flags, importBackups(io, storeOf(flags), options), (result) =>
+    printResult(io, flags, result, () => text(result.document(), flags)),
+  );
+}

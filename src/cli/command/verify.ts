@@ -1,0 +1,88 @@
+import { BACKUP } from '#api/backups/resources.ts';
+import { readDuration, readText } from '#app/config/parsers.ts';
+import { type VerifyResult, verifyBackup } from '#app/manual/verify.ts';
+import { matchesType } from '#app/query/object-ref.ts';
+import { invalidOptions } from '#app/result.ts';
+import {
+  clusterFlags,
+  decisionFlags,
+  dryRunFlag,
+  inputFlags,
+  optionalFlag,
+  outputFlags,
+  selectionFlags,
+} from '#cli/args/flags.ts';
+import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import type { ExitCode } from '#cli/exit-code.ts';
+import type { Io } from '#cli/io.ts';
+import { followUp } from '#cli/output/follow-up.ts';
+import { present, printResult } from '#cli/output/present.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { objectText } from '#render/text/object-text.ts';
+
+const FLAGS = {
+  wait: optionalFlag(
+    readDuration,
+    'DURATION',
+    'Wait this long for the result, and exit with 3 unless the test passes',
+  ),
+  'dry-run': dryRunFlag,
+  ...inputFlags,
+  ...clusterFlags,
+  namespace: { ...selectionFlags.namespace, brief: 'Namespace of the Backup' },
+  state: decisionFlags.state,
+  now: decisionFlags.now,
+  config: decisionFlags.config,
+  ...outputFlags,
+} as const;
+type Flags = FlagValues<typeof FLAGS>;
+
+export const command = defineCommand({
+  brief: 'Test a Backup by restoring it',
+  description: `Requests a restore test. The next tick starts a Job from the strategy's verifyTemplate, which
+restores the Backup into a throwaway server and runs the Plan's check. The application is not touched.
+The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
+  flags: FLAGS,
+  positional: {
+    kind: 'array',
+    minimum: 1,
+    maximum: 2,
+    parameter: {
+      parse: readText,
+      proposeCompletions: () => ['backup/'],
+      placeholder: 'backup/NAME',
+      brief: 'Backup to test',
+    },
+  },
+  run,
+});
+
+function outcomeText({ backup: { key, verification, verifyingSince } }: VerifyResult, flags: Flags): string {
+  if (flags['dry-run'] !== undefined) return 'would be requested; nothing was stored.';
+  if (verifyingSince !== undefined || verification === undefined)
+    return `was requested and has no result yet. To follow it: ${followUp(['explain', `backup/${key.name}`], flags)}`;
+  const { result, restoreSeconds = 0, message = '' } = verification;
+  return result === 'Passed'
+    ? `passed. The restore took ${spanText(restoreSeconds)}.`
+    : `failed: ${escapeText(message)}`;
+}
+
+function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
+  const [name, kind = 'backup', ...rest] = args.join('/').split('/').reverse();
+  if (!name || rest.length > 0 || !matchesType(kind, BACKUP))
+    throw invalidOptions(
+      `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,
+    );
+  const flags = withDefaultState(given);
+  const options = { ...optionsOf(flags), waitSeconds: flags.wait };
+  return present(io, flags, verifyBackup(io, storeOf(flags), name, options), (result) =>
+    printResult(
+      io,
+      flags,
+      result,
+      () => `The restore test of ${objectText(result.backup.key)} ${outcomeText(result, flags)}\n`,
+    ),
+  );
+}

@@ -1,0 +1,75 @@
+import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
+import { isKnownAnnotation, KNOWN_ANNOTATIONS, KNOWN_LABELS } from '#core/object/known-keys.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
+import type { Finding } from './kind.ts';
+
+type Field = 'annotations' | 'labels';
+const FIELDS: readonly Field[] = ['annotations', 'labels'];
+/** One typo leaves half of the word intact. This test spares other tools' keys the edit distance. */
+const RESEMBLES = /minu|hand/i;
+
+/** Whether the key's prefix is `minutehand.dev`, a subdomain or a misspelling of it. */
+function hasOurPrefix(key: string): boolean {
+  if (!RESEMBLES.test(key)) return false;
+  if (key.includes(ANNOTATION_PREFIX)) return true;
+  const [prefix = '', name] = key.split('/');
+  return name !== undefined && nearestName(prefix, ['minutehand.dev', 'minutehand'], 4) !== undefined;
+}
+
+/** Falls back to the first letters, for other forms of a word: `retain`, `pin`, `scheduled-by`. */
+function suggestName(name: string, known: readonly string[]): string | undefined {
+  const byStart = (length: number) => known.find((one) => one.slice(0, length) === name.slice(0, length));
+  return nearestName(name, known) ?? byStart(6) ?? byStart(3);
+}
+
+function homeOf(name: string): Field | undefined {
+  if (isKnownAnnotation(name)) return 'annotations';
+  return KNOWN_LABELS.includes(name) ? 'labels' : undefined;
+}
+
+function keyProblem(
+  kind: string,
+  field: Field,
+  key: string,
+  allowed: readonly string[] | undefined,
+): Pick<Finding, 'what' | 'fix'> | undefined {
+  const name = key.slice(key.indexOf('/') + 1);
+  const home = key.startsWith(ANNOTATION_PREFIX) ? homeOf(name) : undefined;
+  const noun = field.slice(0, -1);
+  if (home === undefined) {
+    const meant = suggestName(name, allowed ?? [...KNOWN_ANNOTATIONS, ...KNOWN_LABELS]);
+    const what = `unknown ${noun} ${key.slice(0, 120)}`;
+    if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
+    const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;
+    return { what, fix: `did you mean ${ANNOTATION_PREFIX}${meant}${place}?` };
+  }
+  if (allowed?.includes(name) === false)
+    return {
+      what: `the ${noun} ${key} has no meaning on a ${kind}`,
+      fix: 'remove it, or move it to the object that it is meant for',
+    };
+  if (home === field) return undefined;
+  return { what: `${key} does not belong in metadata.${field}`, fix: `did you mean metadata.${home}?` };
+}
+
+/**
+ * Warns about unknown and misplaced `minutehand.dev/` keys in an object's metadata.
+ * @param reported other findings about the object, whose keys are not reported again
+ * @param allowed the names that have a meaning on this kind (default: all)
+ */
+export function keyFindings(
+  { kind, metadata }: KubeObject,
+  reported: readonly Finding[] = [],
+  allowed?: readonly string[],
+): Finding[] {
+  const findings: Finding[] = [];
+  for (const field of FIELDS)
+    for (const key in metadata[field]) {
+      const problem = hasOurPrefix(key) ? keyProblem(kind, field, key, allowed) : undefined;
+      if (problem === undefined || reported.some(({ path }) => path[1] === field && path[2] === key))
+        continue;
+      findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });
+    }
+  return findings;
+}

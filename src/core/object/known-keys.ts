@@ -1,0 +1,57 @@
+/** Every `minutehand.dev/` key, without that prefix. Any other key is reported. */
+
+/** The annotations that have a meaning on a Plan. Any other key on a Plan stops its deletions. */
+export const PLAN_ANNOTATIONS: readonly string[] = [
+  'retention',
+  'suspend',
+  'verify',
+  'verify-check',
+  'last-manual-verify',
+  'accept-size',
+  'acknowledge',
+  'concurrency-policy',
+  'starting-deadline-seconds',
+  'successful-history-limit',
+  'failed-history-limit',
+  'restore-history-limit',
+  'last-schedule-time',
+  'last-successful-time',
+  'last-failure-time',
+  'consecutive-failures',
+];
+
+export const KNOWN_ANNOTATIONS: readonly string[] = [
+  ...PLAN_ANNOTATIONS,
+  // Other schedules
+  'scheduler',
+  'dst',
+  // Backups
+  'pinned',
+  'verify-request',
+  'verification',
+  'artifact',
+  'deleting',
+  'imported',
+  'warnings',
+  // Runs and their Jobs
+  'confirm-restore',
+  'slot',
+  'owner-uid',
+  'full-name',
+  'manual',
+  'record',
+  'pinned-strategy',
+  'backoff',
+  // The Lease, state files and repository builds
+  'last-completed',
+  'origin',
+  'annotated-over',
+  'build',
+];
+
+export const KNOWN_LABELS: readonly string[] = ['managed-job', 'aggregate-to-applications'];
+
+/** A Backup also has one annotation `restore.NAME` for each RestoreJob that used it. */
+export function isKnownAnnotation(name: string): boolean {
+  return KNOWN_ANNOTATIONS.includes(name) || name.startsWith('restore.');
+}

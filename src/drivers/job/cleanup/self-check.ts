@@ -1,0 +1,70 @@
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#api/backups/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
+import { PLAN } from '#api/backups/resources.ts';
+import { isPinnedBackup } from '#api/backups/retention.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { GfsRule } from '#core/run/gfs.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+
+/** 5 January 1970. */
+const FIRST_MONDAY = 4 * 86_400;
+const PERIODS: readonly (readonly [keyof GfsRule, (at: Instant) => string | number])[] = [
+  ['keepHourly', (at) => Math.floor(at / 3600)],
+  ['keepDaily', (at) => Math.floor(at / 86_400)],
+  ['keepWeekly', (at) => Math.floor((at - FIRST_MONDAY) / (7 * 86_400))],
+  ['keepMonthly', (at) => formatInstant(at).slice(0, 7)],
+  ['keepAnnual', (at) => formatInstant(at).slice(0, 4)],
+];
+
+function isWithinRule({ takenAt }: ReadyBackup, newer: readonly ReadyBackup[], rule: GfsRule): boolean {
+  return (
+    newer.length < (rule.keepLatest ?? 0) ||
+    PERIODS.some(([field, periodOf]) => {
+      const periods = new Set(newer.map((one) => periodOf(one.takenAt)));
+      return !periods.has(periodOf(takenAt)) && periods.size < (rule[field] ?? 0);
+    })
+  );
+}
+
+/** @param newer the later Backups of the application that remain after the tick */
+function reasonToKeep(
+  backup: ReadyBackup,
+  newer: readonly ReadyBackup[],
+  { retention, suspend }: PlanSettings,
+): string | undefined {
+  const hasPassed = (one: ReadyBackup): boolean => one.verification?.result === 'Passed';
+  if (retention === undefined || suspend === 'true') return 'a Backup without an active retention';
+  if (backup.imported || isPinnedBackup(backup.object)) return 'a pinned or imported Backup';
+  if (newer.length === 0) return 'the newest Backup';
+  if (hasPassed(backup) && !newer.some(hasPassed)) return 'the newest verified Backup';
+  return isWithinRule(backup, newer, retention) ? 'a Backup that its retention keeps' : undefined;
+}
+
+/** Asks of each Backup whether the later ones replace it. This shares no rule with the code that selects Backups. */
+export function checkExpiry(
+  expiring: readonly KubeObject[],
+  { referents, settings, now }: Omit<DriverInput, 'observed'>,
+): ReadonlyMap<KubeObject, string> {
+  const problems = new Map(
+    expiring.map((one) => [one, 'a Backup that is not a Ready one of an existing Plan']),
+  );
+  const going = new Set(expiring);
+  for (const id of new Set(expiring.map((one) => `${one.metadata.namespace}/${planNameOf(one) ?? ''}`))) {
+    const [namespace = '', name = ''] = id.split('/');
+    const plan = referents.find(PLAN, namespace, name);
+    if (plan.state !== 'found') continue;
+    const own = planSettings(plan.object, settings);
+    const ready = readyBackups(backupsIn(referents, namespace)?.byPlan.get(name) ?? [], now);
+    for (const backup of ready.filter(({ object }) => going.has(object))) {
+      const newer = ready
+        .slice(0, ready.indexOf(backup))
+        .filter((one) => !going.has(one.object) && sameValue(one.application, backup.application));
+      const reason = reasonToKeep(backup, newer, own);
+      if (reason === undefined) problems.delete(backup.object);
+      else problems.set(backup.object, reason);
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,17 @@
+import { backupsOfPlan } from '#api/backups/plan-backups.ts';
+import { orphanWarning } from '#api/backups/retention.ts';
+import { sizeCollapses } from '#api/backups/size-collapse.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import type { Finding } from '#core/kind/kind.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { BackupGroup } from '#drivers/job/backup-groups.ts';
+
+/** Warns about the Backups that stay until a person acts. */
+export function retentionWarnings(
+  { backups, plan, isPlanGone, settings }: BackupGroup,
+  { referents, now }: DriverInput,
+): readonly (readonly [KubeObject, Finding])[] {
+  if (plan === undefined) return isPlanGone ? orphanWarning(backups) : [];
+  const collapses = sizeCollapses(backupsOfPlan(plan, referents, now) ?? [], settings.acceptSize);
+  return [...collapses].map(([{ object }, finding]) => [object, finding]);
+}

@@ -1,0 +1,137 @@
+import * as z from 'zod/mini';
+import type { BackupArtifact } from '#api/backups/backup.ts';
+import { POD } from '#api/resources.ts';
+import { maskText, newMask } from '#core/change/mask.ts';
+import type { LabelledReference } from '#core/kind/driver.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
+import { compareText } from '#core/object/key.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { valueAt } from '#core/object/value-at.ts';
+import type { Order } from './order.ts';
+import { POD_JOB_LABEL } from './resources.ts';
+
+/** The kubelet truncates termination messages to this length. */
+const MAX_MESSAGE = 4096;
+const MAX_CHECKSUM = 256;
+const MAX_TEXT = 700;
+const MAX_CAUSES = 3;
+
+const RestoreReport = z.object({ restoreSeconds: z.number().check(z.minimum(0), z.maximum(1e9)) });
+const SizeBytes = z.int().check(z.minimum(0));
+const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
+
+/** The end of a container. */
+interface Termination {
+  readonly container: string;
+  readonly exitCode: Json | undefined;
+  readonly reason: string | undefined;
+  readonly message: string;
+}
+
+export function podsOf({ namespace, jobName }: Pick<Order, 'namespace' | 'jobName'>): LabelledReference {
+  return { type: POD, namespace, labels: { [POD_JOB_LABEL]: jobName } };
+}
+
+function terminationsOf({ status }: KubeObject): readonly Termination[] {
+  const containers = isObject(status) ? [status.containerStatuses, status.initContainerStatuses].flat() : [];
+  return containers.flatMap((container) => {
+    const end = valueAt(container ?? null, ['state', 'terminated']);
+    if (!isObject(end)) return [];
+    return {
+      container: textMember(container, 'name') ?? '',
+      exitCode: end.exitCode,
+      reason: textMember(end, 'reason'),
+      message: textMember(end, 'message') ?? '',
+    };
+  });
+}
+
+/** Oldest first. */
+function ownPods(pods: readonly KubeObject[], job: KubeObject): readonly KubeObject[] {
+  const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
+  return pods
+    .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === job.metadata.uid))
+    .sort((a, b) => compareText(age(a), age(b)));
+}
+
+function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly string[] {
+  return ownPods(pods, job)
+    .filter(({ status }) => textMember(status, 'phase') === 'Succeeded')
+    .flatMap(terminationsOf)
+    .filter(({ exitCode, message }) => exitCode === 0 && message.length <= MAX_MESSAGE)
+    .map(({ message }) => message);
+}
+
+/** Makes a pod's text safe to store. A log has its error at the end. */
+function excerpt(message: string): string {
+  const text = maskText(message, newMask())
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+  return text.length > MAX_TEXT ? `…${text.slice(-MAX_TEXT).toWellFormed()}` : text;
+}
+
+/** Parses the size and checksum from a termination message. */
+function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
+  const told = parseJson(message);
+  if (!isObject(told)) return undefined;
+  const size = SizeBytes.safeParse(told.sizeBytes);
+  const checksum = Checksum.safeParse(told.checksum);
+  if (!size.success && !checksum.success) return undefined;
+  return {
+    ...(size.success ? { sizeBytes: size.data } : {}),
+    ...(checksum.success ? { checksum: checksum.data } : {}),
+  };
+}
+
+/** Takes the size and checksum from the first succeeded pod that reports them. */
+export function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeObject): BackupArtifact {
+  return { uri, ...successMessages(pods, job).map(measures).find(Boolean) };
+}
+
+export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
+  const seconds = successMessages(pods, job)
+    .map((message) => RestoreReport.safeParse(parseJson(message)).data)
+    .find(Boolean)?.restoreSeconds;
+  return seconds && Math.round(seconds);
+}
+
+/** Joins the lines that start with `warning:`. Empty if there are none. */
+export function warningsOf(pods: readonly KubeObject[], job: KubeObject): string {
+  return successMessages(pods, job)
+    .flatMap((message) => message.match(/(?<=^warning: ).+/gm) ?? [])
+    .map(excerpt)
+    .join(' ');
+}
+
+function causeOf(pod: KubeObject): string | undefined {
+  // An eviction also kills the containers.
+  const eviction = textMember(pod.status, 'message');
+  if (eviction) return `the pod was stopped: ${excerpt(eviction)}`;
+  const failed = terminationsOf(pod).find(({ exitCode }) => exitCode !== 0);
+  if (failed === undefined) return undefined;
+  const { container, exitCode, reason, message } = failed;
+  const how = reason === undefined || reason === 'Error' ? '' : ` (${reason})`;
+  return `container ${container} exited with ${exitCode}${how}${message && `: ${excerpt(message)}`}`;
+}
+
+/** Gives the Job's reason, and the cause of each attempt: an earlier one may have changed a restore's target. */
+export function failureOf(pods: readonly KubeObject[], job: KubeObject): string {
+  const condition = conditionOf(job.status, 'Failed');
+  const causes = [...new Set(ownPods(pods, job).flatMap((pod) => causeOf(pod) ?? []))].slice(0, MAX_CAUSES);
+  const detail = causes.join(' Then ') || textMember(condition, 'message');
+  return (
+    [textMember(condition, 'reason'), detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`
+  );
+}
+
+/** Whether an attempt was killed or deleted, so that it could not report what it had done. */
+export function wasInterrupted(pods: readonly KubeObject[], job: KubeObject): boolean {
+  const own = ownPods(pods, job);
+  return (
+    conditionOf(job.status, 'Failed')?.reason === 'DeadlineExceeded' ||
+    Number(valueAt(job.status ?? null, ['failed'])) > own.length ||
+    own.flatMap(terminationsOf).some(({ exitCode }) => Number(exitCode) > 128)
+  );
+}

@@ -1,0 +1,173 @@
+import {
+  VERIFICATION_ANNOTATION,
+  VERIFY_HINT_ANNOTATION,
+  VERIFY_REQUEST_ANNOTATION,
+} from '#api/backups/annotations.ts';
+import { backupStatus } from '#api/backups/backup-status.ts';
+import { backupsOfPlan } from '#api/backups/plan-backups.ts';
+import { BACKUP } from '#api/backups/resources.ts';
+import { type StoredVerification, verificationOf } from '#api/backups/verification.ts';
+import { verificationDueAt } from '#api/backups/verify-schedule.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import type {
+  DriverInput,
+  LabelledReference,
+  Lookup,
+  OrderInput,
+  OrderPlan,
+  OrderStep,
+} from '#core/kind/driver.ts';
+import type { EventDraft } from '#core/kind/kind.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { fnv1a32 } from '#core/object/hash.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { isControlledBy } from '#core/object/owner.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import {
+  ALL_STRATEGIES,
+  artifactJobName,
+  artifactJobsOf,
+  buildArtifactJob,
+  createJobStep,
+} from './artifact-job.ts';
+import type { BackupGroup } from './backup-groups.ts';
+import { jobEnd } from './job-state.ts';
+import { failureOf, podsOf, restoreSecondsOf } from './pod-reports.ts';
+import { annotation } from './recovery/record.ts';
+
+const DAY = 86_400;
+/** A hung test would hold all later ones. A Job that expires unseen runs again, which is harmless. */
+const JOB_DEFAULTS = { activeDeadlineSeconds: DAY, ttlSecondsAfterFinished: DAY };
+
+/** A test that is due or has no result yet. */
+export interface RestoreTest {
+  readonly backup: KubeObject;
+  readonly requestedAt: Instant;
+  readonly namespace: string;
+  readonly jobName: string;
+  readonly check: string | undefined;
+}
+
+type Decision = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
+
+/** A Plan runs one scheduled test at a time, always of its newest Backup. */
+function dueBackup(
+  { plan, settings: { verify, suspend } }: BackupGroup,
+  { referents, now }: DriverInput,
+): KubeObject | undefined {
+  if (plan === undefined || verify === undefined || suspend === 'true') return undefined;
+  const backups = backupsOfPlan(plan, referents, now) ?? [];
+  const dueAt = verificationDueAt(verify, backups);
+  const isBusy = backups.some(({ verifyingSince }) => verifyingSince);
+  return dueAt === undefined || dueAt > now || isBusy ? undefined : backups[0]?.object;
+}
+
+export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly RestoreTest[] {
+  const due = dueBackup(group, input);
+  return group.backups.flatMap((backup) => {
+    const requestedAt = backup === due ? input.now : verificationOf(backup).verifyingSince;
+    if (requestedAt === undefined || backupStatus(backup).phase !== 'Ready') return [];
+    const { uid, namespace = '' } = backup.metadata;
+    const jobName = artifactJobName(backup, `-${fnv1a32(`${uid} ${requestedAt}`)}-verify`);
+    return { backup, requestedAt, namespace, jobName, check: group.settings.verifyCheck };
+  });
+}
+
+/** The Backup of a Plan's latest manual test, which must not wait for a sweep. */
+export function hintedBackup({ metadata: { annotations, namespace = '' } }: KubeObject): readonly Lookup[] {
+  const name = annotations?.[VERIFY_HINT_ANNOTATION];
+  return name ? [{ type: BACKUP, namespace, name }] : [];
+}
+
+export function readsOfTest(test: RestoreTest): readonly LabelledReference[] {
+  return [ALL_STRATEGIES, artifactJobsOf(test.backup, 'verify'), podsOf(test)];
+}
+
+function testEvent(
+  { jobName }: RestoreTest,
+  type: EventDraft['type'],
+  reason: string,
+  note: string,
+): EventDraft {
+  return { type, reason, action: 'Verify', note, identity: jobName };
+}
+
+/** The request is stored before the Job exists, so that retention keeps the Backup and a later tick finds the Job. */
+function requestSteps({ backup, requestedAt }: RestoreTest): readonly OrderStep[] {
+  if (verificationOf(backup).verifyingSince === requestedAt) return [];
+  return [
+    {
+      verb: 'annotate',
+      change: annotation(BACKUP, backup, VERIFY_REQUEST_ANNOTATION, formatInstant(requestedAt)),
+    },
+  ];
+}
+
+function recordResult(
+  test: RestoreTest,
+  at: Instant,
+  outcome: Omit<StoredVerification, 'requestedAt' | 'completedAt'>,
+): Decision {
+  const stored = { ...outcome, requestedAt: formatInstant(test.requestedAt), completedAt: formatInstant(at) };
+  const hasPassed = outcome.result === 'Passed';
+  const reason = `Verification${outcome.result}`;
+  const detail = hasPassed ? 'the restore test passed' : `the restore test failed: ${outcome.message}`;
+  return {
+    state: hasPassed ? 'succeeded' : 'failed',
+    reason,
+    detail,
+    steps: [
+      ...requestSteps(test),
+      {
+        verb: 'annotate',
+        change: annotation(BACKUP, test.backup, VERIFICATION_ANNOTATION, canonicalJson(stored)),
+      },
+    ],
+    events: [testEvent(test, hasPassed ? 'Normal' : 'Warning', reason, detail)],
+  };
+}
+
+function startTest(test: RestoreTest, input: OrderInput): Decision {
+  const { backup, jobName: name, check } = test;
+  const strategies = input.live.labelled(ALL_STRATEGIES);
+  if (strategies.state !== 'read')
+    return { state: 'unreadable', detail: `jobbackupstrategies: ${strategies.reason}` };
+  const built = buildArtifactJob(backup, { mode: 'verify', name, check, defaults: JOB_DEFAULTS }, input);
+  if (!built.ok) return recordResult(test, input.now, { result: 'Failed', message: built.problem });
+  const create = createJobStep(backup, built.job, (message) =>
+    testEvent(test, 'Warning', 'VerificationBlocked', message),
+  );
+  return {
+    state: 'started',
+    reason: 'VerificationStarted',
+    detail: `Job ${name} tests the restore`,
+    steps: [...requestSteps(test), create],
+  };
+}
+
+export function decideTest(test: RestoreTest, input: OrderInput): Decision {
+  const { backup, jobName } = test;
+  const jobs = input.live.labelled(artifactJobsOf(backup, 'verify'));
+  if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
+  const job = jobs.objects.find(
+    (one) => one.metadata.name === jobName && isControlledBy(one, backup.metadata.uid),
+  );
+  if (job === undefined) return startTest(test, input);
+  const listed = input.live.labelled(podsOf(test));
+  const pods = listed.state === 'read' ? listed.objects : [];
+  const phase = jobPhase(job);
+  if (phase === 'failed')
+    return recordResult(test, jobEnd(job, 'Failed') ?? input.now, {
+      result: 'Failed',
+      message: failureOf(pods, job),
+    });
+  if (phase !== 'succeeded')
+    return { state: 'running', reason: 'VerificationStarted', detail: `Job ${jobName} tests the restore` };
+  const end = jobEnd(job, 'Complete') ?? input.now;
+  const start = timeOf(readTime(job.status, 'startTime')) ?? test.requestedAt;
+  return recordResult(test, end, {
+    result: 'Passed',
+    restoreSeconds: restoreSecondsOf(pods, job) ?? Math.max(0, end - start),
+  });
+}

@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import { checkChangeSet } from '#core/change/check.ts';
+import { soundPart } from '#core/change/sound-part.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import { read } from '#test/properties/support/tick.ts';
+import { nameOf, Site, statusField } from './support/site.ts';
+
+const codesOf = async (site: Site) => (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);
+const sizesOf = (site: Site) => site.all('Backup').map((one) => statusField(one, 'artifact', 'sizeBytes'));
+
+async function withSizes(sizes: (number | null)[]): Promise<Site> {
+  const site = await new Site().days(sizes.length);
+  for (const [index, backup] of site.all('Backup').entries())
+    site.store.edit(keyOf(backup), (old) => ({
+      ...old,
+      status: { phase: 'Ready', artifact: { uri: nameOf(old), sizeBytes: sizes[index] ?? null } },
+    }));
+  site.annotate(site.first('Plan'), { retention: 'latest=1' });
+  await site.settle();
+  return site;
+}
+
+test.each([
+  { sizes: [864_000, 865_280, 826, 827], kept: [865_280, 827], warnings: 1 },
+  { sizes: [865_280, 90_000, 0], kept: [865_280, 90_000, 0], warnings: 2 },
+  { sizes: [865_280, 826, 860_000], kept: [860_000], warnings: 0 },
+  { sizes: [9000, 7000, 5000, 4000], kept: [4000], warnings: 0 },
+  { sizes: [865_280, null, null], kept: [865_280, null], warnings: 0 },
+  { sizes: [300, 88], kept: [88], warnings: 0 },
+])('of the sizes $sizes, latest=1 keeps $kept', async ({ sizes, kept, warnings }) => {
+  const site = await withSizes(sizes);
+  expect(sizesOf(site)).toEqual(kept);
+  expect(await codesOf(site)).toEqual(Array(warnings).fill('BackupShrank'));
+  expect((await site.health())?.warnings).toHaveLength(warnings);
+});
+
+test('the annotation in the warning accepts the new size', async () => {
+  const site = await withSizes([865_280, 826]);
+  const fix = (await site.tick())?.changeSet.diagnostics[0]?.fix ?? '';
+  site.annotate(site.first('Plan'), { 'accept-size': fix.split('accept-size=')[1] ?? '' });
+  await site.settle();
+  expect(sizesOf(site)).toEqual([826]);
+});
+
+test('the newest verified Backup outlives untested ones', async () => {
+  const site = await new Site({ retention: 'latest=1', verify: '@monthly' }).days(4);
+  expect(site.dates()).toEqual(['01-02', '01-05']);
+});
+
+test('Backups that fail their tests do not rotate the good ones out', async () => {
+  const site = await new Site({ retention: 'latest=3', verify: 'each' }).days(2);
+  expect((await site.days(5, 'verify')).dates()).toEqual(['01-02', '01-03', '01-06', '01-07', '01-08']);
+});
+
+test('retention ignores an imported Backup', async () => {
+  const site = await new Site({ retention: 'latest=1' }).days(1);
+  site.annotate(site.first('Backup'), { imported: formatInstant(site.now) });
+  expect((await site.days(2)).dates()).toEqual(['01-02', '01-04']);
+});
+
+test('an unknown key on the Plan stops the retry of a deletion', async () => {
+  const site = await new Site({ retention: 'latest=1' }).days(2, 'delete');
+  site.annotate(site.first('Plan'), { retain: 'daily=30' });
+  expect((await site.days(1)).bucket.size).toBe(3);
+});
+
+test('a tick warns once about the Backups of a deleted Plan', async () => {
+  const site = await new Site().days(3);
+  site.store.remove(keyOf(site.first('Plan')));
+  expect(await codesOf(site)).toEqual(['PlanGone']);
+});
+
+const onPlan = (values: Record<string, string>) => (site: Site) => site.annotate(site.first('Plan'), values);
+const onOldest = (values: Record<string, string>) => (site: Site) =>
+  site.annotate(site.first('Backup'), values);
+const AT = '2026-01-02T01:00:00Z';
+
+// The decision comes from other input than the check sees, as it would from a broken rule.
+test.each<[string, (site: Site) => unknown]>([
+  ['the newest Backup', (site) => site.store.remove(keyOf(site.all('Backup').at(-1) as KubeObject))],
+  [
+    'the newest verified',
+    onOldest({ verification: JSON.stringify({ result: 'Passed', requestedAt: AT, completedAt: AT }) }),
+  ],
+  ['pinned', onOldest({ pinned: 'true' })],
+  ['imported', onOldest({ imported: AT })],
+  ['its retention keeps', onPlan({ retention: 'latest=2' })],
+  ['its retention keeps', onPlan({ retention: 'weekly=2' })],
+  ['without an active retention', onPlan({ retention: 'keep-all' })],
+  ['existing Plan', (site) => site.store.remove(keyOf(site.first('Plan')))],
+])('the self-check holds all deletions back: %s', async (what, change) => {
+  const site = await new Site().days(4);
+  onPlan({ retention: 'latest=1' })(site);
+  const decided = await read(site.store, site.now, site.settings, 'whole');
+  const { changeSet } = decided.reconciliation;
+  expect([changeSet.works.length, checkChangeSet(changeSet, decided)]).toEqual([3, []]);
+  change(site);
+  const checked = soundPart(changeSet, await read(site.store, site.now, site.settings, 'whole'));
+  expect(checked.problems[0]?.what).toContain(what);
+  expect(checked.changeSet?.works).toEqual([]);
+});

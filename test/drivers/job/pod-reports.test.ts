@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { failureOf, warningsOf, wasInterrupted } from '#drivers/job/pod-reports.ts';
+
+const job = (failed: number, reason = 'BackoffLimitExceeded') => ({
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: { name: 'undo', uid: 'job' },
+  status: { failed, conditions: [{ type: 'Failed', status: 'True', reason, message: 'gave up' }] },
+});
+const pods = (ends: object[], phase = 'Failed', uid = 'job') =>
+  ends.map((terminated, index) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: `pod-${index}`, ownerReferences: [{ uid }] },
+    status: { phase, initContainerStatuses: [{ name: 'load', state: { terminated } }] },
+  }));
+const exit = (message: string, exitCode = 1) => ({ exitCode, message });
+
+test.each([
+  [[exit('No key.\n'), exit('No key.\n')], 'container load exited with 1: No key.', false],
+  [
+    [exit('Changed.'), exit('Unchanged.')],
+    'container load exited with 1: Changed. Then container load exited with 1: Unchanged.',
+    false,
+  ],
+  [[{ exitCode: 137, reason: 'OOMKilled' }], 'container load exited with 137 (OOMKilled)', true],
+  [[], 'gave up', true],
+])('describes the attempts %j', (ends, text, interrupted) => {
+  const failed = job(Math.max(1, ends.length));
+  expect([failureOf(pods(ends), failed), wasInterrupted(pods(ends), failed)]).toEqual([
+    `BackoffLimitExceeded: ${text}`,
+    interrupted,
+  ]);
+});
+
+test('masks and shortens a log, and ignores the pods of another Job', () => {
+  const ends = [exit(`${'noise '.repeat(600)}postgres://app:hunter2@db refused`)];
+  expect(failureOf(pods(ends), job(1))).toMatch(/^(?!.*hunter2).{700,780}@db refused$/);
+  expect(failureOf(pods(ends, 'Failed', 'other'), job(1))).toBe('BackoffLimitExceeded: gave up');
+});
+
+test('collects the warnings of a succeeded pod', () => {
+  expect(warningsOf(pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0))).toBe(
+    'One. Two.',
+  );
+});

@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest';
+import { BACKUP } from '#api/backups/resources.ts';
+import { verificationOf } from '#api/backups/verification.ts';
+import { keyOf } from '#core/object/key.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import { largeStore } from '#test/fakes/large-store.ts';
+import { nameOf, Site } from './support/site.ts';
+
+const results = (site: Site) =>
+  site
+    .all('Backup')
+    .map((one) => verificationOf(one).verification?.result[0] ?? '-')
+    .join('');
+const testJobs = (site: Site) => site.all('Job').filter((job) => nameOf(job).endsWith('-verify'));
+const request = (site: Site) =>
+  site.annotate(site.first('Backup'), { 'verify-request': formatInstant(site.now) });
+const wait = (site: Site, hours: number) => Object.assign(site, { now: instant(site.now + hours * 3600) });
+
+test.each<[Record<string, string>, string, string]>([
+  [{}, '-----', 'Succeeded'],
+  [{ verify: 'each' }, 'PPPPP', 'Succeeded'],
+  // The first test runs at once. The next tick after Sunday noon finds Sunday's Backup.
+  [{ verify: '0 12 * * 0' }, 'P-P--', 'Succeeded'],
+  [{ verify: 'each', retension: 'daily=1' }, 'PPPPP', 'Misconfigured'],
+  [{ verify: 'true' }, '-----', 'Misconfigured'],
+  [{ verify: '0 0 31 2 *' }, '-----', 'Misconfigured'],
+  [{ verfy: 'each' }, '-----', 'Misconfigured'],
+])('%j tests the Backups %s from Friday on', async (annotations, expected, reason) => {
+  const site = await new Site(annotations).days(5);
+  expect([results(site), (await site.health())?.reason]).toEqual([expected, reason]);
+  expect(site.verified).toHaveLength(expected.replaceAll('-', '').length);
+});
+
+test('a cron schedule tests the same Backup again, once per slot', async () => {
+  const site = await new Site({ verify: '0 */6 * * *' }).days(1);
+  await wait(site, 13).settle();
+  expect(site.verified).toHaveLength(2);
+});
+
+test('a Plan is failing until a test of its newest Backup passes', async () => {
+  const site = await new Site({ verify: 'each' }).days(2, 'verify');
+  request(site);
+  await site.settle();
+  expect([results(site), (await site.health())?.state]).toEqual(['PF', 'failing']);
+  expect((await (await site.days(1)).health())?.state).toBe('healthy');
+});
+
+test('a failed manual test of an older Backup makes the Plan unhealthy', async () => {
+  const site = await new Site({ verify: 'each' }).days(2);
+  request(site);
+  await site.settle('verify');
+  expect([results(site), (await site.health())?.reason]).toEqual(['FP', 'VerificationFailed']);
+});
+
+test.each([
+  ['never starts', async () => {}],
+  ['never ends', (site: Site) => site.tick()],
+])('a test that %s is unknown at first and then overdue', async (_name, act) => {
+  const site = await new Site().days(1);
+  site.annotate(site.first('Plan'), { verify: 'each' });
+  await act(site);
+  expect((await site.health())?.reason).toBe('NotVerified');
+  expect((await wait(site, 3).health())?.reason).toBe('VerificationOverdue');
+});
+
+test('a passed test does not cover a later slot', async () => {
+  const site = await new Site({ verify: '0 6 * * *' }).days(1);
+  expect((await wait(site, 7).health())?.reason).toBe('Succeeded');
+  expect((await wait(site, 2).health())?.reason).toBe('VerificationOverdue');
+});
+
+test.each<[string, (site: Site) => unknown]>([
+  ['deleted', (site) => site.store.remove(keyOf(site.first('Backup')))],
+  ['unreadable', (site) => site.store.setListing(BACKUP, { state: 'unreadable', reason: '403' })],
+])('a Plan whose Backups are %s is not healthy', async (_name, act) => {
+  const site = await new Site({ verify: 'each' }).days(1);
+  act(site);
+  expect((await site.health())?.state).toBe('unknown');
+});
+
+test.each([
+  [null, 'has no spec.verifyTemplate'],
+  [
+    { spec: { containers: [{ name: 'a', image: '{{ Application.metadata.name }}' }] } },
+    'undefined variable: Application',
+  ],
+])('an unusable template fails the test: %j', async (verifyTemplate, cause) => {
+  const site = await new Site({ verify: 'each' }, { verifyTemplate }).days(1);
+  expect(await site.health()).toMatchObject({
+    reason: 'VerificationFailed',
+    message: expect.stringContaining(cause),
+  });
+});
+
+test('a Job that is deleted before its result is seen runs again', async () => {
+  const site = await new Site().days(1);
+  request(site);
+  await site.tick();
+  site.runJobs();
+  for (const job of testJobs(site)) site.store.remove(keyOf(job));
+  await site.settle('verify');
+  expect(results(site)).toBe('F');
+});
+
+test('with many Backups, sweeps run the scheduled tests, and a manual one starts at once', async () => {
+  const site = await new Site().days(2);
+  site.store = largeStore(site.store);
+  site.reading = 'needed';
+  request(site);
+  site.annotate(site.first('Plan'), { 'last-manual-verify': nameOf(site.first('Backup')) });
+  await site.settle();
+  expect(results(site)).toBe('P-');
+  site.annotate(site.first('Plan'), { verify: 'each' });
+  for (let minute = 0; minute < 122; minute++) await site.settle();
+  expect(results(site)).toBe('PP');
+});
