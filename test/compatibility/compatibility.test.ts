@@ -1,7 +1,6 @@
-/** Holds every commit to the interfaces of release df14d49. Additions pass; removals and renames fail. */
+/** Holds every commit to releases 0.1.0 (df14d49) and 0.2.0 (a7072dc9). Additions pass; removals and renames fail. */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import {
   FIXTURES,
@@ -13,7 +12,7 @@ import {
   missingFacts,
   nameFacts,
   type Run,
-  readAll,
+  released,
   storedFacts,
 } from './interfaces.ts';
 
@@ -23,18 +22,25 @@ const run: Run = (line, cwd) =>
     line.split(' ').map((word) => (word === 'kubeconfig' ? resolve(cwd, word) : word)),
     { cwd },
   );
-const released = (name: string) => parse(readAll(import.meta.dirname, `released/${name}.yaml`));
 
-test('keeps commands, flags and exit codes', async () => {
-  expect(missingFacts(released('commands'), await helpFacts(run, ROOT))).toEqual([]);
+test.each(['commands', '0.2.0/commands'])('%s: keeps commands, flags and exit codes', async (name) => {
+  expect(missingFacts(released(name), await helpFacts(run, ROOT))).toEqual([]);
 });
 
-test('keeps schema fields, diagnostic codes, annotations, alerts and metrics', () => {
-  expect(missingFacts(released('names'), nameFacts(ROOT))).toEqual([]);
+test.each(['names', '0.2.0/names'])('%s: keeps the names and defaults in published files', (name) => {
+  expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
 });
 
-describe.each(Object.keys(FIXTURES))('%s', (name) => {
-  const fixture = released(name);
+const RECORDINGS = Object.keys(FIXTURES).flatMap((name) => {
+  const [first, second] = [released(name), released(`0.2.0/${name}`)];
+  for (const path of second.unchanged) second.files[path] = first.files[path];
+  return [
+    { version: '0.1.0', name, fixture: first },
+    { version: '0.2.0', name, fixture: second },
+  ];
+});
+
+describe.each(RECORDINGS)('$name of $version', ({ name, fixture }) => {
   const plan: string = fixture.files['plan.json'];
   const apply = (saved: string) =>
     inDirectory({ ...fixture.files, 'plan.json': saved }, (cwd) =>

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 
 export type Run = (line: string, cwd: string) => Promise<{ code: number; stdout: string; stderr: string }>;
 export type Facts = Record<string, string[]>;
@@ -33,6 +33,11 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
   'indexed-job': ['explain job/shards', 'simulate job/shards --for 10m'],
 };
 
+/** Reads a recording. Those of 0.1.0 are at the top; a later release holds only the facts and files that differ. */
+export function released(name: string) {
+  return parse(readAll(import.meta.dirname, `released/${name}.yaml`));
+}
+
 export function missingFacts(released: Facts, current: Facts): string[] {
   return Object.entries(released).flatMap(([topic, facts]) =>
     facts.filter((fact) => !current[topic]?.includes(fact)).map((fact) => `${topic}: ${fact}`),
@@ -51,6 +56,13 @@ export function jsonFacts(value: unknown, path = ''): string[] {
   const isCode =
     /\.(code|reason|state|verdict|fate|op|formatVersion)$/.test(path) && /^\w+$/.test(`${value}`);
   return [value === null ? `${path} null` : `${path} ${isCode ? `= ${value}` : typeof value}`];
+}
+
+/** Lists the path and value of every scalar. */
+export function valueFacts(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return unique(value.flatMap((item) => valueFacts(item, `${path}[]`)));
+  if (typeof value !== 'object' || value === null) return [`${path} = ${value}`];
+  return Object.entries(value).flatMap(([key, member]) => valueFacts(member, `${path}.${key}`));
 }
 
 /** Lists the property names and enum values of a JSON Schema, however its definitions are arranged. */
@@ -72,7 +84,7 @@ export async function inDirectory<T>(files: Files, use: (cwd: string) => Promise
   return use(cwd).finally(() => rmSync(cwd, { recursive: true }));
 }
 
-async function withServer<T>(listener: RequestListener, use: (url: string) => Promise<T>): Promise<T> {
+export async function withServer<T>(listener: RequestListener, use: (url: string) => Promise<T>): Promise<T> {
   const server = createServer(listener).listen(0, '127.0.0.1');
   await once(server, 'listening');
   return use(`http://127.0.0.1:${(server.address() as AddressInfo).port}`).finally(() => server.close());
@@ -86,7 +98,7 @@ async function outputFacts(run: Run, line: string, files: Files): Promise<string
 /** Commands, flags, flag values and documented exit codes. */
 export async function helpFacts(run: Run, root: string): Promise<Facts> {
   const commands = `reconcile plan diff validate next timeline simulate explain get run backfill suspend
-    resume adopt capture completion version`.split(/\s+/);
+    resume adopt capture completion version status`.split(/\s+/);
   const facts: Facts = { 'version -o json': await outputFacts(run, 'version', {}) };
   for (const command of commands) {
     const { stdout } = await run(`${command} --help`, root);
@@ -112,12 +124,20 @@ export function readAll(root: string, pattern: string): string {
 /** Names in published files. No file lists all codes and annotations, so the source text is searched for them. */
 export function nameFacts(root: string): Facts {
   const source = readAll(root, 'src/**/*.ts');
-  const schemas = ['change-set', 'comparison', 'config', 'log-line'].map((name) => [
+  const schemas = ['change-set', 'comparison', 'config', 'log-line', 'status'].map((name) => [
     `${name} schema`,
     unique(schemaFacts(JSON.parse(readAll(root, `examples/${name}.schema.json`)))),
   ]);
+  const { inputs, outputs } = parse(readAll(root, 'action.yml'));
+  const { bin, exports } = JSON.parse(readAll(root, 'package.json'));
   return {
     ...Object.fromEntries(schemas),
+    package: valueFacts({ bin, exports }),
+    'action inputs': valueFacts(inputs).filter((fact) => !fact.includes('.description = ')),
+    'action inputs in use': matches(readAll(root, 'action.yml'), /\binputs\.([\w-]+)/g),
+    'action outputs': Object.keys(outputs),
+    'chart defaults': valueFacts(parse(readAll(root, 'charts/minutehand/values.yaml'))),
+    'chart schema': unique(schemaFacts(JSON.parse(readAll(root, 'charts/minutehand/values.schema.json')))),
     codes: matches(source, /'([A-Z][A-Za-z]+)'/g),
     annotations: matches(source, /'(minutehand\.dev\/[a-z-]+)'/g),
     alerts: matches(readAll(root, 'examples/monitoring/rules.yaml'), /alert: (\w+)/g),
@@ -132,6 +152,7 @@ export async function fixtureFacts(run: Run, name: string, { now, files }: Fixtu
     'plan --detailed-exitcode',
     'reconcile',
     'next',
+    'status',
     'timeline --window 1d',
     'simulate --for 1h',
   ];
@@ -145,7 +166,7 @@ export async function fixtureFacts(run: Run, name: string, { now, files }: Fixtu
   };
   const log = await withServer(gateway, (url) =>
     inDirectory(files, (cwd) =>
-      run(`reconcile ${INPUT} --now ${now} --log-format json --pushgateway ${url}`, cwd),
+      run(`reconcile ${INPUT} --now ${now} --log-format json --health --pushgateway ${url}`, cwd),
     ),
   );
   facts.log = jsonFacts(matches(log.stdout + log.stderr, /^\{.*/gm).map((line) => JSON.parse(line)));

@@ -1,9 +1,12 @@
 /** Records a release: `node test/compatibility/record.ts BUILT_CHECKOUT`. Never record to make the test pass. */
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { stringify } from 'yaml';
+import { chartFacts } from './chart.ts';
+import { recordFlags } from './flags.ts';
 import {
+  type Facts,
   FIXTURES,
   type Files,
   fixtureFacts,
@@ -13,6 +16,7 @@ import {
   nameFacts,
   type Run,
   readAll,
+  released,
   storedFacts,
 } from './interfaces.ts';
 
@@ -41,20 +45,37 @@ const root = resolve(process.argv[2] ?? '');
 const run: Run = (line, cwd) =>
   new Promise((done) => {
     const argv = [join(root, 'dist/minutehand.mjs'), ...line.split(' ')];
-    execFile(process.execPath, argv, { cwd, env: {} }, (error, stdout, stderr) =>
-      done({ code: Number(error?.code ?? 0), stdout, stderr }),
+    execFile(
+      process.execPath,
+      argv,
+      { cwd, env: { PATH: process.env['PATH'], HOME: cwd }, maxBuffer: 2 ** 26 },
+      (error, stdout, stderr) => done({ code: Number(error?.code ?? 0), stdout, stderr }),
     );
   });
 
+const { version } = JSON.parse(readAll(root, 'package.json'));
+const directory = join(import.meta.dirname, 'released', version);
+mkdirSync(directory, { recursive: true });
+
+function added(facts: Facts, earlier: Facts): Facts {
+  return Object.fromEntries(
+    Object.entries(facts)
+      .map(([topic, all]) => [topic, all.filter((fact) => !earlier[topic]?.includes(fact))] as const)
+      .filter(([, rest]) => rest.length > 0),
+  );
+}
+
 function save(name: string, value: unknown): void {
-  writeFileSync(join(import.meta.dirname, 'released', `${name}.yaml`), stringify(value, { lineWidth: 0 }));
+  writeFileSync(join(directory, `${name}.yaml`), stringify(value, { lineWidth: 0 }));
 }
 
 const codes = readAll(root, 'src/**/*.ts')
   .match(/type DiagnosticCode =[^;]*/)?.[0]
   .match(/(?<=')\w+(?=')/g);
-save('names', { ...nameFacts(root), codes });
-save('commands', await helpFacts(run, root));
+save('names', added({ ...nameFacts(root), codes: codes ?? [] }, released('names')));
+const commands = await helpFacts(run, root);
+save('commands', added(commands, released('commands')));
+save('chart', await chartFacts(root));
 
 for (const name of Object.keys(FIXTURES)) {
   const example = join(root, 'examples', name);
@@ -77,9 +98,13 @@ for (const name of Object.keys(FIXTURES)) {
     }
   });
   const fixture = { now, files };
+  const first = released(name);
   save(name, {
-    ...fixture,
+    now,
+    files: Object.fromEntries(Object.entries(files).filter(([path, text]) => first.files[path] !== text)),
+    unchanged: Object.keys(files).filter((path) => first.files[path] === files[path]),
     stored: await storedFacts(run, fixture),
-    output: await fixtureFacts(run, name, fixture),
+    output: added(await fixtureFacts(run, name, fixture), first.output),
   });
 }
+save('flags', await recordFlags(run, commands));

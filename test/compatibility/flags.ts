@@ -1,0 +1,244 @@
+/** Runs each flag of each command, and records how the result differs from the same line without it. */
+import { readdirSync } from 'node:fs';
+import { type RequestListener, request } from 'node:http';
+import { join } from 'node:path';
+import { parse, parseAllDocuments } from 'yaml';
+import { typesOf } from '#core/kind/types-of.ts';
+import { EVENT } from '#core/object/resource.ts';
+import { LEASE } from '#store/cluster/lease/lease.ts';
+import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
+import { REGISTRY } from '#test/support/registry.ts';
+import {
+  type Facts,
+  type Files,
+  inDirectory,
+  type Run,
+  released,
+  valueFacts,
+  withServer,
+} from './interfaces.ts';
+
+const [etcd, restore, job] = ['etcd-defrag', 'restore', 'indexed-job'].map(released);
+const cronJob = (name: string, schedule = '0 * * * *', more = '') => `apiVersion: batch/v1
+kind: CronJob
+metadata: {name: ${name}, namespace: shop, labels: {app: ${name}}, creationTimestamp: "2026-11-28T00:00:00Z"}
+spec:
+  schedule: "${schedule}"
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}
+  ${more}
+`;
+const MANIFESTS: Files = {
+  'in/policies.yaml': etcd.files['manifests/policies.yaml'],
+  'in/runs.yaml': etcd.files['manifests/runs.yaml'],
+  'in/backups.yaml': restore.files['manifests/backups.yaml'],
+  'in/dump.yaml': cronJob('dump'),
+};
+const FILES: Files = {
+  ...etcd.files,
+  ...MANIFESTS,
+  'in/more/report.yaml': cronJob('report'),
+  'jobs.yaml': job.files['manifests/jobs.yaml'],
+  'invalid.yaml': cronJob('dump', 'never'),
+  'typo.yaml': cronJob('dump', '0 * * * *', 'suspended: true'),
+  'berlin.yaml': cronJob('dump', '30 2 * * *', 'timeZone: Europe/Berlin'),
+  'off.yaml': 'cronJob: "off"\n',
+  'repo/a/kustomization.yaml': 'resources: [dump.yaml]\n',
+  'repo/a/dump.yaml': cronJob('dump', '5 * * * *'),
+  'repo/b/kustomization.yaml': 'resources: [report.yaml]\n',
+  'repo/b/report.yaml': cronJob('report'),
+};
+
+/** Leaves out sentences, and values that vary or that grow with a new diagnostic, rule or event. */
+const UNSTABLE =
+  /= .*\s|uid|version =|Ms =|duration|\.(rules|place|requests|runtime|tool|time|tick)\b|\.(events|warnings|notes) =|diagnostics\[\]\.(?!code)|[0-9a-f]{10}|127\.0\.0\.1|minutehand-test-/i;
+
+function printedFacts(stdout: string): string[] {
+  const markup = /<(svg|html|testsuites)\b|<!--.*?-->|^::\w+|^\| *:?--/m.exec(stdout);
+  if (/^\{\n/.test(stdout)) return ['prints JSON', ...valueFacts(JSON.parse(stdout))];
+  if (/^\{"/.test(stdout)) return ['prints JSON lines'];
+  if (/^(formatVersion|apiVersion):/m.test(stdout)) return ['prints YAML', ...valueFacts(parse(stdout))];
+  return markup === null ? [] : [`prints ${markup[0]}`];
+}
+
+/** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback. */
+export async function lineFacts(run: Run, line: string): Promise<string[]> {
+  const objects = line.includes('--kubeconfig')
+    ? Object.values(MANIFESTS).flatMap((text) => parseAllDocuments(text).map((one) => one.toJS()))
+    : [];
+  const api = await fakeApiServer({
+    kinds: [...typesOf(REGISTRY.kinds, REGISTRY.drivers), EVENT, LEASE],
+    objects,
+  });
+  const sent = new Set<string>();
+  const front: RequestListener = (incoming, response) => {
+    const { url = '', method, headers } = incoming;
+    const [, prefix, path] = /^\/(\w+)(.*)/.exec(url) ?? [];
+    sent.add(`requests /${prefix} as ${headers['impersonate-user'] ?? 'itself'}`);
+    if (prefix === 'hook') return void response.end();
+    if (method !== 'GET') sent.add(url.includes('dryRun=All') ? 'sends a dry run' : 'sends a write');
+    if (url.includes('/leases')) sent.add('requests a Lease');
+    incoming.pipe(
+      request(api.url + path, { method, headers }, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers)),
+      ),
+    );
+  };
+  return withServer(front, (url) => {
+    const kubeconfig = JSON.stringify({
+      'current-context': 'main',
+      contexts: ['main', 'other'].map((name) => ({ name, context: { cluster: name } })),
+      clusters: ['main', 'other'].map((name) => ({ name, cluster: { server: `${url}/${name}` } })),
+      users: [{ name: 'other', user: { as: 'other' } }],
+    });
+    return inDirectory({ ...FILES, kubeconfig }, async (cwd) => {
+      const before = readdirSync(cwd);
+      const { code, stdout } = await run(
+        line.replace('URL', `${url}/hook`).replace(' kubeconfig', ` ${join(cwd, 'kubeconfig')}`),
+        cwd,
+      );
+      const created = readdirSync(cwd).filter((name) => !before.includes(name) && name !== '.cache');
+      const printed = printedFacts(stdout).filter((fact) => !UNSTABLE.test(fact));
+      return [`exit ${code}`, ...sent, ...created.map((name) => `creates ${name}`), ...printed];
+    });
+  }).finally(api.close);
+}
+
+const ARGUMENTS: Readonly<Record<string, string>> = {
+  diff: '--base base',
+  explain: 'cj/dump',
+  get: 'backups',
+  run: 'cj/dump',
+  backfill: 'cj/dump --from 2026-11-29T00:00:00Z',
+  simulate: '--for 2h',
+  suspend: 'cj/dump',
+  resume: 'etcddefragpolicy/monthly-full',
+  adopt: 'etcddefragpolicy/nightly',
+};
+const CLUSTER = '--kubeconfig kubeconfig';
+const RESTORE = 'restorejob --backup sessions-before-upgrade';
+const SAVED = '-f manifests --config config.yaml';
+
+/** For each flag: its values, the input on which it has an effect, and other arguments than the usual ones. */
+const USES: Readonly<Record<string, readonly [values: string, input?: string, args?: string]>> = {
+  '--filename': ['in/more'],
+  '--kustomize': ['repo/a', ''],
+  '--exclude': ['**/dump.yaml'],
+  '--from': ['capture.yaml', ''],
+  '--repo': ['repo/a', ''],
+  '--entry': ['b', '--repo repo'],
+  '--target': ['b', '--repo repo'],
+  '--renderer': ['cat<b/report.yaml', '--repo repo'],
+  '--fetch': ['', '--repo repo/a'],
+  '--cache-dir': ['cache', '--repo repo/a'],
+  '--kubeconfig': ['kubeconfig', ''],
+  '--context': ['other', CLUSTER],
+  '--cluster': ['other', CLUSTER],
+  '--user': ['other', CLUSTER],
+  '--as': ['ada', CLUSTER],
+  '--full': ['', CLUSTER],
+  '--lease': ['shop/tick', CLUSTER],
+  '--dry-run': ['client server', CLUSTER],
+  '--namespace': ['vault-a'],
+  '--all-namespaces': ['', `${CLUSTER} -n shop`],
+  '--selector': ['app=dump'],
+  '--state': ['state', '-f in'],
+  '--now': ['2026-11-30T07:00:20Z'],
+  '--grace': ['5s'],
+  '--dst': ['safe', '-f berlin.yaml --now 2027-03-28T01:00:20Z'],
+  '--config': ['off.yaml'],
+  '--events': ['off'],
+  '--shard': ['1/2'],
+  '--max-creates': ['1'],
+  '--max-creates-per-lane': ['0'],
+  '--max-deletes': ['0'],
+  '--plan': ['plan.json', `${SAVED} --now 2026-11-29T03:05:00Z`],
+  '--plan-max-age': ['2h', `${SAVED} --plan plan.json --now 2026-11-29T04:00:00Z`],
+  '--fail-on': ['invalid', '-f invalid.yaml'],
+  '--log-format': ['json', '-f in -o text'],
+  '--pushgateway': ['URL'],
+  '--health': ['', '-f in --pushgateway URL'],
+  '--ping': ['URL'],
+  '--ping-fail': ['URL', '-f invalid.yaml --fail-on invalid'],
+  '--base': ['repo/a'],
+  '--head': ['repo/a', ''],
+  '--statuses': ['capture.yaml'],
+  '--window': ['2d'],
+  '--validate': ['warn', '-f typo.yaml'],
+  '--strict': ['', '-f typo.yaml --validate warn'],
+  '--policies': ['missing'],
+  '--acknowledge': ['invalid', '-f invalid.yaml --fail-on invalid'],
+  '--report': ['sarif=report.sarif'],
+  '--comment-id': ['prod', '-f in -o markdown'],
+  '--comment-limit': ['4000', '-f in -o markdown'],
+  '--full-report': ['artifacts', '-f in -o markdown'],
+  '--count': ['7'],
+  '--for': ['3h'],
+  '--start': ['2026-12-10T00:00:00Z'],
+  '--timezone': ['Asia/Tokyo'],
+  '--duration': ['CronJob=90m'],
+  '--pod': ['shards/2=1m:42', '-f jobs.yaml --now 2026-11-30T12:01:05Z'],
+  '--outcome': ['failed'],
+  '--tick-offset': ['40s'],
+  '--application': ['Redis/other'],
+  '--to': ['2026-11-29T01:00:00Z'],
+  '--all': ['', CLUSTER, ''],
+  'reconcile --prune': ['', '-f in/dump.yaml --state state'],
+  'diff --prune': ['', `-f in/dump.yaml ${CLUSTER}`, '--base cluster'],
+  'diff --output': ['yaml markdown sarif junit github', '-f invalid.yaml'],
+  'validate --output': ['yaml sarif junit github', '-f invalid.yaml'],
+  'status --fail-on': ['unhealthy unknown', '-f invalid.yaml'],
+  'explain --from': ['capture.yaml', '', 'etcddefragpolicy/quota'],
+  'get --plan': ['other'],
+  'run --backup': ['sessions-before-upgrade', '-f in', 'restorejob'],
+  'run --target': ['Redis/staging', '-f in', RESTORE],
+  'run --name': ['undo', '-f in', RESTORE],
+  'run --despite-running': ['', '-f in', 'etcddefragpolicy/quota'],
+  'backfill --despite-running': ['', '-f in', 'etcddefragpolicy/quota --from 2026-11-29T02:00:00Z'],
+  'backfill --from': ['2026-11-28T22:00:00Z'],
+};
+
+/** Returns a line without the flag, followed by one line for each of its values. */
+function linesFor(command: string, flag: string, help: readonly string[]): string[] {
+  const listed = help.flatMap((fact) => (fact.startsWith(`${flag}=`) ? fact.slice(flag.length + 1) : []));
+  const usual = /adopt|suspend|resume/.test(command) ? CLUSTER : command === 'version' ? '' : '-f in';
+  const [values, input = usual, args = ARGUMENTS[command] ?? ''] = USES[`${command} ${flag}`] ??
+    USES[flag] ?? [listed.join(' ')];
+  const line = (source: string, given: string): string => {
+    const isLiveDiff = args === ARGUMENTS['diff'] && (source + given).includes(CLUSTER);
+    const rest = `${isLiveDiff ? '-f in --base cluster' : args} ${source}`;
+    const kept = given === '' ? rest : rest.replace(new RegExp(`${flag} \\S+`), '');
+    const words = `${command} ${kept} ${given}`;
+    const now = help.includes('--now') && !words.includes('--now') ? `--now ${etcd.now}` : '';
+    return `${words} ${now} ${/ (-o|--output) /.test(words) ? '' : '-o json'}`.trim().replace(/ +/g, ' ');
+  };
+  // A line without input would look for the user's cluster.
+  return [
+    line(input || (command === 'version' ? '' : '-f missing'), ''),
+    ...values.split(' ').map((value) => line(input, `${flag} ${value}`)),
+  ];
+}
+
+/** Keeps the exit code, a few facts that the flag adds, and a few that it removes, which start with `not`. */
+export async function recordFlags(run: Run, commands: Facts): Promise<Facts> {
+  const results: Facts = {};
+  const recorded: Facts = {};
+  const only = (facts: string[], others: string[]) =>
+    facts
+      .slice(1)
+      .filter((fact) => !others.includes(fact))
+      .sort((a, b) => a.length - b.length);
+  for (const [command, help] of Object.entries(commands))
+    for (const flag of help.filter((fact) => /^--(?!help)[\w-]+$/.test(fact))) {
+      const [plain = '', ...lines] = linesFor(command, flag, help);
+      results[plain] ??= await lineFacts(run, plain);
+      for (const line of lines) {
+        const facts = await lineFacts(run, line);
+        const removed = only(results[plain], facts).map((fact) => `not ${fact}`);
+        recorded[line] = [
+          ...facts.slice(0, 1),
+          ...[...only(facts, results[plain]).slice(0, 2), ...removed].slice(0, 3),
+        ];
+      }
+    }
+  return recorded;
+}

@@ -1,0 +1,166 @@
+reconcile:
+  - --exclude
+  - --health
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+plan:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --verbose
+  - -k, --kustomize
+diff:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --renderer
+  - --repo
+  - --target
+  - --validate
+  - --validate=strict
+  - --validate=warn
+  - --verbose
+validate:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --validate
+  - --validate=strict
+  - --validate=warn
+  - --verbose
+  - -k, --kustomize
+next:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --verbose
+  - -k, --kustomize
+timeline:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --verbose
+  - -k, --kustomize
+simulate:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --verbose
+  - -k, --kustomize
+explain:
+  - --cache-dir
+  - --entry
+  - --exclude
+  - --fetch
+  - --kustomize
+  - --renderer
+  - --repo
+  - --target
+  - --verbose
+  - -k, --kustomize
+get:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+run:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+backfill:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+suspend:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+resume:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+adopt:
+  - --all
+  - --all-namespaces
+  - --selector
+  - -A, --all-namespaces
+  - -l, --selector
+capture:
+  - --exclude
+  - --kustomize
+  - --verbose
+  - -k, --kustomize
+status:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --fail-on
+  - --fail-on=unhealthy
+  - --fail-on=unknown
+  - --filename
+  - --from
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=markdown
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64

@@ -1,0 +1,336 @@
+change-set schema:
+  - = Recorded
+comparison schema:
+  - = build-failed
+  - = generator
+  - = missing-path
+  - = not-rendered
+  - = other-repository
+  - = plugin
+  - = remote-base
+  - = remote-chart
+  - = resource-set
+  - = unknown
+  - = unknown-values
+  - = unknown-variable
+  - = unresolved
+  - = unsupported-kind
+  - message
+  - target
+  - unresolved
+  - values
+  - versionOnly
+config schema:
+  - = kopiur
+  - = kubernetes
+  - = netresearch
+  - = robfig1-seconds
+  - = robfig3
+  - active
+  - concurrencyPolicy
+  - cron
+  - dialect
+  - enabled
+  - entries
+  - expressions
+  - failed
+  - failedHistoryLimit
+  - forecastKinds
+  - group
+  - handled
+  - health
+  - if
+  - is
+  - kind
+  - name
+  - namespaced
+  - onCreate
+  - onEdit
+  - onResume
+  - operator
+  - path
+  - plural
+  - repository
+  - required
+  - restoreHistoryLimit
+  - revisions
+  - started
+  - status
+  - succeeded
+  - successfulHistoryLimit
+  - suspend
+  - unless
+  - urls
+  - version
+  - within
+  - zone
+log-line schema:
+  - = Recorded
+status schema:
+  - = 1
+  - = failing
+  - = healthy
+  - = invalid
+  - = overdue
+  - = stuck
+  - = suspended
+  - = unknown
+  - activeRun
+  - apiVersion
+  - complete
+  - consecutiveFailures
+  - counts
+  - formatVersion
+  - health
+  - kind
+  - lastSuccess
+  - lastSuccessAgeSeconds
+  - message
+  - name
+  - namespace
+  - next
+  - now
+  - reason
+  - schedules
+  - since
+package:
+  - .bin.kubectl-minutehand = dist/minutehand.mjs
+  - .bin.minutehand = dist/minutehand.mjs
+  - .exports...types = ./dist/types/index.d.ts
+  - .exports...default = ./dist/index.cjs
+  - .exports../* = ./*
+action inputs:
+  - .path.default = .
+  - ".base.default = "
+  - .fail-on.default = fires-now,cancels,invalid,never-fires,stops,unresolved
+  - .fetch.default = true
+  - .statuses.default = none
+  - ".args.default = "
+  - .comment.default = true
+  - .comment-id.default = default
+  - .comment-author.default = github-actions[bot]
+  - .token.default = ${{ github.token }}
+  - ".reports.default = "
+action inputs in use:
+  - args
+  - base
+  - comment
+  - comment-author
+  - comment-id
+  - fail-on
+  - fetch
+  - path
+  - reports
+  - statuses
+  - token
+action outputs:
+  - exit-code
+  - reports
+chart defaults:
+  - ".image.repository = "
+  - ".image.tag = "
+  - ".image.digest = "
+  - .image.pullPolicy = IfNotPresent
+  - .config.etcdDefragPolicy = manage
+  - .config.snapshotSchedule = manage
+  - .config.backupPlan = manage
+  - .config.cronJob = observe
+  - .config.jobDriver = observe
+  - .config.managedJobs = off
+  - .config.budgets.maxCreates = 200
+  - .config.budgets.maxDeletes = 500
+  - .shards = 1
+  - .suspend = false
+  - .resources.requests.cpu = 50m
+  - .resources.requests.memory = 96Mi
+  - .resources.limits.memory = 512Mi
+  - ".priorityClassName = "
+  - .serviceAccount.create = true
+  - .serviceAccount.name = minutehand-reconcile
+  - .rbac.create = true
+  - .admissionPolicies.account = true
+  - .admissionPolicies.objects = false
+  - .crds.install = false
+  - .crds.groups[] = backups.cozystack.io
+  - .crds.groups[] = etcd-operator.cozystack.io
+  - .crds.groups[] = jobdriver.backups.cozystack.io
+  - .crds.groups[] = kopiur.home-operations.com
+  - .monitoring.prometheusRule.enabled = false
+  - .monitoring.dashboard.enabled = false
+  - .monitoring.dashboard.labels.grafana_dashboard = 1
+  - .monitoring.kubeStateMetrics.enabled = false
+  - .monitoring.kubeStateMetrics.namespace = monitoring
+  - .monitoring.kubeStateMetrics.serviceAccount = kube-state-metrics
+chart schema:
+  - = Always
+  - = IfNotPresent
+  - = Never
+  - = auto
+  - = backupPlan
+  - = backups.cozystack.io
+  - = cronJob
+  - = etcd-operator.cozystack.io
+  - = etcdDefragPolicy
+  - = false
+  - = jobdriver.backups.cozystack.io
+  - = json
+  - = kopiur
+  - = kopiur.home-operations.com
+  - = kubernetes
+  - = manage
+  - = minutehand-job-driver
+  - = minutehand-plan
+  - = netresearch
+  - = observe
+  - = off
+  - = on
+  - = robfig1-seconds
+  - = robfig3
+  - = safe
+  - = snapshotSchedule
+  - = text
+  - = true
+  - account
+  - active
+  - admissionPolicies
+  - affinity
+  - annotations
+  - backupPlan
+  - budget
+  - budgets
+  - concurrencyPolicy
+  - config
+  - crds
+  - create
+  - cron
+  - cronJob
+  - dashboard
+  - defaults
+  - dialect
+  - digest
+  - dst
+  - enabled
+  - entries
+  - env
+  - etcdDefragPolicy
+  - events
+  - expressions
+  - extraArgs
+  - failed
+  - failedHistoryLimit
+  - forecastKinds
+  - global
+  - grace
+  - group
+  - groups
+  - handled
+  - handover
+  - health
+  - if
+  - image
+  - imagePullSecrets
+  - install
+  - is
+  - jobDriver
+  - kind
+  - kubeStateMetrics
+  - labels
+  - limits
+  - logFormat
+  - managedJobs
+  - maxCreates
+  - maxCreatesPerLane
+  - maxDeletes
+  - monitoring
+  - name
+  - namespace
+  - namespaced
+  - namespaces
+  - nodeSelector
+  - objects
+  - onCreate
+  - onEdit
+  - onResume
+  - operator
+  - path
+  - ping
+  - pingFail
+  - plan
+  - plural
+  - podAnnotations
+  - podLabels
+  - priorityClassName
+  - prometheusRule
+  - pullPolicy
+  - pushgateway
+  - rbac
+  - repository
+  - requests
+  - required
+  - resources
+  - restoreHistoryLimit
+  - retention
+  - retries
+  - revisions
+  - selector
+  - serviceAccount
+  - shards
+  - snapshotPolicy
+  - snapshotSchedule
+  - started
+  - startingDeadlineSeconds
+  - status
+  - succeeded
+  - successfulHistoryLimit
+  - suspend
+  - tag
+  - telemetry
+  - timeZone
+  - timeout
+  - tolerations
+  - unless
+  - urls
+  - value
+  - valueFrom
+  - version
+  - within
+  - zone
+codes:
+  - FileSkipped
+  - Unresolved
+  - SecondsFieldFirst
+  - DependsOnVersion
+  - RestoreHeld
+  - RestoreUnsupported
+  - RetentionBlocked
+  - RunStuck
+  - InvalidHandover
+  - NotEvaluated
+  - RunFailed
+  - ForecastUnreadable
+  - NamespaceFallback
+annotations:
+  - minutehand.dev/artifact
+  - minutehand.dev/build
+  - minutehand.dev/concurrency-policy
+  - minutehand.dev/confirm-restore
+  - minutehand.dev/consecutive-failures
+  - minutehand.dev/deleting
+  - minutehand.dev/failed-history-limit
+  - minutehand.dev/last-failure-time
+  - minutehand.dev/last-successful-time
+  - minutehand.dev/pinned
+  - minutehand.dev/record
+  - minutehand.dev/restore-history-limit
+  - minutehand.dev/retention
+  - minutehand.dev/scheduler
+  - minutehand.dev/starting-deadline-seconds
+  - minutehand.dev/successful-history-limit
+  - minutehand.dev/suspend
+alerts:
+  - MinutehandScheduleUnhealthy
+metrics:
+  - minutehand_dev_scheduler
+  - minutehand_dev_suspend
+  - minutehand_health_state
+  - minutehand_schedule_annotated_failures
