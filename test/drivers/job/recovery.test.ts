@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { backupClass } from './support/given.ts';
-import { Site, statusField } from './support/site.ts';
+import { nameOf, Site, statusField } from './support/site.ts';
 
 const phases = (site: Site, kind: string) => site.all(kind).map((one) => statusField(one, 'phase'));
 const reason = (site: Site) => statusField(site.first('RestoreJob'), 'conditions', 0, 'reason');
