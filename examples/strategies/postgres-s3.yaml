@@ -87,8 +87,8 @@ spec:
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
                 fi
-                "$@"
                 forget_errors
+                "$@" 2>&3
                 rm -rf "$tmp"
               }
               succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
@@ -113,7 +113,7 @@ spec:
               [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
 
               sql "$PGDATABASE" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
-              SELECT oid AS db, datdba AS owner, coalesce(nullif(:'user', ''), session_user) AS "user",
+              SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
                 current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
               FROM pg_database WHERE datname = current_database() \gset
 
@@ -146,17 +146,21 @@ spec:
                   UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
                   UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
                   UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
+                  UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
                 ) o(class, id, owner, schema)
                 WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND deptype = 'e')
               )
               SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret, and its name into RESTORE_USER of the backup Secret.', :'user', name) FROM (
                 SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
-                UNION ALL SELECT 'a database that it does not own' FROM me WHERE :'mode' = 'exact' AND NOT pg_has_role(oid, :owner, 'USAGE')
                 UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
                   WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
+                UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
+                  WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
                 LIMIT 1) p(name)
+              UNION ALL SELECT 'warning: The server is a standby. Put the primary into the restore Secret, and set RESTORE_USER in the backup Secret.' WHERE :'standby'
               UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
-                FROM me WHERE NOT (rolsuper AND :'mode' = 'exact') AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) > :locks
+                FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
+                  AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
               UNION ALL SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
                 FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
               UNION ALL SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
@@ -516,8 +520,8 @@ spec:
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
                 fi
-                "$@"
                 forget_errors
+                "$@" 2>&3
                 rm -rf "$tmp"
               }
               succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
@@ -539,6 +543,7 @@ spec:
               list() { pg_restore -l "$1" | sed '/^;/d'; }
               entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
               without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
+              except() { grep -avxFf "$1" || [ $? = 1 ]; }
 
               # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
               script() {
@@ -549,7 +554,7 @@ spec:
 
               # Indexes and constraints go with their tables: those of a partition cannot be dropped alone.
               drops() {
-                without 'INDEX|CONSTRAINT|CHECK CONSTRAINT|DEFAULT' <"$2" >"$tmp/drops"
+                without 'INDEX|CONSTRAINT' <"$2" >"$tmp/drops"
                 definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
               }
 
@@ -611,18 +616,18 @@ spec:
               SQL
               }
 
-              # Replaces the properties of the current database with those of the dump.
+              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
               set_properties() {
                 cat <<'SQL'
               COMMENT ON DATABASE :"db" IS NULL;
               ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-              SELECT format('ALTER %s DATABASE %I RESET %I', 'ROLE ' || nullif(setrole, 0)::regrole || ' IN', datname, split_part(s, '=', 1))
-                FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) s WHERE datname = :'db' \gexec
               SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
                 format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
                 FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
               SQL
-                sed 1d "$tmp/properties"
+                # A setting that is already equal is left alone, because only a superuser may be able to change it.
+                except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* :\"db\") SET ($NAME) TO .*/\1 RESET \2;/p"
+                sed 1d "$tmp/properties" | except <(sed -nE '/^ALTER .* :"db" (SET|OWNER TO) .*;$/p' "$1")
               }
               # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
               create_roles() {
@@ -675,15 +680,21 @@ spec:
               SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
               FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
               SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
-                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN regexp_replace(s[2], '^("")?$', '''''') ELSE quote_literal(s[2]) END)
+                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+                  FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
               FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
+              SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
+              WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
               COMMIT;
               \echo -n :names
               SQL
                 [ ! -s "$tmp/failure" ]
+                [ -z "$$(<"$tmp/memberships")" ] ||
+                  warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
                 [ ! -s "$tmp/created" ] ||
                   warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
               }
+              USE_OWNER='Put the owner or a superuser into the restore Secret'
               scratch='' home=''
 
               digest() { sha256sum | cut -c-8; }
@@ -719,8 +730,8 @@ spec:
               # The lock belongs to an idle session, so it ends with the pod.
               lock() {
                 coproc LOCK { sql "$home" 2>&3; }
-                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout' \g /dev/null
-                  SET lock_timeout = '2s'; SELECT pg_advisory_lock($$((16#$key)));" >&"${LOCK[1]}"
+                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
+                  BEGIN; SET LOCAL lock_timeout = '2s'; SELECT pg_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
                 read -r <&"${LOCK[0]}" || fail 'Another restore of this database is running. Wait until it has ended.'
               }
 
@@ -748,9 +759,12 @@ spec:
               \encoding :encoding
               SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
               SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM pg_extension WHERE :exists AND NOT pg_has_role(extowner, 'USAGE');
+              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner))
+                FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace WHERE :exists AND NOT pg_has_role(extowner, 'USAGE') AND nspname <> 'public';
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
+              foreign_table() { entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-; }
 
               drop_database() {
                 sql "$admin" -v db="$1" <<<'ALTER DATABASE :"db" IS_TEMPLATE false; DROP DATABASE :"db" WITH (FORCE)'
@@ -764,7 +778,7 @@ spec:
                 forget_errors
                 scratch=minutehand_new_${key}_$$(date +%s%N)
                 sed -n '1p;/^ALTER DATABASE :"db" OWNER TO /p' "$tmp/properties" | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
+                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
               }
 
               swap() {
@@ -772,7 +786,7 @@ spec:
                 {
                   echo 'SET synchronous_commit = off;'
                   script dump <(without "$FOUNDATION" <"$tmp/all")
-                  set_properties
+                  set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
@@ -853,10 +867,10 @@ spec:
                 AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
               SQL
                 )
-                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. Put an owner or a superuser into the restore Secret."
+                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
                 warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $$(name_foreign)."
                 options+=(--no-owner)
-                grep -vxFf <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") "$tmp/all" >"$tmp/mine"
+                except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
               }
 
               in_place() {
@@ -867,7 +881,7 @@ spec:
                   cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
                     fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties"). Create one, or set RESTORE_MODE=merge."
                   foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). Put their owner or a superuser into the restore Secret, or set RESTORE_MODE=merge."
+                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or set RESTORE_MODE=merge."
                   list "$tmp/target" | mine 1 >"$tmp/target.mine"
                 elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
                   adopt
@@ -878,7 +892,7 @@ spec:
                   if [ "$mode" = exact ]; then
                     drops "$tmp/target" "$tmp/target.mine"
                     echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties
+                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
                   else
                     drops dump "$tmp/mine"
                   fi
@@ -895,10 +909,12 @@ spec:
                 sql "$home" <<<'ANALYZE' 2>/dev/null || true
               }
 
+              # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
               readers() {
                 sql "$PGDATABASE" <<'SQL'
               SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
-                AND EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+                AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+                  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
               SQL
               }
 
@@ -910,7 +926,7 @@ spec:
               }
 
               restore() {
-                local found reason=''
+                local found reason='' owns=t
                 [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
                 connect
                 lock
@@ -920,9 +936,7 @@ spec:
                   found=$$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
                   [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
                   [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
-                  found=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-                  [[ $found = t || $mode = merge ]] ||
-                    fail 'PGUSER does not own the database. Put its owner or a superuser into the restore Secret, or set RESTORE_MODE=merge.'
+                  owns=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
                   readers
                 fi >"$tmp/readers"
                 [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
@@ -933,8 +947,9 @@ spec:
                   in_place
                 elif [ -z "$admin" ]; then
                   reason='PGUSER cannot connect to postgres or template1'
-                elif $exists && [ -s "$tmp/foreign" ]; then
-                  reason='PGUSER does not own every object'
+                elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
+                  [[ $owns = t || -z $$(foreign_table) ]] || fail "PGUSER owns neither the database nor $$(foreign_table). $USE_OWNER."
+                  reason='PGUSER does not own everything'
                 elif prepare_swap; then
                   swap
                 else
@@ -1174,8 +1189,8 @@ spec:
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
                 fi
-                "$@"
                 forget_errors
+                "$@" 2>&3
                 rm -rf "$tmp"
               }
               succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
@@ -1197,6 +1212,7 @@ spec:
               list() { pg_restore -l "$1" | sed '/^;/d'; }
               entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
               without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
+              except() { grep -avxFf "$1" || [ $? = 1 ]; }
 
               # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
               script() {
@@ -1207,7 +1223,7 @@ spec:
 
               # Indexes and constraints go with their tables: those of a partition cannot be dropped alone.
               drops() {
-                without 'INDEX|CONSTRAINT|CHECK CONSTRAINT|DEFAULT' <"$2" >"$tmp/drops"
+                without 'INDEX|CONSTRAINT' <"$2" >"$tmp/drops"
                 definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
               }
 
@@ -1269,18 +1285,18 @@ spec:
               SQL
               }
 
-              # Replaces the properties of the current database with those of the dump.
+              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
               set_properties() {
                 cat <<'SQL'
               COMMENT ON DATABASE :"db" IS NULL;
               ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-              SELECT format('ALTER %s DATABASE %I RESET %I', 'ROLE ' || nullif(setrole, 0)::regrole || ' IN', datname, split_part(s, '=', 1))
-                FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) s WHERE datname = :'db' \gexec
               SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
                 format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
                 FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
               SQL
-                sed 1d "$tmp/properties"
+                # A setting that is already equal is left alone, because only a superuser may be able to change it.
+                except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* :\"db\") SET ($NAME) TO .*/\1 RESET \2;/p"
+                sed 1d "$tmp/properties" | except <(sed -nE '/^ALTER .* :"db" (SET|OWNER TO) .*;$/p' "$1")
               }
               # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
               create_roles() {
@@ -1333,15 +1349,21 @@ spec:
               SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
               FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
               SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
-                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN regexp_replace(s[2], '^("")?$', '''''') ELSE quote_literal(s[2]) END)
+                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+                  FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
               FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
+              SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
+              WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
               COMMIT;
               \echo -n :names
               SQL
                 [ ! -s "$tmp/failure" ]
+                [ -z "$$(<"$tmp/memberships")" ] ||
+                  warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
                 [ ! -s "$tmp/created" ] ||
                   warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
               }
+              USE_OWNER='Put the owner or a superuser into the restore Secret'
               scratch='' home=''
 
               digest() { sha256sum | cut -c-8; }
@@ -1377,8 +1399,8 @@ spec:
               # The lock belongs to an idle session, so it ends with the pod.
               lock() {
                 coproc LOCK { sql "$home" 2>&3; }
-                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout' \g /dev/null
-                  SET lock_timeout = '2s'; SELECT pg_advisory_lock($$((16#$key)));" >&"${LOCK[1]}"
+                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
+                  BEGIN; SET LOCAL lock_timeout = '2s'; SELECT pg_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
                 read -r <&"${LOCK[0]}" || fail 'Another restore of this database is running. Wait until it has ended.'
               }
 
@@ -1406,9 +1428,12 @@ spec:
               \encoding :encoding
               SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
               SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM pg_extension WHERE :exists AND NOT pg_has_role(extowner, 'USAGE');
+              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner))
+                FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace WHERE :exists AND NOT pg_has_role(extowner, 'USAGE') AND nspname <> 'public';
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
+              foreign_table() { entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-; }
 
               drop_database() {
                 sql "$admin" -v db="$1" <<<'ALTER DATABASE :"db" IS_TEMPLATE false; DROP DATABASE :"db" WITH (FORCE)'
@@ -1422,7 +1447,7 @@ spec:
                 forget_errors
                 scratch=minutehand_new_${key}_$$(date +%s%N)
                 sed -n '1p;/^ALTER DATABASE :"db" OWNER TO /p' "$tmp/properties" | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
+                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
               }
 
               swap() {
@@ -1430,7 +1455,7 @@ spec:
                 {
                   echo 'SET synchronous_commit = off;'
                   script dump <(without "$FOUNDATION" <"$tmp/all")
-                  set_properties
+                  set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
@@ -1511,10 +1536,10 @@ spec:
                 AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
               SQL
                 )
-                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. Put an owner or a superuser into the restore Secret."
+                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
                 warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $$(name_foreign)."
                 options+=(--no-owner)
-                grep -vxFf <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") "$tmp/all" >"$tmp/mine"
+                except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
               }
 
               in_place() {
@@ -1525,7 +1550,7 @@ spec:
                   cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
                     fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties"). Create one, or set RESTORE_MODE=merge."
                   foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). Put their owner or a superuser into the restore Secret, or set RESTORE_MODE=merge."
+                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or set RESTORE_MODE=merge."
                   list "$tmp/target" | mine 1 >"$tmp/target.mine"
                 elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
                   adopt
@@ -1536,7 +1561,7 @@ spec:
                   if [ "$mode" = exact ]; then
                     drops "$tmp/target" "$tmp/target.mine"
                     echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties
+                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
                   else
                     drops dump "$tmp/mine"
                   fi
@@ -1553,10 +1578,12 @@ spec:
                 sql "$home" <<<'ANALYZE' 2>/dev/null || true
               }
 
+              # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
               readers() {
                 sql "$PGDATABASE" <<'SQL'
               SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
-                AND EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+                AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+                  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
               SQL
               }
 
@@ -1568,7 +1595,7 @@ spec:
               }
 
               restore() {
-                local found reason=''
+                local found reason='' owns=t
                 [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
                 connect
                 lock
@@ -1578,9 +1605,7 @@ spec:
                   found=$$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
                   [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
                   [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
-                  found=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-                  [[ $found = t || $mode = merge ]] ||
-                    fail 'PGUSER does not own the database. Put its owner or a superuser into the restore Secret, or set RESTORE_MODE=merge.'
+                  owns=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
                   readers
                 fi >"$tmp/readers"
                 [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
@@ -1591,8 +1616,9 @@ spec:
                   in_place
                 elif [ -z "$admin" ]; then
                   reason='PGUSER cannot connect to postgres or template1'
-                elif $exists && [ -s "$tmp/foreign" ]; then
-                  reason='PGUSER does not own every object'
+                elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
+                  [[ $owns = t || -z $$(foreign_table) ]] || fail "PGUSER owns neither the database nor $$(foreign_table). $USE_OWNER."
+                  reason='PGUSER does not own everything'
                 elif prepare_swap; then
                   swap
                 else
@@ -1678,8 +1704,7 @@ spec:
                   # The real role may be unable to change these rows, which are equal here only because no application has run.
                   connect
                   find_foreign
-                  table=$$(entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-)
-                  [ -z "$table" ] || fail "PGUSER does not own $table. Put its owner or a superuser into the restore Secret."
+                  [ -z "$$(foreign_table)" ] || fail "PGUSER does not own $$(foreign_table). $USE_OWNER, and its name into RESTORE_USER of the backup Secret."
                   restore
                 )
               fi

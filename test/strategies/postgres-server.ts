@@ -1,0 +1,103 @@
+import { existsSync } from 'node:fs';
+import { chmod, copyFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { basename, join } from 'node:path';
+import { execa } from 'execa';
+import { freePort } from '#test/support/free-port.ts';
+
+const TOOLS = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools');
+const SCRIPTS = join(import.meta.dirname, '../../examples/strategies/scripts');
+/** PostgreSQL does not run as root. */
+const USER = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
+export const PASSWORD = 'open $esame';
+export type Env = Record<string, string>;
+export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
+
+export const findPostgres = (version: number) =>
+  [`/usr/lib/postgresql/${version}`, join(TOOLS, `postgresql-${version}`)].find((prefix) =>
+    existsSync(join(prefix, 'bin/initdb')),
+  );
+
+/** Returns a PATH with that version. The server's user may be unable to enter the home directory. */
+async function install(version: number, root: string): Promise<string> {
+  const prefix = findPostgres(version);
+  if (prefix === undefined) throw new Error(`PostgreSQL ${version} is not installed`);
+  if (!(prefix.startsWith(TOOLS) && 'uid' in USER)) return `${prefix}/bin:/usr/bin:/bin`;
+  const copy = join(root, 'tools');
+  await execa('cp', ['-alT', prefix, copy]).catch(() => execa('cp', ['-aT', prefix, copy]));
+  // conda writes the prefix into the programs, so its replacement needs the same length.
+  for (const program of ['initdb', 'postgres'].map((name) => join(copy, 'bin', name))) {
+    const bytes = (await readFile(program, 'latin1')).replaceAll(prefix, copy.padEnd(prefix.length, '/'));
+    await rm(program);
+    await writeFile(program, bytes, { encoding: 'latin1', mode: 0o755 });
+  }
+  return `${copy}/bin:/usr/bin:/bin`;
+}
+
+/** Starts a server on loopback. `env` has the PATH of its programs and the credentials of its superuser. */
+export async function startPostgres(version: number) {
+  const root = await mkdtemp('/tmp/minutehand-pg-');
+  await chmod(root, 0o777);
+  await cp(SCRIPTS, join(root, 'scripts'), { recursive: true });
+  await writeFile(join(root, 'password'), PASSWORD);
+  const env = {
+    PATH: await install(version, root),
+    PGHOST: '127.0.0.1',
+    PGPORT: `${await freePort()}`,
+    PGUSER: 'postgres',
+    PGPASSWORD: PASSWORD,
+    PGDATABASE: 'postgres',
+  };
+  const options = (more: Env = {}) => ({ ...USER, cwd: root, env: { ...env, ...more }, extendEnv: false });
+  const run = async (program: string, args: string[], more: Env = {}, input = '') =>
+    (await execa(program, args, { ...options({ PGCLIENTENCODING: 'UTF8', ...more }), input })).stdout;
+  await run('initdb', '-N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C data'.split(' '));
+  const flags = `-F -h ${env.PGHOST} -k '' -c wal_level=logical -c autovacuum=off`;
+  await run('pg_ctl', ['-D', 'data', '-l', 'log', '-o', flags, 'start']);
+  const psql = ['-XAtq', '-v', 'ON_ERROR_STOP=1'];
+
+  /** Starts a script in a new directory, with the files that an earlier one has left in `from`. */
+  async function start(name: 'dump' | 'restore' | 'verify', more: Env, from?: string) {
+    const cwd = await mkdtemp(join(root, 'pod-'));
+    await chmod(cwd, 0o777);
+    for (const file of ['dump', 'roles'])
+      if (from && existsSync(join(from, file))) await copyFile(join(from, file), join(cwd, file));
+    const child = execa(join(root, `scripts/postgres-${name}.sh`), {
+      ...options({ TERMINATION_LOG: 'message', HOSTNAME: `${basename(cwd)}-abcde`, ...more }),
+      cwd,
+      reject: false,
+      detached: true,
+      stdin: 'ignore',
+    });
+    const done = child.then(async ({ failed, stderr }) => ({
+      ok: !failed,
+      message: await readFile(join(cwd, 'message'), 'utf8'),
+      stderr,
+      directory: cwd,
+    }));
+    return { done, kill: () => child.pid && process.kill(-child.pid, 'SIGKILL') };
+  }
+
+  return {
+    env,
+    run,
+    start,
+    script: async (...args: Parameters<typeof start>) => (await start(...args)).done,
+    sql: (text: string, PGDATABASE = 'postgres', PGUSER = 'postgres') =>
+      run('psql', psql, { PGDATABASE, PGUSER }, text),
+    /** Runs the text, and stays connected until the returned function is called. */
+    async session(text: string, PGDATABASE: string, PGUSER = 'postgres') {
+      const child = execa('psql', psql, { ...options({ PGDATABASE, PGUSER }), reject: false });
+      child.stdin.write(`${text}; SELECT 1;\n`);
+      await new Promise((resolve) => child.stdout.once('data', resolve));
+      return async () => {
+        child.stdin.end();
+        await child;
+      };
+    },
+    async stop() {
+      await run('pg_ctl', ['-D', 'data', '-m', 'immediate', 'stop']);
+      await rm(root, { recursive: true, force: true });
+    },
+  };
+}

@@ -1,0 +1,366 @@
+import { existsSync } from 'node:fs';
+import { readFile, rm, stat, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { until } from '#test/cluster/support/until.ts';
+import { ADMINISTERED, GATED, MIGRATION, RICH, SMALL, UNLOADABLE, WRITES } from './postgres-cases.ts';
+import { type Env, findPostgres, PASSWORD, type Postgres, startPostgres } from './postgres-server.ts';
+import { stateOf } from './postgres-state.ts';
+
+const LOGIN = `LOGIN PASSWORD '${PASSWORD}'`;
+const MERGE = { DEFAULT_RESTORE_MODE: '' };
+const APP = { PGUSER: 'app' };
+type Result = Awaited<ReturnType<Postgres['script']>>;
+let count = 0;
+
+function useServer(version: number) {
+  const server = {} as Postgres;
+  beforeAll(async () => {
+    Object.assign(server, await startPostgres(version));
+    await server.sql(`CREATE ROLE app ${LOGIN}; CREATE ROLE ro ${LOGIN}; CREATE ROLE staging ${LOGIN};
+      CREATE ROLE maker ${LOGIN} CREATEDB IN ROLE app; CREATE ROLE reader ${LOGIN} IN ROLE pg_read_all_data`);
+  });
+  afterAll(() => server.stop());
+  return server;
+}
+
+function succeeded({ ok, message, stderr }: Result) {
+  expect(ok, stderr).toBe(true);
+  return message;
+}
+
+function failed({ ok, message }: Result) {
+  expect(ok, message).toBe(false);
+  expect(message.length).toBeLessThan(600);
+  return message;
+}
+
+/** Creates a database, fills it and backs it up. */
+async function backUp(server: Postgres, text: string, more: Env = {}, options = '') {
+  const env = { PGDATABASE: `db${++count}`, DEFAULT_RESTORE_MODE: 'exact', ...more };
+  const name = env.PGDATABASE;
+  await server.sql(
+    name === 'postgres'
+      ? 'ALTER DATABASE postgres OWNER TO app'
+      : `CREATE DATABASE "${name.replaceAll('"', '""')}" OWNER app TEMPLATE template0 ${options}`,
+  );
+  const sql = (query: string, user?: string) => server.sql(query, name, user);
+  await sql(text);
+  const dump = await server.script('dump', env);
+  const state = () => stateOf(server, name, 'app');
+  const all = async () => [
+    await state(),
+    await server.sql('SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1'),
+  ];
+  const restore = (other: Env = {}, on = server) =>
+    on.script('restore', { ...env, ...other }, dump.directory);
+  const original = await state();
+  return {
+    name,
+    sql,
+    state,
+    original,
+    restore,
+    warnings: succeeded(dump),
+    file: (file: string) => join(dump.directory, file),
+    start: () => server.start('restore', env, dump.directory),
+    verify: (other: Env = {}) => server.script('verify', other, dump.directory),
+    async restoresExactly(other: Env = {}) {
+      const message = succeeded(await restore(other));
+      expect(await state()).toEqual(original);
+      return message;
+    },
+    async changesNothing(other: Env = {}) {
+      const before = await all();
+      const message = failed(await restore(other));
+      expect(message).toContain('The database was not changed.');
+      expect(await all()).toEqual(before);
+      return message;
+    },
+  };
+}
+
+for (const version of [15, 17])
+  describe.skipIf(!findPostgres(version))(`restores on PostgreSQL ${version}`, () => {
+    const server = useServer(version);
+
+    test.each([
+      ['exact as a superuser', ADMINISTERED, MIGRATION, {}, /kept as undo_/],
+      ['exact with CREATEDB', RICH, MIGRATION, { PGUSER: 'maker' }, /kept as undo_/],
+      ['exact without CREATEDB', RICH, MIGRATION, APP, /in place.*create database/],
+      ["exact around an administrator's objects", ADMINISTERED, MIGRATION, APP, /in place/],
+      [
+        'merge as a superuser',
+        `${ADMINISTERED} ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO ro`,
+        WRITES,
+        MERGE,
+        /^$/,
+      ],
+      ['merge as the owner', ADMINISTERED, WRITES, { ...MERGE, ...APP }, /^$/],
+    ])('%s', async (_, text, change, env, message) => {
+      const db = await backUp(server, text, env);
+      await db.sql(change);
+      expect(await db.state()).not.toEqual(db.original);
+      expect(await db.restoresExactly()).toMatch(message);
+    });
+
+    test.each([
+      ['a superuser', {}],
+      ['the owner', APP],
+    ])('the restore test passes for %s', async (_, env) => {
+      const db = await backUp(server, ADMINISTERED, env);
+      const message = succeeded(await db.verify({ CHECK: 'SELECT count(*) = 6 FROM note' }));
+      expect(JSON.parse(message)).toEqual({ restoreSeconds: expect.any(Number) });
+    });
+
+    test.each([true, false])(
+      'a new server gets the roles and the database (roles recorded: %s)',
+      async (recorded) => {
+        const odd = `"Odd, ""role"" ${recorded}"`;
+        const db = await backUp(
+          server,
+          `${RICH} CREATE ROLE ${odd} NOINHERIT CONNECTION LIMIT 3 IN ROLE ro;
+        ALTER ROLE ${odd} SET search_path = a, "B"; GRANT SELECT ON item TO ${odd}`,
+        );
+        expect(await readFile(db.file('roles'), 'utf8')).not.toMatch(/md5|SCRAM|esame|staging/);
+        if (!recorded) await rm(db.file('roles'));
+        const fresh = await startPostgres(version);
+        onTestFinished(fresh.stop);
+        expect(succeeded(await db.restore({ PGDATABASE: 'other' }, fresh))).toMatch(/without passwords.*app/);
+        const roles = `\\du (app|ro|maker|${odd})\n\\drds ${odd}\nSELECT pg_has_role('maker', 'app', 'USAGE')`;
+        if (recorded) expect(await fresh.sql(roles)).toBe(await server.sql(roles));
+        await fresh.sql(`ALTER ROLE app ${LOGIN}`);
+        const content = db.original.content.replace('citext|app', recorded ? '$&' : 'citext|postgres');
+        expect(await stateOf(fresh, 'other', 'app')).toEqual({ ...db.original, content });
+      },
+    );
+
+    test('disconnects clients that keep reconnecting', async () => {
+      const db = await backUp(server, SMALL);
+      await db.sql(WRITES);
+      onTestFinished(await server.session('BEGIN; LOCK item', db.name, 'app'));
+      const wait = 'SELECT pg_sleep(100) FROM pg_sequences WHERE last_value = 2';
+      const clients = [1, 2, 3].map(() =>
+        until('the restored data', () => db.sql(wait, 'app').catch(() => undefined)),
+      );
+      await db.restoresExactly();
+      await Promise.all(clients);
+    });
+  });
+
+describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
+  const server = useServer(17);
+
+  test.each([
+    ['the database postgres', SMALL, { PGDATABASE: 'postgres' }, ''],
+    ['a long, odd name', RICH, { PGDATABASE: `-É "a" 'b' $c\\ :d;`.padEnd(62, 'x') }, ''],
+    [
+      "another role's database",
+      `${SMALL} ALTER DATABASE :"DBNAME" OWNER TO postgres;
+      GRANT ALL ON DATABASE :"DBNAME" TO app; GRANT ALL ON SCHEMA public TO app`,
+      APP,
+      '',
+    ],
+    ['LATIN1', RICH, { PGDATABASE: 'latin' }, "ENCODING 'LATIN1'"],
+    ['no schema public', 'DROP SCHEMA public', {}, "LOCALE 'C.utf8'"],
+    [
+      'a re-created schema public',
+      `SET ROLE app; DROP SCHEMA public; CREATE SCHEMA public; ${SMALL}`,
+      APP,
+      '',
+    ],
+  ])('restores %s', async (_, text, env, options) => {
+    const db = await backUp(server, text, env, options);
+    expect(db.warnings).toBe('');
+    await db.sql('CREATE SCHEMA later', 'app');
+    await db.restoresExactly();
+  });
+
+  test.each([
+    ['a dump that cannot be loaded', UNLOADABLE, '', {}, /"item" does not exist/],
+    ['the same in place', UNLOADABLE, '', APP, /"item" does not exist/],
+    [
+      'the same after creating a role',
+      `CREATE ROLE temp; GRANT USAGE ON SCHEMA public TO temp; ${UNLOADABLE}`,
+      'DROP OWNED BY temp; DROP ROLE temp',
+      MERGE,
+      /"item" does not exist/,
+    ],
+    [
+      'a later view in a merge',
+      SMALL,
+      'CREATE VIEW v AS TABLE item',
+      MERGE,
+      /view public.v depends.*RESTORE_MODE=exact/,
+    ],
+    [
+      "another role's later table",
+      SMALL,
+      'CREATE TABLE theirs(); GRANT SELECT ON theirs TO app',
+      APP,
+      /differ.*theirs/,
+    ],
+    [
+      "another role's changed rows",
+      `${SMALL} CREATE TABLE theirs(i int); GRANT ALL ON theirs TO app`,
+      'INSERT INTO theirs VALUES (1)',
+      APP,
+      /differ.*theirs/,
+    ],
+    [
+      'a missing role',
+      `${SMALL} CREATE ROLE gone; GRANT ALL ON item TO gone`,
+      'DROP OWNED BY gone; DROP ROLE gone',
+      APP,
+      /lacks the roles gone/,
+    ],
+    ['a merge that would lock the owner out', SMALL, '', { ...MERGE, PGUSER: 'reader' }, /objects of app/],
+    ['an unknown mode', SMALL, '', { RESTORE_MODE: 'Exact' }, /"Exact" is unknown/],
+  ])('changes nothing for %s', async (_, text, change, env, message) => {
+    const db = await backUp(server, text, env);
+    await db.sql(WRITES + change);
+    expect(await db.changesNothing()).toMatch(message);
+  });
+
+  test.each([
+    ['slot', "SELECT pg_create_logical_replication_slot('feed', 'pgoutput')"],
+    ['subscription', "CREATE SUBSCRIPTION feed CONNECTION '' PUBLICATION p WITH (connect = false)"],
+  ])('warns about a replication %s, and does not break it', async (_, text) => {
+    const db = await backUp(server, SMALL + text);
+    expect(db.warnings).toMatch(/^warning: .* feed must be dropped/);
+    expect(await db.changesNothing()).toMatch(/would break .* feed/);
+  });
+
+  test('reports a revoked membership, and does not grant it', async () => {
+    const db = await backUp(server, `${SMALL} CREATE ROLE former IN ROLE app`);
+    await db.sql('REVOKE app FROM former');
+    expect(await db.restoresExactly()).toMatch(/former in app/);
+    expect(await db.sql("SELECT pg_has_role('former', 'app', 'MEMBER')")).toBe('f');
+  });
+
+  test('rejects a truncated dump', async () => {
+    const db = await backUp(server, `${SMALL} INSERT INTO item SELECT generate_series(2, 9999)`);
+    await truncate(db.file('dump'), (await stat(db.file('dump'))).size - 5000);
+    for (const env of [{}, MERGE]) expect(await db.changesNothing(env)).toMatch(/end of file/);
+    expect(failed(await db.verify())).toMatch(/end of file/);
+  });
+
+  test('a merge keeps newer objects, and the Secret can select the exact mode', async () => {
+    const db = await backUp(server, SMALL, MERGE);
+    await rm(db.file('roles'));
+    await db.sql('ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO ro; CREATE TABLE later AS SELECT 1');
+    const newer = await db.state();
+    await db.sql(WRITES);
+    succeeded(await db.restore());
+    expect(await db.state()).toEqual(newer);
+    await db.restoresExactly({ RESTORE_MODE: 'exact', PGDATABASE: `postgresql:///${db.name}` });
+  });
+
+  test("a merge into another owner's database gives it the objects, and a lock-out is reported", async () => {
+    const db = await backUp(server, SMALL, MERGE);
+    await server.sql('CREATE DATABASE staging OWNER staging');
+    expect(succeeded(await db.restore({ PGDATABASE: 'staging', PGUSER: 'staging' }))).toMatch(/now owns/);
+    expect(await server.sql('TABLE item', 'staging', 'staging')).toBe('1');
+    expect(succeeded(await db.restore({ PGDATABASE: 'staging' }))).toMatch(/no longer read.*staging/);
+  });
+
+  test('keeps the undo copy through retries, until the next restore', async () => {
+    const db = await backUp(server, SMALL, { PGDATABASE: 'undone' });
+    const copies = async () =>
+      (await server.sql("SELECT datname FROM pg_database WHERE datname ~ '^undo_undone' ORDER BY 1")).split(
+        '\n',
+      );
+    await db.sql(MIGRATION);
+    const replaced = await db.state();
+    for (const pod of ['aaaaa', 'bbbbb', 'ccccc']) await db.restoresExactly({ HOSTNAME: `job-${pod}` });
+    const [first = '', ...others] = await copies();
+    expect(await stateOf(server, first, 'app')).toEqual(replaced);
+    expect(others).toHaveLength(1);
+    const message = await db.restoresExactly();
+    expect(await copies()).toEqual(message.match(/undo_\w+/g));
+  });
+
+  test.each([
+    ['a swap', {}],
+    ['a restore in place', APP],
+  ])('%s excludes a second one, and can be killed', async (_, env) => {
+    const db = await backUp(server, GATED, env);
+    await db.sql(`${WRITES} CREATE ROLE gate`);
+    const before = await db.state();
+    const first = await db.start();
+    await until(
+      'the load',
+      async () =>
+        (await server.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'")) || undefined,
+    );
+    expect(failed(await db.restore())).toMatch(/Another restore/);
+    first.kill();
+    expect(failed(await first.done)).toMatch(/interrupted/);
+    expect(await db.state()).toEqual(before);
+    await server.sql('DROP ROLE gate');
+    await db.restoresExactly();
+    expect(await server.sql('\\l minutehand_new*')).toBe('');
+  });
+
+  test('bounds the waits for locks and sessions', async () => {
+    const env = { LOCK_TIMEOUT_SECONDS: '1' };
+    const db = await backUp(server, SMALL, env);
+    const end = await server.session('BEGIN; LOCK item IN ACCESS SHARE MODE', db.name);
+    expect(await db.changesNothing(MERGE)).toMatch(/lock timeout/);
+    expect(await db.changesNothing({ PGUSER: 'maker' })).toMatch(/being accessed/);
+    await end();
+    onTestFinished(await server.session('BEGIN; LOCK item', db.name));
+    expect(failed(await server.script('dump', { ...env, PGDATABASE: db.name }))).toMatch(/holds the lock/);
+  });
+
+  test('a read-only role needs a second role for restores', async () => {
+    const alone = await backUp(server, SMALL, { PGUSER: 'reader' });
+    expect(alone.warnings).toMatch(/^warning: Role reader cannot restore/);
+    expect(failed(await alone.verify())).toMatch(/role reader cannot restore/);
+    const paired = await backUp(server, SMALL, { PGUSER: 'reader', RESTORE_USER: 'app' });
+    expect(paired.warnings).toBe('');
+    succeeded(await paired.verify());
+  });
+
+  test.each([
+    ['SELECT count(*) > 1 FROM item', /returned false/, SMALL],
+    ['SELECT true WHERE false', /did not return true/, SMALL],
+    ['VALUES (true), (NULL)', /did not return true/, SMALL],
+    ['SELECT true; TABLE absent', /check failed.*absent/, SMALL],
+    ['', /"item" does not exist/, UNLOADABLE],
+  ])('the restore test with the check "%s" fails with %s', async (CHECK, message, text) => {
+    const db = await backUp(server, text);
+    expect(failed(await db.verify({ CHECK }))).toMatch(message);
+  });
+
+  test.skipIf(!existsSync('/usr/share/i18n/locales/de_DE'))(
+    'the restore test compiles a missing locale',
+    async () => {
+      const db = await backUp(
+        server,
+        `CREATE COLLATION german (locale = 'C.utf8');
+      UPDATE pg_collation SET collcollate = 'de_DE.utf8', collctype = 'de_DE.utf8' WHERE collname = 'german'`,
+      );
+      succeeded(await db.verify({ CHECK: "SELECT 'ä' < 'b' COLLATE german" }));
+    },
+  );
+
+  describe.skipIf(!findPostgres(15))('with PostgreSQL 15', () => {
+    const old = useServer(15);
+
+    test('newer programs warn, restore, and prove nothing', async () => {
+      const { PATH } = server.env;
+      const db = await backUp(old, RICH, { PATH });
+      expect(db.warnings).toMatch(/^warning: .*postgres:15/);
+      for (const env of [{}, MERGE]) {
+        await db.sql(WRITES);
+        await db.restoresExactly(env);
+      }
+      expect(failed(await db.verify({ PATH }))).toMatch(/postgres:15/);
+    });
+
+    test('older programs fail the backup', async () => {
+      expect(failed(await server.script('dump', { PATH: old.env.PATH }))).toMatch(/server is 17.*image/);
+    });
+  });
+});
