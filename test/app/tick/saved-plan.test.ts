@@ -146,7 +146,6 @@ describe('a saved plan on files', () => {
       'one schedule less',
       ({ schedules, ...rest }) => ({ ...rest, schedules: (schedules as unknown[]).slice(1) }),
     ],
-    ['a member more', (document) => ({ ...document, more: true })],
     ['another grace', (document) => ({ ...document, graceSeconds: 1 })],
   ])('in which somebody wrote %s is refused', async (_what, edit) => {
     const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
@@ -173,7 +172,7 @@ describe('a saved plan on files', () => {
     ['2026-06-10T23:10:02Z', [], 4, '10m1s ago, and --plan-max-age is 10m'],
     ['2026-06-10T23:10:02Z', ['--plan-max-age', '11m'], 0, ''],
     ['2026-06-10T23:00:00Z', [], 4, 'it was made for 2026-06-10T23:00:01Z, which is in the future'],
-    ['2026-06-10T23:00:06Z', ['--grace', '10m'], 4, 'graceSeconds differ'],
+    ['2026-06-10T23:00:06Z', ['--grace', '10m'], 4, 'graceSeconds 90, now 600'],
     ['2026-06-10T23:00:06Z', ['-n', 'harbor'], 4, 'CronJob shop/other: it no longer exists'],
     ['2026-06-10T23:00:06Z', ['--prune'], 64, '--prune cannot be used with --plan'],
   ])('at %s with %j: exit %i', async (time, flags, code, message) => {

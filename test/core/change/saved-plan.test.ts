@@ -10,6 +10,9 @@ const CREATE: JsonObject = {
   body: { spec: {} },
 };
 
+const EVENT: JsonObject = { verb: 'event', reason: 'Transition', body: {} };
+const annotated = (annotations: JsonObject) => ({ ...CREATE, body: { metadata: { annotations } } });
+
 function schedule(name: string, more: JsonObject = {}): JsonObject {
   return {
     apiVersion: 'batch/v1',
@@ -80,11 +83,55 @@ describe('what differs between a plan and the same decision made anew', () => {
       document([schedule('a'), schedule('b')], { works: [schedule('w')] }),
       ['CronJob shop/w: it is new'],
     ],
-    ['a finding', document([schedule('a'), schedule('b')], { diagnostics: [{}] }), ['diagnostics differ']],
-    ['the time', document([schedule('a'), schedule('b')], { now: 'later' }), ['the document as a whole']],
+    ['a finding', document([schedule('a'), schedule('b')], { diagnostics: [{}] }), []],
+    ['an event', document([schedule('a', { changes: [EVENT, CREATE] }), schedule('b')]), []],
+    [
+      'new informative fields',
+      document(
+        [
+          schedule('a', { health: 'ok' }),
+          schedule('b', { verdict: { code: 'fired', slot: '2026-06-10T03:00:00Z', next: null, hint: 1 } }),
+        ],
+        { more: 1 },
+      ),
+      [],
+    ],
+    [
+      'an order that is only reported',
+      document([schedule('a'), schedule('b')], { works: [schedule('w', { changes: [EVENT] })] }),
+      [],
+    ],
+    [
+      'a delete',
+      document([
+        schedule('a', { changes: [CREATE, { verb: 'delete', reason: 'Retention' }] }),
+        schedule('b'),
+      ]),
+      ['CronJob shop/a: its changes differ'],
+    ],
+    [
+      'a deletion mark',
+      document([schedule('a'), schedule('b')], {
+        works: [schedule('w', { changes: [{ verb: 'annotate', reason: 'Retention' }] })],
+      }),
+      ['CronJob shop/w: it is new'],
+    ],
+    [
+      'the time',
+      document([schedule('a'), schedule('b')], { now: 'later' }),
+      ['now 2026-06-10T03:00:10Z, now later'],
+    ],
   ])('%s', (_what, current, wanted) => {
     expect(planDifferences(saved, current)).toEqual(wanted);
   });
+});
+
+test.each([
+  ['warnings', 0],
+  ['pinned', 1],
+])('the annotation %s on a created object makes %i differences', (name, count) => {
+  const plan = (annotations: JsonObject) => document([schedule('a', { changes: [annotated(annotations)] })]);
+  expect(planDifferences(plan({}), plan({ [`minutehand.dev/${name}`]: 'x' }))).toHaveLength(count);
 });
 
 test('the outline of a plan keeps what is done and why, and no version, body or finding', () => {
