@@ -268,7 +268,9 @@ spec:
                   fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
               }
               put() { # FILE SUFFIX
-                storage write copyto --ignore-times "$1" "$object$2"
+                # In the background, because a trap waits for a foreground command.
+                rclone copyto --ignore-times "$1" "$object$2" 2>rclone.log &
+                wait $! || explain write
                 [ -z "${VOLUME:-}" ] || sync "$object$2" "$directory"
                 read_back "$2" "$$(checksum <"$1")"
               }
@@ -308,8 +310,13 @@ spec:
                 "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$BACKUP_JOB_UID" >record
 
               # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
-              trap 'rclone delete "$directory" --include "/$name" --include "/$name.{json,sha256,roles,*.partial}" || true' EXIT
-              trap 'exit 143' TERM
+              discard() {
+                rclone lsf --files-only "$directory" >listing || return 0
+                exists .json || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+              }
+              trap discard EXIT
+              # An evicted pod must stop at once, because its replacement writes the same key.
+              trap 'trap - EXIT; kill $! || true; exit 143' TERM
               put stored/dump ""
               [ -z "$roles" ] || put stored/roles .roles
               put stored/sha256 .sha256
@@ -768,9 +775,15 @@ spec:
                 sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
               \encoding :encoding
               SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM pg_extension WHERE :exists AND NOT pg_has_role(extowner, 'USAGE');
-              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner))
-                FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace WHERE :exists AND NOT pg_has_role(extowner, 'USAGE') AND nspname <> 'public';
+              -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
+              WITH kept AS (
+                SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+                  SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+                  WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
+              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
+              WHERE nspname <> 'public' AND oid IN (
+                SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
@@ -883,6 +896,13 @@ spec:
                 except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
               }
 
+              # DROP TABLE silently takes these objects of other roles with it.
+              ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
+                SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+                UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+                UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+              ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
+
               in_place() {
                 mine 1 <"$tmp/all" >"$tmp/mine"
                 if [ "$mode" = exact ]; then
@@ -898,7 +918,7 @@ spec:
                 fi
                 forget_errors
                 {
-                  echo 'BEGIN;'
+                  echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then
                     drops "$tmp/target" "$tmp/target.mine"
                     echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
@@ -906,6 +926,8 @@ spec:
                   else
                     drops dump "$tmp/mine"
                   fi
+                  echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+                    FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
                   reset_default_privileges
                   foundation "$tmp/mine"
                   # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.
@@ -1442,9 +1464,15 @@ spec:
                 sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
               \encoding :encoding
               SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM pg_extension WHERE :exists AND NOT pg_has_role(extowner, 'USAGE');
-              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner))
-                FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace WHERE :exists AND NOT pg_has_role(extowner, 'USAGE') AND nspname <> 'public';
+              -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
+              WITH kept AS (
+                SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+                  SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+                  WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
+              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
+              WHERE nspname <> 'public' AND oid IN (
+                SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
@@ -1557,6 +1585,13 @@ spec:
                 except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
               }
 
+              # DROP TABLE silently takes these objects of other roles with it.
+              ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
+                SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+                UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+                UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+              ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
+
               in_place() {
                 mine 1 <"$tmp/all" >"$tmp/mine"
                 if [ "$mode" = exact ]; then
@@ -1572,7 +1607,7 @@ spec:
                 fi
                 forget_errors
                 {
-                  echo 'BEGIN;'
+                  echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then
                     drops "$tmp/target" "$tmp/target.mine"
                     echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
@@ -1580,6 +1615,8 @@ spec:
                   else
                     drops dump "$tmp/mine"
                   fi
+                  echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+                    FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
                   reset_default_privileges
                   foundation "$tmp/mine"
                   # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.

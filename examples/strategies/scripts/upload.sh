@@ -10,7 +10,9 @@ read_back() { # SUFFIX CHECKSUM
     fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
 }
 put() { # FILE SUFFIX
-  storage write copyto --ignore-times "$1" "$object$2"
+  # In the background, because a trap waits for a foreground command.
+  rclone copyto --ignore-times "$1" "$object$2" 2>rclone.log &
+  wait $! || explain write
   [ -z "${VOLUME:-}" ] || sync "$object$2" "$directory"
   read_back "$2" "$(checksum <"$1")"
 }
@@ -50,8 +52,13 @@ printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":
   "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$BACKUP_JOB_UID" >record
 
 # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
-trap 'rclone delete "$directory" --include "/$name" --include "/$name.{json,sha256,roles,*.partial}" || true' EXIT
-trap 'exit 143' TERM
+discard() {
+  rclone lsf --files-only "$directory" >listing || return 0
+  exists .json || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+}
+trap discard EXIT
+# An evicted pod must stop at once, because its replacement writes the same key.
+trap 'trap - EXIT; kill $! || true; exit 143' TERM
 put stored/dump ""
 [ -z "$roles" ] || put stored/roles .roles
 put stored/sha256 .sha256

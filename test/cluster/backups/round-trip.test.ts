@@ -123,7 +123,10 @@ function defineStrategyTests(): void {
 function defineRecoveryDrill(): void {
   let exported: { items: KubeObject[] };
   let before: unknown;
-  const results = async () => [await site.points(), await site.phases(BACKUP_JOB)];
+  const results = async () => [
+    (await site.points()).map((point) => ({ ...point, object: undefined })),
+    await site.phases(BACKUP_JOB),
+  ];
 
   test('the cluster is exported and lost', SLOW, async () => {
     await restoreAll();

@@ -120,7 +120,8 @@ export async function startServices(start: Start) {
       join(root, 's3'),
       `--addr=${HOST}:${s3Port}`,
       '--auth-key=key,secret',
-      '--dir-cache-time=0s',
+      // Tests change the files directly. With 0s, the server keeps a core busy.
+      '--dir-cache-time=20ms',
     ),
   ];
   const proxy = await cuttingProxy(cutPort, s3Port);
