@@ -41,6 +41,18 @@ const FILES: Files = {
   'invalid.yaml': cronJob('dump', 'never'),
   'typo.yaml': cronJob('dump', '0 * * * *', 'suspended: true'),
   'berlin.yaml': cronJob('dump', '30 2 * * *', 'timeZone: Europe/Berlin'),
+  'deny.yaml': `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: deny}
+spec:
+  matchConstraints: {resourceRules: [{apiGroups: [batch], apiVersions: [v1], operations: ["*"], resources: [cronjobs]}]}
+  validations: [{expression: "false"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: deny}
+spec: {policyName: deny, validationActions: [Deny]}
+`,
   'off.yaml': 'cronJob: "off"\n',
   'repo/a/kustomization.yaml': 'resources: [dump.yaml]\n',
   'repo/a/dump.yaml': cronJob('dump', '5 * * * *'),
@@ -50,7 +62,7 @@ const FILES: Files = {
 
 /** Leaves out sentences, and values that vary or that grow with a new diagnostic, rule or event. */
 const UNSTABLE =
-  /= .*\s|uid|version =|Ms =|duration|\.(rules|place|requests|runtime|tool|time|tick)\b|\.(events|warnings|notes) =|diagnostics\[\]\.(?!code)|[0-9a-f]{10}|127\.0\.0\.1|minutehand-test-/i;
+  /= .*\s|uid|^\.applied\.|counts\.unchanged|version =|Ms =|duration|\.(rules|place|requests|runtime|tool|time|tick)\b|\.(events|warnings|notes) =|diagnostics\[\]\.(?!code)|[0-9a-f]{10}|127\.0\.0\.1|minutehand-test-/i;
 
 function printedFacts(stdout: string): string[] {
   const markup = /<(svg|html|testsuites)\b|<!--.*?-->|^::\w+|^\| *:?--/m.exec(stdout);
@@ -120,7 +132,7 @@ const SAVED = '-f manifests --config config.yaml';
 
 /** For each flag: its values, the input on which it has an effect, and other arguments than the usual ones. */
 const USES: Readonly<Record<string, readonly [values: string, input?: string, args?: string]>> = {
-  '--filename': ['in/more'],
+  '--filename': ['in/more', '-f in'],
   '--kustomize': ['repo/a', ''],
   '--exclude': ['**/dump.yaml'],
   '--from': ['capture.yaml', ''],
@@ -137,7 +149,7 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   '--as': ['ada', CLUSTER],
   '--full': ['', CLUSTER],
   '--lease': ['shop/tick', CLUSTER],
-  '--dry-run': ['client server', CLUSTER],
+  '--dry-run': ['client server', `${CLUSTER} --config config.yaml`],
   '--namespace': ['vault-a'],
   '--all-namespaces': ['', `${CLUSTER} -n shop`],
   '--selector': ['app=dump'],
@@ -148,7 +160,7 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   '--config': ['off.yaml'],
   '--events': ['off'],
   '--shard': ['1/2'],
-  '--max-creates': ['1'],
+  '--max-creates': ['1', '-f in --config config.yaml'],
   '--max-creates-per-lane': ['0'],
   '--max-deletes': ['0'],
   '--plan': ['plan.json', `${SAVED} --now 2026-11-29T03:05:00Z`],
@@ -165,7 +177,7 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   '--window': ['2d'],
   '--validate': ['warn', '-f typo.yaml'],
   '--strict': ['', '-f typo.yaml --validate warn'],
-  '--policies': ['missing'],
+  '--policies': ['deny.yaml'],
   '--acknowledge': ['invalid', '-f invalid.yaml --fail-on invalid'],
   '--report': ['sarif=report.sarif'],
   '--comment-id': ['prod', '-f in -o markdown'],
@@ -184,6 +196,9 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   '--all': ['', CLUSTER, ''],
   'reconcile --prune': ['', '-f in/dump.yaml --state state'],
   'diff --prune': ['', `-f in/dump.yaml ${CLUSTER}`, '--base cluster'],
+  'diff --kustomize': ['repo/a', '', '--base repo/b'],
+  'diff --renderer': ['cat<b/report.yaml', '--repo repo', '--base repo'],
+  'adopt --selector': ['app=dump', CLUSTER, '--all'],
   'diff --output': ['yaml markdown sarif junit github', '-f invalid.yaml'],
   'validate --output': ['yaml sarif junit github', '-f invalid.yaml'],
   'status --fail-on': ['unhealthy unknown', '-f invalid.yaml'],
