@@ -50,6 +50,7 @@ test('what the record does not tell is a dash, or a question where it must', () 
     AGE: '?',
     PHASE: '-',
     SIZE: '-',
+    'RESTORE TEST': '-',
     ARTIFACT: '-',
   });
 });
