@@ -73,7 +73,7 @@ spec:
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | *'connection to server'*) fix='Check the server and the Secret' ;;
+                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
                 esac
                 echo "${error:0:330}. $fix."
               }
@@ -148,7 +148,7 @@ spec:
                   UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
                   UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
                 ) o(class, id, owner, schema)
-                WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND deptype = 'e')
+                WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
               )
               SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret, and its name into RESTORE_USER of the backup Secret.', :'user', name) FROM (
                 SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
@@ -210,6 +210,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}
@@ -374,6 +378,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -513,7 +521,7 @@ spec:
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | *'connection to server'*) fix='Check the server and the Secret' ;;
+                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
                 esac
                 echo "${error:0:330}. $fix."
               }
@@ -559,9 +567,10 @@ spec:
               }
               definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
 
-              # Indexes and constraints go with their tables: those of a partition cannot be dropped alone.
+              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
               drops() {
-                without 'INDEX|CONSTRAINT' <"$2" >"$tmp/drops"
+                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
+                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
                 definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
               }
 
@@ -736,10 +745,11 @@ spec:
 
               # The lock belongs to an idle session, so it ends with the pod.
               lock() {
-                coproc LOCK { sql "$home" 2>&3; }
+                coproc LOCK { sql "$home"; }
                 echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-                  BEGIN; SET LOCAL lock_timeout = '2s'; SELECT pg_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
-                read -r <&"${LOCK[0]}" || fail 'Another restore of this database is running. Wait until it has ended.'
+                  BEGIN; SELECT pg_try_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
+                read -r <&"${LOCK[0]}"
+                [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
               }
 
               # Runs SQL from the dump in a database.
@@ -852,11 +862,11 @@ spec:
               # Dumps the target's schema, and the rows that PGUSER cannot replace.
               dump_target() {
                 local skip
-                sql "$home" -v encoding="$encoding" >"$tmp/skip" <<'SQL' || return
+                sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
               \encoding :encoding
               SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
               SQL
-                mapfile -t skip <"$tmp/skip"
+                mapfile -d '' skip <"$tmp/skip"
                 pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
               }
               contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
@@ -1059,6 +1069,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -1197,7 +1211,7 @@ spec:
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | *'connection to server'*) fix='Check the server and the Secret' ;;
+                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
                 esac
                 echo "${error:0:330}. $fix."
               }
@@ -1243,9 +1257,10 @@ spec:
               }
               definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
 
-              # Indexes and constraints go with their tables: those of a partition cannot be dropped alone.
+              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
               drops() {
-                without 'INDEX|CONSTRAINT' <"$2" >"$tmp/drops"
+                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
+                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
                 definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
               }
 
@@ -1420,10 +1435,11 @@ spec:
 
               # The lock belongs to an idle session, so it ends with the pod.
               lock() {
-                coproc LOCK { sql "$home" 2>&3; }
+                coproc LOCK { sql "$home"; }
                 echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-                  BEGIN; SET LOCAL lock_timeout = '2s'; SELECT pg_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
-                read -r <&"${LOCK[0]}" || fail 'Another restore of this database is running. Wait until it has ended.'
+                  BEGIN; SELECT pg_try_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
+                read -r <&"${LOCK[0]}"
+                [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
               }
 
               # Runs SQL from the dump in a database.
@@ -1536,11 +1552,11 @@ spec:
               # Dumps the target's schema, and the rows that PGUSER cannot replace.
               dump_target() {
                 local skip
-                sql "$home" -v encoding="$encoding" >"$tmp/skip" <<'SQL' || return
+                sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
               \encoding :encoding
               SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
               SQL
-                mapfile -t skip <"$tmp/skip"
+                mapfile -d '' skip <"$tmp/skip"
                 pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
               }
               contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
@@ -1798,6 +1814,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}

@@ -87,7 +87,7 @@ export async function startPostgres(version: number) {
       run('psql', psql, { PGDATABASE, PGUSER }, text),
     /** Runs the text, and stays connected until the returned function is called. */
     async session(text: string, PGDATABASE: string, PGUSER = 'postgres') {
-      const child = execa('psql', psql, { ...options({ PGDATABASE, PGUSER }), reject: false });
+      const child = execa('env', ['psql', ...psql], { ...options({ PGDATABASE, PGUSER }), reject: false });
       child.stdin.write(`${text}; SELECT 1;\n`);
       await new Promise((resolve) => child.stdout.once('data', resolve));
       return async () => {

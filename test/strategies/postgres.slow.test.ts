@@ -215,6 +215,13 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       /lacks the roles gone/,
     ],
     ['a merge that would lock the owner out', SMALL, '', { ...MERGE, PGUSER: 'reader' }, /objects of app/],
+    [
+      "another role's publication",
+      `${SMALL} CREATE PUBLICATION theirs FOR TABLE item`,
+      '',
+      APP,
+      /owner of publication/,
+    ],
     ['an unknown mode', SMALL, '', { RESTORE_MODE: 'Exact' }, /"Exact" is unknown/],
   ])('changes nothing for %s', async (_, text, change, env, message) => {
     const db = await backUp(server, text, env);

@@ -15,9 +15,10 @@ script() {
 }
 definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
 
-# Indexes and constraints go with their tables: those of a partition cannot be dropped alone.
+# An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
 drops() {
-  without 'INDEX|CONSTRAINT' <"$2" >"$tmp/drops"
+  awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
+    !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
   definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
 }
 

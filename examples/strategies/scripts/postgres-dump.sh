@@ -48,7 +48,7 @@ objects(name, owner, schema) AS (
     UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
     UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
   ) o(class, id, owner, schema)
-  WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND deptype = 'e')
+  WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
 )
 SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret, and its name into RESTORE_USER of the backup Secret.', :'user', name) FROM (
   SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)

@@ -34,10 +34,11 @@ connect() {
 
 # The lock belongs to an idle session, so it ends with the pod.
 lock() {
-  coproc LOCK { sql "$home" 2>&3; }
+  coproc LOCK { sql "$home"; }
   echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-    BEGIN; SET LOCAL lock_timeout = '2s'; SELECT pg_advisory_xact_lock($((16#$key)));" >&"${LOCK[1]}"
-  read -r <&"${LOCK[0]}" || fail 'Another restore of this database is running. Wait until it has ended.'
+    BEGIN; SELECT pg_try_advisory_xact_lock($((16#$key)));" >&"${LOCK[1]}"
+  read -r <&"${LOCK[0]}"
+  [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
 }
 
 # Runs SQL from the dump in a database.
@@ -63,9 +64,15 @@ find_foreign() {
   sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
 \encoding :encoding
 SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM pg_extension WHERE :exists AND NOT pg_has_role(extowner, 'USAGE');
-SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner))
-  FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace WHERE :exists AND NOT pg_has_role(extowner, 'USAGE') AND nspname <> 'public';
+-- Dropping an extension or a schema would also drop what another role has granted or installed in it.
+WITH kept AS (
+  SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+    SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+    WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
+SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
+WHERE nspname <> 'public' AND oid IN (
+  SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
 SQL
   mine 0 <"$tmp/all" >"$tmp/foreign"
 }
@@ -144,11 +151,11 @@ SQL
 # Dumps the target's schema, and the rows that PGUSER cannot replace.
 dump_target() {
   local skip
-  sql "$home" -v encoding="$encoding" >"$tmp/skip" <<'SQL' || return
+  sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
 \encoding :encoding
 SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
 SQL
-  mapfile -t skip <"$tmp/skip"
+  mapfile -d '' skip <"$tmp/skip"
   pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
 }
 contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
@@ -178,6 +185,13 @@ SQL
   except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
 }
 
+# DROP TABLE silently takes these objects of other roles with it.
+ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
+  SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+  UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+  UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
+
 in_place() {
   mine 1 <"$tmp/all" >"$tmp/mine"
   if [ "$mode" = exact ]; then
@@ -193,7 +207,7 @@ in_place() {
   fi
   forget_errors
   {
-    echo 'BEGIN;'
+    echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
     if [ "$mode" = exact ]; then
       drops "$tmp/target" "$tmp/target.mine"
       echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
@@ -201,6 +215,8 @@ in_place() {
     else
       drops dump "$tmp/mine"
     fi
+    echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+      FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
     reset_default_privileges
     foundation "$tmp/mine"
     # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.
