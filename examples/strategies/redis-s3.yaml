@@ -185,6 +185,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -347,6 +351,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}
@@ -792,6 +800,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -1236,6 +1248,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}

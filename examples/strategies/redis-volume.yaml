@@ -190,6 +190,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -357,6 +361,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}
@@ -807,6 +815,10 @@ spec:
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
               esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+              esac
               directory=${object%/*}/
               name=${object##*/}
 
@@ -1256,6 +1268,10 @@ spec:
                 s3://?*/?*) object=:s3:${URI#s3://} ;;
                 volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
                 *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
+              esac
+              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+              case $object in
+                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
               esac
               directory=${object%/*}/
               name=${object##*/}

@@ -119,8 +119,8 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   test('two clusters that back up the same slot keep separate artifacts', async () => {
-    const first = await stored(backupOn('s3', { bucket: 'backups/prefix' }));
-    const second = backupOn('s3', { bucket: 'backups/prefix' }, first.job.Namespace);
+    const first = await stored(backupOn('s3', { bucket: 'backups/prefix/' }));
+    const second = backupOn('s3', { bucket: 'backups/prefix/' }, first.job.Namespace);
     expect([await second.upload({}, 'other'), await second.remove()]).toMatchObject([
       { exitCode: 0 },
       { exitCode: 0 },

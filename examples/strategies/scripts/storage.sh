@@ -13,6 +13,10 @@ case ${VOLUME:+volume:}$URI in
   volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
   *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
 esac
+# A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+case $object in
+  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
+esac
 directory=${object%/*}/
 name=${object##*/}
 

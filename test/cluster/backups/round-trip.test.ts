@@ -6,10 +6,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { patchStatus } from '#test/cluster/world/api.ts';
+import { runHere } from '#test/cluster/world/command-line.ts';
+import { runJobs } from './kubelet.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { EXAMPLES, installSite, SERVER_OPTIONS, type Site, SLOT } from './site.ts';
 
@@ -182,6 +185,50 @@ function defineRecoveryDrill(): void {
   });
 }
 
+/** Follows docs/backup-storage.md. */
+function defineStorageTest(): void {
+  test('encrypted Backups on a volume are restored in another namespace', SLOW, async () => {
+    const { 'backup-s3': _, ...databases } = services.secrets;
+    const secrets = { ...databases, key: { PASSPHRASE: 'open $esame' } };
+    const parameters = { claim: 'backups', restoreMode: 'exact', encryptionSecret: 'key' };
+    for (const database of ['postgres', 'redis']) {
+      const patch = [
+        { op: 'replace', path: '/spec/strategies/0/strategyRef/name', value: `${database}-volume` },
+        { op: 'replace', path: '/spec/strategies/0/parameters', value: parameters },
+      ];
+      await site.kubectl(`patch backupclass ${database}-s3 --type=json -p ${JSON.stringify(patch)}`);
+    }
+    await site.kubectl('annotate plans --all minutehand.dev/retention-');
+    await site.kubectl('delete --all --wait=false backupjobs,restorejobs,backups,jobs');
+    expect(await site.nextSlot(secrets)).toEqual([]);
+    await destroyData();
+
+    const { server } = site;
+    const now = formatInstant(instant(site.now));
+    const inStage = async (line: string) => {
+      const flags = `-n stage --now ${now} --kubeconfig ${server.kubeconfig} --config ${server.folder}/config.yaml`;
+      const { code, stdout, stderr } = await runHere(`${line} ${flags}`.split(' '));
+      expect(code, stdout + stderr).toBe(0);
+    };
+    await site.kubectl('create namespace stage');
+    await site.kubectl('-n stage create serviceaccount default');
+    const { stdout } = await server.kubectl('-n shop get statefulsets,backups -o json'.split(' '));
+    const copy = await execa(
+      'jq',
+      [
+        '.items[] |= (.metadata |= {name, annotations: (.annotations | {"minutehand.dev/artifact"})} | del(.spec.planRef))',
+      ],
+      { input: stdout },
+    );
+    await site.kubectl('-n stage create --validate=false -f -', JSON.parse(copy.stdout));
+    await inStage('reconcile');
+    for (const { key } of await site.points()) await inStage(`run restorejob --backup ${key.name}`);
+    await inStage('reconcile');
+    expect(await runJobs(server, 'stage', secrets, now, services.claims)).toEqual([]);
+    expect(await readData()).toEqual(data);
+  });
+}
+
 if (MISSING.length > 0) test.skip(`the shipped strategies: needs ${MISSING.join(', ')}`);
 else
   describeOnServer(
@@ -209,6 +256,7 @@ else
       });
       defineStrategyTests();
       defineRecoveryDrill();
+      defineStorageTest();
     },
     SERVER_OPTIONS,
   );
