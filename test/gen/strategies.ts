@@ -30,6 +30,11 @@ const KEY_SECRET = '{{ Parameters.encryptionSecret | default: "backup-encryption
 const PASSPHRASE = { prefix: 'ENCRYPTION_', secretRef: { name: KEY_SECRET, optional: true } };
 const BACKUP_SECRET = { secretRef: { name: '{{ Release.Name }}-backup' } };
 const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
+/** A backup checks and records how it would be restored, without the password for that. */
+const RESTORE_SETTINGS = {
+  RESTORE_USER: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'PGUSER' } },
+  RESTORE_MODE: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'RESTORE_MODE' } },
+};
 
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
@@ -63,7 +68,10 @@ function container(
   file: string,
   { envFrom = [], env = {}, mounts = [] }: Inputs,
 ) {
-  const variables = Object.entries(env).map(([key, value]) => ({ name: key, value }));
+  const variables = Object.entries(env).map(([key, value]) => ({
+    name: key,
+    ...(typeof value === 'string' ? { value } : { valueFrom: value }),
+  }));
   return {
     name,
     image,
@@ -136,7 +144,10 @@ function specOf(database: Database, destination: Destination) {
   return {
     activeDeadlineSeconds: 14400,
     artifact: { uri },
-    template: pod(client('dump', { envFrom: [BACKUP_SECRET] }), upload),
+    template: pod(
+      client('dump', { envFrom: [BACKUP_SECRET], env: database.name === 'postgres' ? RESTORE_SETTINGS : {} }),
+      upload,
+    ),
     restoreTemplate: pod(download, client('restore', { envFrom: [BACKUP_SECRET, RESTORE_SECRET] })),
     verifyTemplate: pod(download, client('verify', { env: { CHECK: literal('Verify.Check') } })),
     deleteTemplate: pod(storage('delete', { env: recorded })),

@@ -50,14 +50,14 @@ objects(name, owner, schema) AS (
   ) o(class, id, owner, schema)
   WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
 )
-SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret, and its name into RESTORE_USER of the backup Secret.', :'user', name) FROM (
+SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
   SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
   UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
     WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
   UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
     WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
   LIMIT 1) p(name)
-UNION ALL SELECT 'warning: The server is a standby. Put the primary into the restore Secret, and set RESTORE_USER in the backup Secret.' WHERE :'standby'
+UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
 UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
   FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
     AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks

@@ -67,7 +67,7 @@ if [[ $mode != exact || $(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; th
     # The real role may be unable to change these rows, which are equal here only because no application has run.
     connect
     find_foreign
-    [ -z "$(foreign_table)" ] || fail "PGUSER does not own $(foreign_table). $USE_OWNER, and its name into RESTORE_USER of the backup Secret."
+    [ -z "$(foreign_table)" ] || fail "PGUSER does not own $(foreign_table). $USE_OWNER, and take a new backup."
     restore
   )
 fi

@@ -110,5 +110,9 @@ export async function readDestination(
   if (!directory.startsWith('s3://'))
     throw new Error('it is not in S3; mount it, and pass its root with `source`');
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
-  return readStorage(directory.replace('s3://', ':s3:'), Object.assign({}, ...values), cwd);
+  return readStorage(
+    directory.replace('s3://', ':s3:').replace(/\/+/g, '/'),
+    Object.assign({}, ...values),
+    cwd,
+  );
 }

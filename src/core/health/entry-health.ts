@@ -130,6 +130,8 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
   return message === undefined ? undefined : { reason: 'Misconfigured', message };
 }
 
+const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
+
 /** The first unhealthy diagnosis gives the reason. A doubt only replaces a healthy one. */
 function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
   if (problem === undefined) return diagnosis;
@@ -148,7 +150,8 @@ export function entryHealth(entry: Entry, clock: HealthClock): Diagnosis & RunFa
     ...outcomeFacts(entry),
     activeRun: oldest && { name: oldest.object.metadata.name, since: startOfRun(oldest) },
   };
-  const { problem, ...evidence } = entry.schedule.restoreEvidence?.() ?? {};
-  const problems = entry.schedule.suspended ? [] : [misconfiguration(entry), problem];
+  const { problem, ...evidence } = entry.schedule.restoreEvidence?.() ?? { warnings: [] };
+  const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
+  const problems = entry.schedule.suspended ? [] : [misconfiguration(entry), problem, doubt];
   return { ...facts, ...evidence, ...problems.reduce(withProblem, diagnose(entry, facts, active, clock)) };
 }

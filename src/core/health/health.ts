@@ -28,6 +28,7 @@ export const STATE_BY_REASON = {
   RunFailed: 'failing',
   VerificationFailed: 'failing',
   NotVerified: 'unknown',
+  BackupWarning: 'unknown',
   Unreadable: 'unknown',
   NotRecorded: 'unknown',
   NoOutcome: 'unknown',

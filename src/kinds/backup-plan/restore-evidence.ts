@@ -44,7 +44,7 @@ function missingTest(
 
 export function restoreEvidence(
   plan: KubeObject,
-  { verify, acceptSize }: PlanSettings,
+  { verify, acceptSize, findings }: PlanSettings,
   { referents, now }: OpenContext,
 ): RestoreEvidence {
   const backups = backupsOfPlan(plan, referents, now);
@@ -56,7 +56,10 @@ export function restoreEvidence(
   const verification = decidingTest(backups);
   const warnings = [
     backups[0]?.warnings ?? [],
-    [...sizeCollapses(backups, acceptSize).values()].map(({ what }) => what),
+    [
+      ...sizeCollapses(backups, acceptSize).values(),
+      ...findings.filter(({ severity }) => severity === 'warning'),
+    ].map(({ what }) => what),
   ].flat();
   if (verification?.result !== 'Failed')
     return { verification, warnings, problem: verify && missingTest(verify, backups, now) };

@@ -9,7 +9,7 @@ interface Container {
   image: string;
   command: string[];
   args?: string[];
-  env?: { name: string; value?: string }[];
+  env?: { name: string; value?: string; valueFrom?: { secretKeyRef: { name: string; key: string } } }[];
   envFrom?: { prefix?: string; secretRef: { name: string; optional?: boolean } }[];
   volumeMounts?: { name: string; mountPath: string }[];
   terminationMessagePolicy?: string;
@@ -53,8 +53,21 @@ function environmentOf(container: Container, { volumes = [] }: PodSpec, secrets:
     if (claims[claim] === undefined) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
     mounts.set(mountPath, claims[claim]);
   }
-  for (const { name, value = '' } of container.env ?? [])
-    variables[name] = mounts.get(value) ?? expand(value, variables);
+  return withEnv(variables, container, secrets, mounts);
+}
+
+/** Treats every secretKeyRef as optional. */
+function withEnv(
+  variables: Record<string, string>,
+  { env = [] }: Container,
+  secrets: Secrets,
+  mounts: Map<string, string>,
+) {
+  for (const { name, value = '', valueFrom } of env) {
+    const ref = valueFrom?.secretKeyRef;
+    const text = ref ? secrets[ref.name]?.[ref.key] : (mounts.get(value) ?? expand(value, variables));
+    if (text !== undefined) variables[name] = text;
+  }
   return variables;
 }
 

@@ -60,6 +60,8 @@ async function install(server, now?: number) {
   site = await installSite(server, services, now);
   await site.kubectl('delete plan sessions');
   await annotate('retention=keep-all');
+  // The schemas differ in size.
+  await annotate('accept-size=2100-01-01T00:00:00Z');
 }
 
 /** The pods get no Secret of a database. */
@@ -76,7 +78,7 @@ function defineRestoreTests() {
     SLOW,
     async (_name, sql) => {
       await newServer();
-      await postgres.sql(`${sql}`, 'shop');
+      await postgres.sql(sql, 'shop');
       await postgres.sql('GRANT SELECT ON ALL TABLES IN SCHEMA public TO app', 'shop');
       const before = await state();
       expect([...(await site.nextSlot()), ...(await runTests())]).toEqual([]);
@@ -144,6 +146,18 @@ function defineRestoreTests() {
         stdout: expect.stringMatching(code ? /failed: .*check/ : /passed/),
       });
     }
+  });
+}
+
+function defineWarningTest() {
+  test('a restore Secret whose role cannot restore is reported with the backup', SLOW, async () => {
+    await postgres.sql('CREATE ROLE reader LOGIN');
+    await annotate('verify-');
+    expect(await site.nextSlot({ ...services.secrets, 'orders-restore': { PGUSER: 'reader' } })).toEqual([]);
+    expect(await health()).toMatchObject({
+      health: 'unknown',
+      warnings: [expect.stringContaining('Role reader cannot restore')],
+    });
   });
 }
 
@@ -225,8 +239,7 @@ function defineRecovery() {
   test('retention deletes imported Backups only after --own', SLOW, async () => {
     const stored = () => readdir(join(services.bucket, 'shop'));
     const files = await stored();
-    for (const setting of ['suspend-', 'retention=latest=1', 'accept-size=2100-01-01T00:00:00Z'])
-      await annotate(setting);
+    for (const setting of ['suspend-', 'retention=latest=1']) await annotate(setting);
     expect([...(await site.nextSlot()), ...(await site.sweep()), ...(await site.sweep())]).toEqual([]);
     expect(await stored()).toEqual(expect.arrayContaining(files));
     expect(await importStates('--own')).toContain('owned');
@@ -254,6 +267,7 @@ else
       });
       defineRestoreTests();
       defineRecovery();
+      defineWarningTest();
     },
     SERVER_OPTIONS,
   );

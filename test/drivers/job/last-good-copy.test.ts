@@ -33,7 +33,10 @@ test.each([
   const site = await withSizes(sizes);
   expect(sizesOf(site)).toEqual(kept);
   expect(await codesOf(site)).toEqual(Array(warnings).fill('BackupShrank'));
-  expect((await site.health())?.warnings).toHaveLength(warnings);
+  expect(await site.health()).toMatchObject({
+    warnings: { length: warnings },
+    reason: warnings ? 'BackupWarning' : 'Succeeded',
+  });
 });
 
 test('the annotation in the warning accepts the new size', async () => {
