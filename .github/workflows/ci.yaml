@@ -28,7 +28,7 @@ jobs:
       # .ci/run installs Debian packages only as root.
       - run: |
           sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends fish postgresql prometheus prometheus-pushgateway redis-server zsh
+          sudo apt-get install --yes --no-install-recommends busybox shellcheck fish postgresql prometheus prometheus-pushgateway redis-server zsh
       - run: .ci/run
 
   images:
