@@ -4,7 +4,7 @@ import type { Referents } from '#core/model/referents.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { resolveBackupClass } from './backup-class.ts';
+import { mistypedParameters, resolveBackupClass } from './backup-class.ts';
 import { applicationOf, type TypedReference } from './reference.ts';
 import { BACKUP_CLASS } from './resources.ts';
 
@@ -60,6 +60,11 @@ export function classProblem(
   spec: { applicationRef: TypedReference; backupClassName: string },
   referents: Referents,
 ): string | undefined {
+  const resolved = resolveBackupClass(
+    referents.find(BACKUP_CLASS, '', spec.backupClassName),
+    spec.applicationRef,
+  );
+  if (resolved.state === 'matched') return mistypedParameters(resolved, referents)[0]?.[1];
   const finding = absentClass(spec, referents).find(({ severity }) => severity === 'warning');
   return finding?.path.includes('backupClassName')
     ? `BackupClass ${spec.backupClassName} was not found`

@@ -1,10 +1,12 @@
 import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
-import type { Referent } from '#core/model/referents.ts';
+import type { Referent, Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json } from '#core/object/object.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
 import { applicationGroup, looseReference, TypedReference } from './reference.ts';
+import { JOB_BACKUP_STRATEGY } from './resources.ts';
 
 /** Matches applications by group and kind. */
 export const ApplicationSelector = z.object({
@@ -81,4 +83,23 @@ export function resolveBackupClass(found: Referent, application: ApplicationSele
   }
   const index = entries.findIndex((entry) => isFor(entry, application));
   return index === -1 ? { state: 'noMatch' } : resolveEntry(entries[index], index);
+}
+
+/** Describes each parameter that the strategy does not use, but that resembles one that it does. */
+export function mistypedParameters(
+  { strategyRef, parameters = {} }: Pick<z.infer<typeof BackupClassStrategy>, 'strategyRef' | 'parameters'>,
+  referents: Referents,
+): readonly (readonly [key: string, what: string])[] {
+  const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
+  if (strategyRef.apiGroup !== JOB_BACKUP_STRATEGY.group || found.state !== 'found') return [];
+  const used = [
+    ...JSON.stringify(found.object.spec ?? {}).matchAll(/Parameters(?:\.|\[\\?["'])([\w-]+)/g),
+  ].map(([, name = '']) => name);
+  const unset = used.filter((name) => !(name in parameters));
+  return Object.keys(parameters).flatMap((key) => {
+    const meant = used.includes(key) ? undefined : nearestName(key, unset);
+    return meant
+      ? [[key, `${strategyRef.name} does not use the parameter ${key}; did you mean ${meant}?`] as const]
+      : [];
+  });
 }

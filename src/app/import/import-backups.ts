@@ -34,6 +34,9 @@ export interface ImportRow {
   readonly name?: string;
   readonly application?: RestorePoint['application'];
   readonly takenAt?: string | null;
+  readonly sizeBytes?: number | null;
+  /** This cluster does not own the artifact. */
+  readonly imported?: boolean;
   readonly message?: string;
 }
 
@@ -64,8 +67,14 @@ async function listAll(
   return listing.objects.map(({ object }) => object);
 }
 
-function describe({ key: { name }, application, takenAt }: RestorePoint): Omit<Outcome, 'state'> {
-  return { name, application, takenAt: formatOrNull(takenAt) };
+function describe({
+  key: { name },
+  application,
+  takenAt,
+  sizeBytes,
+  imported,
+}: RestorePoint): Omit<Outcome, 'state'> {
+  return { name, application, takenAt: formatOrNull(takenAt), sizeBytes: sizeBytes ?? null, imported };
 }
 
 async function write(
@@ -101,6 +110,7 @@ async function importOne(
       store.annotate(BACKUP, existing.key, preconditionOf(existing.object), { [IMPORTED_ANNOTATION]: null });
     return {
       ...describe(existing),
+      ...(own && { imported: false }),
       ...(own && existing.imported ? await write(session, 'owned', release) : { state: 'exists' }),
     };
   }

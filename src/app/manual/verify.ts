@@ -1,4 +1,5 @@
 import { VERIFY_HINT_ANNOTATION, VERIFY_REQUEST_ANNOTATION } from '#api/backups/annotations.ts';
+import { planSettings } from '#api/backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { load, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
@@ -37,6 +38,16 @@ async function assertTestable({ store }: Session, { key, strategy }: RestorePoin
       'Rejected',
       `JobBackupStrategy ${strategy.name} has no spec.verifyTemplate: add one, and apply the current CRDs first`,
     );
+}
+
+/** A test that silently skips a mistyped check would pass. */
+async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: RestorePoint): Promise<void> {
+  const read = plan ? await store.get(PLAN, { ...key, kind: PLAN.kind, name: plan }) : undefined;
+  if (read?.state !== 'found') return;
+  const typo = planSettings(read.object, settings).findings.find(({ path }) =>
+    /verif|check/i.test(`${path.at(-1)}`),
+  );
+  if (typo) throw new MinutehandError('Rejected', `Plan ${plan}: ${typo.what}; ${typo.fix}`);
 }
 
 async function request(session: Session, { key, plan }: RestorePoint, at: Instant): Promise<void> {
@@ -100,6 +111,7 @@ export async function verifyBackup(
     const found = findReadyBackup(await readRestorePoints(session.store), name, session);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
+    await assertCheckIsKnown(session, found);
     const at =
       found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));
     if (dryRun !== 'client') await request(session, found, at);

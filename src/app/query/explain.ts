@@ -16,6 +16,7 @@ import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { VerdictDocument } from '#core/change/verdict-document.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
 import { explain } from '#core/explain/explain.ts';
 import { withEvents } from '#core/explain/explain-events.ts';
 import { withRetention } from '#core/explain/explain-retention.ts';
@@ -94,7 +95,7 @@ export async function explainObject(
 /** The schedule's unfinished orders, or its latest one if all have finished. */
 function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): readonly PlannedOrder[] {
   const driven = runs
-    .toSorted((a, b) => (a.slot ?? 0) - (b.slot ?? 0))
+    .toSorted((a, b) => (a.slot ?? createdAt(a.object) ?? 0) - (b.slot ?? createdAt(b.object) ?? 0))
     .flatMap((run) => {
       const work = works.get(keyId(keyOf(run.object)));
       return work === undefined ? [] : [{ run, work }];

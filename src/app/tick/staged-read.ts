@@ -182,7 +182,7 @@ export async function observeForHealth(store: Store, kinds: readonly ScheduleKin
   const optional = await observeTypes(
     store,
     used.flatMap(({ healthTypes = [] }) => healthTypes),
-    () => ({ compact: runCompactor() }),
+    ({ namespaced }) => (namespaced ? { compact: runCompactor() } : {}),
   );
   return new Map([...first, ...runs, ...optional]);
 }

@@ -20,6 +20,7 @@ import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { compareText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
+import { sizeText } from '#render/manual/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { table } from '#render/text/table.ts';
 
@@ -66,20 +67,33 @@ Retention ignores imported Backups until you run the command with --own.`,
   run,
 });
 
-/** Names imported Backups only, because this cluster may already have backed up its empty application. */
+/** A new cluster may have backed up its empty application, so a collapse in size leaves the choice to the user. */
+function restoreCommands(newestFirst: readonly ImportRow[], flags: Flags): readonly string[] {
+  const [newest] = newestFirst;
+  const larger = newestFirst.find(({ sizeBytes }) => (sizeBytes ?? 0) > 2 * (newest?.sizeBytes ?? Infinity));
+  const commands = [larger ?? [], newest ?? []]
+    .flat()
+    .map(
+      ({ name = '', namespace, sizeBytes, takenAt }) =>
+        `  ${followUp(['run', 'restorejob', '--backup', name], { ...flags, namespace })}  # ${sizeText(sizeBytes ?? undefined)}, ${takenAt}`,
+    );
+  if (larger === undefined) return commands;
+  return [
+    `  # The newest Backup of ${escapeText(larger.application?.name ?? '')} is much smaller and may be empty. Choose one:`,
+    ...commands.map((line) => `  #${line}`),
+  ];
+}
+
 function restoreAdvice(rows: readonly ImportRow[], flags: Flags): readonly string[] {
-  const imported = rows
-    .filter(({ state }) => state === 'imported')
-    .sort((a, b) => compareText(a.takenAt ?? '', b.takenAt ?? ''));
-  const newest = new Map(imported.map((row) => [JSON.stringify([row.namespace, row.application]), row]));
-  if (newest.size === 0) return [];
+  const usable = rows
+    .filter(({ state, imported }) => state === 'imported' || (state === 'exists' && imported))
+    .sort((a, b) => compareText(b.takenAt ?? '', a.takenAt ?? ''));
+  if (usable.length === 0) return [];
+  const applications = Map.groupBy(usable, (row) => JSON.stringify([row.namespace, row.application]));
   return [
     ...(flags.own ? [] : ['Retention ignores the imported Backups until you run this command with --own.']),
     'To restore the newest imported Backup of each application:',
-    ...[...newest.values()].map(
-      ({ name = '', namespace }) =>
-        `  ${followUp(['run', 'restorejob', '--backup', name], { ...flags, namespace })}`,
-    ),
+    ...[...applications.values()].flatMap((group) => restoreCommands(group, flags)),
   ];
 }
 
@@ -87,8 +101,10 @@ function text({ artifacts, dryRun, complete }: ImportDocument, flags: Flags): st
   if (artifacts.length === 0) return complete ? 'No artifacts were found.\n' : '';
   const cells = artifacts
     .filter(({ state }) => state !== 'exists')
-    .map(({ state, namespace, name = '-', takenAt, uri, message = '' }) =>
-      [state, namespace, name, takenAt ?? '-', uri, message].map(escapeText),
+    .map(({ state, namespace, name = '-', takenAt, sizeBytes, uri, message = '' }) =>
+      [state, namespace, name, takenAt ?? '-', sizeText(sizeBytes ?? undefined), uri, message].map(
+        escapeText,
+      ),
     );
   const counts = [...Map.groupBy(artifacts, ({ state }) => state)].map(
     ([state, rows]) => `${rows.length} ${state}`,
@@ -96,7 +112,7 @@ function text({ artifacts, dryRun, complete }: ImportDocument, flags: Flags): st
   return [
     ...(cells.length === 0
       ? []
-      : [...table(['RESULT', 'NAMESPACE', 'BACKUP', 'TAKEN', 'ARTIFACT', 'NOTE'], cells), '']),
+      : [...table(['RESULT', 'NAMESPACE', 'BACKUP', 'TAKEN', 'SIZE', 'ARTIFACT', 'NOTE'], cells), '']),
     `${plural(artifacts.length, 'artifact')}: ${counts.join(', ')}.`,
     ...(dryRun ? ['This was a dry run; nothing was stored.'] : restoreAdvice(artifacts, flags)),
     '',

@@ -1,6 +1,6 @@
 import { absentApplication, absentClass } from '#api/backups/absent.ts';
 import { BackupSpec } from '#api/backups/backup.ts';
-import { BackupClassSpec } from '#api/backups/backup-class.ts';
+import { BackupClassSpec, mistypedParameters } from '#api/backups/backup-class.ts';
 import { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { looseReference, type TypedReference } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
@@ -52,9 +52,17 @@ function strategyFindings(
 function classFindings({ spec, referents }: Read): readonly Finding[] {
   const parsed = BackupClassSpec.safeParse(spec);
   if (!parsed.success) return [];
-  return parsed.data.strategies.flatMap(({ strategyRef }, index) =>
-    strategyFindings(strategyRef, ['spec', 'strategies', index, 'strategyRef'], referents),
-  );
+  return parsed.data.strategies.flatMap((entry, index) => [
+    ...strategyFindings(entry.strategyRef, ['spec', 'strategies', index, 'strategyRef'], referents),
+    ...mistypedParameters(entry, referents).map(
+      ([key, what]): Finding => ({
+        code: 'UnknownField',
+        severity: 'warning',
+        path: ['spec', 'strategies', index, 'parameters', key],
+        what,
+      }),
+    ),
+  ]);
 }
 
 function backupJobFindings({ spec, namespace, referents }: Read): readonly Finding[] {

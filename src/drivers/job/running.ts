@@ -97,6 +97,7 @@ function succeeded(running: Running, { steps, backup, warnings, ...done }: Done)
     startedAt: startedAt(order) ?? order.now,
     completedAt: jobEnd(running.job, 'Complete') ?? order.now,
     ...(backup === undefined ? {} : { backup }),
+    ...(warnings && { message }),
     condition: { status: 'True', reason: order.sort.completed, message },
   });
   return orderPlan(order, 'succeeded', {

@@ -3,7 +3,7 @@ import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts'
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
 import { APPLICATION_GROUP, applicationOf, TypedReference } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { zodFindings } from '#api/zod-findings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
@@ -188,7 +188,7 @@ export const backupPlan: ScheduleKind = {
   },
   suspension: { field: undefined, annotation: SUSPEND_ANNOTATION },
   referents: [],
-  healthTypes: [BACKUP_CLASS, BACKUP],
+  healthTypes: [BACKUP_CLASS, JOB_BACKUP_STRATEGY, BACKUP],
   isSameTarget: () => true,
   mayPrune: () => false,
   runKeys: controllerKeys,

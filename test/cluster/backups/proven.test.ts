@@ -149,7 +149,36 @@ function defineRestoreTests() {
   });
 }
 
-function defineWarningTest() {
+function defineMistakes() {
+  test('the import does not recommend the backup of an emptied database', SLOW, async () => {
+    const { name } = (await newest()).key;
+    await postgres.sql('TRUNCATE item', 'shop');
+    expect(await site.nextSlot()).toEqual([]);
+    await site.kubectl('delete backups --all');
+    expect((await site.run('import backups')).stdout).toMatch(new RegExp(`may be empty.*\\n.* ${name} `));
+    await site.kubectl('delete jobs --all');
+  });
+
+  test('a mistyped check or parameter is not ignored', SLOW, async () => {
+    await annotate('verify_check=SELECT false');
+    expect(await site.run(`verify ${(await newest()).key.name}`)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('verify_check'),
+    });
+    await annotate('verify_check-');
+    const path = '/spec/strategies/0/parameters/';
+    const rename = (from, to) =>
+      site.kubectl(
+        `patch backupclass postgres-s3 --type=json -p ${JSON.stringify([{ op: 'move', from: path + from, path: path + to }])}`,
+      );
+    await rename('restoreMode', 'restoremode');
+    expect(await health()).toMatchObject({
+      reason: 'Misconfigured',
+      message: expect.stringContaining('did you mean restoreMode?'),
+    });
+    await rename('restoremode', 'restoreMode');
+  });
+
   test('a restore Secret whose role cannot restore is reported with the backup', SLOW, async () => {
     await postgres.sql('CREATE ROLE reader LOGIN');
     await annotate('verify-');
@@ -228,6 +257,8 @@ function defineRecovery() {
     expect(await state()).toEqual(before);
     expect(await site.phases(RESTORE_JOB)).toEqual(['Pending', 'Succeeded']);
     await site.kubectl('delete restorejob from-git');
+    const [{ metadata }] = await site.list(RESTORE_JOB);
+    expect(await site.minutehand(`explain restorejob/${metadata.name}`)).toContain('undo_shop');
   });
 
   test('an artifact without a record restores too', SLOW, async () => {
@@ -267,7 +298,7 @@ else
       });
       defineRestoreTests();
       defineRecovery();
-      defineWarningTest();
+      defineMistakes();
     },
     SERVER_OPTIONS,
   );

@@ -176,7 +176,11 @@ test.each([
       [],
       3,
     ]);
-    site.annotate(held, { 'confirm-restore': held.metadata.uid ?? '' });
+    site.store.remove(keyOf(held));
+    site.restore('from-git', nameOf(backup));
+    await site.settle();
+    expect(site.restored).toEqual([]);
+    site.annotate(held, { 'confirm-restore': site.first('RestoreJob').metadata.uid ?? '' });
     await site.settle();
     expect(site.restored).toEqual(['from-git-restore']);
   },

@@ -19,7 +19,7 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { Order } from '#drivers/job/order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from '#drivers/job/order-plan.ts';
 import { readyReason, statusOf, statusSteps } from '#drivers/job/status.ts';
-import { type OrderRecord, recordOf, sourceBackup } from './record.ts';
+import { claimSteps, type OrderRecord, recordOf, sourceBackup } from './record.ts';
 
 const VELERO_LABEL = 'velero.io/restore-name';
 
@@ -122,7 +122,7 @@ export function heldRestore(
   const doubt = isConfirmed(order.object) ? undefined : doubtOf(order, input);
   if (doubt === undefined) return undefined;
   const [reason, what] = doubt;
-  const fix = `delete it, or run it with: kubectl annotate restorejob ${order.name} -n ${order.namespace} --overwrite ${CONFIRM_ANNOTATION}=${order.uid}`;
+  const fix = `delete it and remove it from Git, or run it with: kubectl annotate restorejob ${order.name} -n ${order.namespace} --overwrite ${CONFIRM_ANNOTATION}=${order.uid}`;
   const message = `${what}; ${fix}`;
   const { startedAt: _startedAt, ...status } = statusOf(order, {
     phase: 'Pending',
@@ -133,7 +133,11 @@ export function heldRestore(
     detail: what,
     facts: [...facts, { label: 'awaits', text: 'confirmation, no timeout' }],
     findings: [{ code: 'RestoreHeld', severity: 'warning', path: ['metadata', 'name'], what, fix }],
-    steps: statusSteps(order, status),
+    // The claim also holds the next RestoreJob of this name, which will be newer than the Backup.
+    steps: [
+      ...statusSteps(order, status),
+      ...(reason === PREDATES_BACKUP ? claimSteps(order, sourceBackup(order, input)) : []),
+    ],
     events: readyReason(order) === reason ? [] : [eventOf(order, 'Warning', reason, message)],
   });
 }
