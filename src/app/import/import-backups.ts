@@ -108,11 +108,9 @@ async function importOne(
   if (existing !== undefined) {
     const release = (): Promise<WriteResult> =>
       store.annotate(BACKUP, existing.key, preconditionOf(existing.object), { [IMPORTED_ANNOTATION]: null });
-    return {
-      ...describe(existing),
-      ...(own && { imported: false }),
-      ...(own && existing.imported ? await write(session, 'owned', release) : { state: 'exists' }),
-    };
+    if (!(own && existing.imported)) return { ...describe(existing), state: 'exists' };
+    const outcome = await write(session, 'owned', release);
+    return { ...describe(existing), ...outcome, imported: outcome.state === 'failed' };
   }
   if (stored.state !== 'complete') return { ...found, state: stored.state };
   const { metadata } = stored.backup;
