@@ -32,7 +32,7 @@ const EXCEPTIONS = {
   '#core/change/diff.ts': 'rfc6902',
   '#kinds/forecast-only/rules.ts': 'node:crypto',
   '#drivers/job/templates/': 'liquidjs',
-  '#store/cluster/auth/': 'yaml zod',
+  '#store/cluster/auth/': 'yaml zod @kubernetes/client-node/dist/config.js',
 };
 
 /** Within these layers, a directory may import only the directories to its left. */

@@ -8,7 +8,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Requests } from '#core/telemetry/requests.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { Store, Watermark, WriteResult } from '#store/port.ts';
+import type { KubeConfigLike, Store, Watermark, WriteResult } from '#store/port.ts';
 import type { LeaseName } from './config/parsers.ts';
 
 /** The schedule kinds and drivers that the application knows. */
@@ -44,7 +44,7 @@ export interface StoreRequest {
 export interface ClusterRequest extends ClusterReach {
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean;
-  readonly kubeconfig?: string | undefined;
+  readonly kubeconfig?: string | KubeConfigLike | undefined;
   readonly context?: string | undefined;
   readonly cluster?: string | undefined;
   readonly user?: string | undefined;

@@ -33,8 +33,10 @@ const COMMON = {
   },
 } satisfies BuildOptions;
 
+const KUBE_CONFIG = '@kubernetes/client-node/dist/config.js';
+
 /** Large packages that a tick rarely imports. Each gets its own file, so that Node does not read it at start-up. */
-const SEPARATE = ['http-proxy-agent', 'socks-proxy-agent', 'execa', 'liquidjs', 're2js'];
+const SEPARATE = ['http-proxy-agent', 'socks-proxy-agent', 'execa', 'liquidjs', 're2js', KUBE_CONFIG];
 const fileOf = (name: string): string => `./lib/${name.replace(/^@/, '').split('/')[0]}.cjs`;
 
 const separate: Plugin = {
@@ -43,6 +45,17 @@ const separate: Plugin = {
     onResolve({ filter: /^[^.#]/ }, ({ path }) =>
       SEPARATE.includes(path) ? { path: fileOf(path), external: true } : undefined,
     ),
+};
+
+/** `KubeConfig` imports these for API clients, file parsing, proxies and token refresh. Minutehand calls none of that. */
+const UNUSED = /^(?:\.\/gen\/|undici|js-yaml|socks|hpagent|openid-client|rfc4648|jsonpath-plus)/;
+
+const omitUnused: Plugin = {
+  name: 'omit-unused',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: UNUSED }, () => ({ path: 'unused', namespace: 'omitted' }));
+    onLoad({ filter: /^/, namespace: 'omitted' }, () => ({ contents: 'module.exports = {};' }));
+  },
 };
 
 const results = await Promise.all([
@@ -61,6 +74,7 @@ const results = await Promise.all([
       ...COMMON,
       stdin: { contents: `export * from '${name}';`, resolveDir: '.' },
       outfile: join(directory, fileOf(name)),
+      plugins: name === KUBE_CONFIG ? [omitUnused] : [],
       format: 'cjs',
     }),
   ),

@@ -190,3 +190,12 @@ export interface Watermark {
 }
 
 export type { Listing };
+
+/** A `KubeConfig` of `@kubernetes/client-node`. The type is structural, so that package need not be installed. */
+export interface KubeConfigLike {
+  getCurrentContext(): string;
+  getContextObject(name: string): { readonly namespace?: string } | null;
+  getCurrentCluster(): { readonly name: string; readonly server: string; readonly proxyUrl?: string } | null;
+  getCurrentUser(): { readonly name: string; readonly impersonateUser?: string } | null;
+  applyToHTTPSOptions(options: object): Promise<void>;
+}

@@ -25,8 +25,8 @@ function nameOf(text: string): Buffer {
   return sequence(der(0x31, sequence(COMMON_NAME, der(0x0c, Buffer.from(text)))));
 }
 
-/** Its own authority, and good for 127.0.0.1 until 2049. */
-function body(name: string, key: Buffer): Buffer {
+/** An authority, and valid for 127.0.0.1 until 2049. */
+function body(name: string, issuer: string, key: Buffer): Buffer {
   const time = (text: string): Buffer => der(0x17, Buffer.from(text));
   const isAuthority = sequence(BASIC_CONSTRAINTS, der(0x04, sequence(der(0x01, hex('ff')))));
   const address = sequence(ALTERNATIVE_NAMES, der(0x04, sequence(der(0x87, Buffer.from([127, 0, 0, 1])))));
@@ -34,7 +34,7 @@ function body(name: string, key: Buffer): Buffer {
     der(0xa0, der(0x02, hex('02'))),
     der(0x02, hex('01')),
     ECDSA_SHA256,
-    nameOf(name),
+    nameOf(issuer),
     sequence(time('200101000000Z'), time('491231235959Z')),
     nameOf(name),
     key,
@@ -49,10 +49,14 @@ function pem(contents: Buffer): string {
 
 /** A certificate that its own key signed. */
 export function selfSigned(name: string): TestCertificate {
+  return signedBy(name, name);
+}
+
+export function signedBy(name: string, issuer: string, issuerKey?: string): TestCertificate {
   const pair = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const privateKey: KeyObject = pair.privateKey;
-  const signed = body(name, pair.publicKey.export({ type: 'spki', format: 'der' }));
-  const signature = der(0x03, Buffer.from([0]), sign('sha256', signed, privateKey));
+  const signed = body(name, issuer, pair.publicKey.export({ type: 'spki', format: 'der' }));
+  const signature = der(0x03, Buffer.from([0]), sign('sha256', signed, issuerKey ?? privateKey));
   return {
     cert: pem(sequence(signed, ECDSA_SHA256, signature)),
     key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),

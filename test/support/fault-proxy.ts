@@ -38,6 +38,8 @@ export interface ProxyOptions {
   readonly upstream: string;
   /** How an `https` server is trusted, and what is shown to it. */
   readonly tls?: Pick<SecureContextOptions, 'ca' | 'cert' | 'key'>;
+  /** Added to each request, as by `kubectl proxy`. A kubeconfig sends no credentials over plain HTTP. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface FaultProxy {
@@ -90,7 +92,7 @@ function endToEnd(headers: IncomingMessage['headers']): Record<string, string | 
 
 type Forward = (incoming: IncomingMessage, body: Buffer) => Promise<Reply>;
 
-function forwarder({ upstream, tls = {} }: ProxyOptions): {
+function forwarder({ upstream, tls = {}, headers: added }: ProxyOptions): {
   readonly forward: Forward;
   readonly end: () => void;
 } {
@@ -98,7 +100,7 @@ function forwarder({ upstream, tls = {} }: ProxyOptions): {
   const agent = secure ? new SecureAgent({ keepAlive: true, ...tls }) : new Agent({ keepAlive: true });
   const forward: Forward = (incoming, body) =>
     new Promise((resolve, reject) => {
-      const headers = { ...endToEnd(incoming.headers), 'content-length': String(body.length) };
+      const headers = { ...endToEnd(incoming.headers), ...added, 'content-length': String(body.length) };
       const target = new URL(incoming.url ?? '/', upstream);
       const options = { method: incoming.method, headers, agent };
       const sent = (secure ? sendHttps : sendHttp)(target, options, (reply) => {

@@ -4,11 +4,11 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
-import { kubeconfigText } from '#test/cluster/support/kubeconfig.ts';
 import type { Ticker } from '#test/cluster/support/tick-process.ts';
 import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
+import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { disturbMinute, type Stage, settleMinute } from './attempts.ts';
 import { drawAuthors, type Wish } from './authors.ts';
 import { beforeClockChange } from './clock-change.ts';
@@ -38,14 +38,16 @@ const MINUTES_BETWEEN_LOOKS = 20;
 /** A sweep over all history takes an hour at most. */
 const MOST_SETTLING = 61;
 
-async function openTicker(server: ApiServer, proxy: FaultProxy): Promise<Ticker> {
+async function openTicker(server: ApiServer): Promise<{ ticker: Ticker; proxy: FaultProxy }> {
   const namespace = 'soak-ticks';
   const name = 'minutehand-reconcile';
   const { config } = await makeAccount(server, { namespace, name, roles: [name, 'minutehand-cron-jobs'] });
   const kubeconfig = join(server.folder, 'soak.yaml');
   const token = await server.tokenFor(namespace, name);
-  await writeFile(kubeconfig, kubeconfigText({ url: proxy.url, ca: server.ca }, token), { mode: 0o600 });
-  return { bundle: buildBundle(server.folder), kubeconfig, config };
+  const headers = { authorization: `Bearer ${token}` };
+  const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca }, headers });
+  await writeFile(kubeconfig, plainKubeconfig(proxy.url));
+  return { ticker: { bundle: buildBundle(server.folder), kubeconfig, config }, proxy };
 }
 
 interface Soak {
@@ -151,8 +153,7 @@ export async function runSoak(
   await mustKubectl(server, ['apply', '--server-side', '-k', join(POLICIES, 'rbac')]);
   const chances = dice(options.seed);
   const authors = drawAuthors(chances, options);
-  const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca } });
-  const ticker = await openTicker(server, proxy);
+  const { ticker, proxy } = await openTicker(server);
   const books = await plant(server, authors);
   say(`${options.schedules} schedules in ${books.length} groups are there`);
   const tally = newTally();

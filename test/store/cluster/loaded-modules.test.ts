@@ -5,14 +5,14 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { kubeconfigOf } from './auth/kubeconfig-case.ts';
 
 /** What reads kubeconfigs, and nobody else needs. */
-const READERS = ['auth/kubeconfig.ts', 'auth/exec-credential.ts'];
+const READERS = ['auth/kubeconfig.ts', 'auth/exec-credential.ts', '@kubernetes/client-node'];
 
 function readersIn(urls: string): readonly string[] {
   return READERS.filter((reader) => urls.includes(reader));
 }
 
 test('what reads kubeconfigs is loaded where there is one', async () => {
-  const folder = await temporaryFolder({ config: kubeconfigOf({}, { server: 'http://127.0.0.1:1' }) });
+  const folder = await temporaryFolder({ config: kubeconfigOf({}, { server: 'https://127.0.0.1:1' }) });
   const urls = await loadedBy(['plan', '--kubeconfig', join(folder, 'config')], {});
   expect(readersIn(urls)).toEqual(READERS);
 });

@@ -13,7 +13,7 @@ const NOTHING =
  */
 export async function connect(request: KubeconfigRequest, context: ConnectContext): Promise<Connection> {
   const { env } = context;
-  if (kubeconfigFiles(request, env).length > 0) {
+  if (request.kubeconfig !== undefined || kubeconfigFiles(request, env).length > 0) {
     const { kubeconfigConnection } = await import('./kubeconfig.ts');
     return kubeconfigConnection(request, context);
   }

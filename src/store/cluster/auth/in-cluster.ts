@@ -1,20 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { type Connection, ConnectionError } from '#store/cluster/http/connection.ts';
 import { bearer } from '#store/cluster/http/header-text.ts';
+import { type Environment, readText } from './kubeconfig-files.ts';
 
 /** The service account mount path. */
 const SERVICE_ACCOUNT_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 function read(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (error) {
-    const cause = error instanceof Error ? error.message : String(error);
-    const fix = 'a pod needs a service account whose token is mounted (automountServiceAccountToken: true)';
-    throw new ConnectionError(`the service account cannot be read: ${cause}; ${fix}`);
-  }
+  const fix = 'a pod needs a service account whose token is mounted (automountServiceAccountToken: true)';
+  return readText(path, 'the service account', fix);
 }
 
 /** Whether this process runs in a pod. */

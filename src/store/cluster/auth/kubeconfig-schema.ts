@@ -26,7 +26,7 @@ const Exec = z.object({
 const AuthProvider = z.object({ name: text, config: z.nullish(z.record(z.string(), z.string())) });
 
 /** Other fields are kept, to tell a user without credentials from one whose credentials are not understood. */
-const User = z.looseObject({
+export const User = z.looseObject({
   token: text,
   tokenFile: text,
   username: text,
@@ -56,9 +56,7 @@ export const Kubeconfig = z.object({
 export type Kubeconfig = z.infer<typeof Kubeconfig>;
 export type Cluster = z.infer<typeof Cluster>;
 export type User = z.infer<typeof User>;
-export type Context = z.infer<typeof Context>;
 export type Exec = z.infer<typeof Exec>;
-export type AuthProvider = z.infer<typeof AuthProvider>;
 
 type Issue = z.core.$ZodIssue;
 

@@ -1,100 +1,98 @@
-import { proxyAgent } from '#net/proxy.ts';
-import type { Connection, IdentityHeaders } from '#store/cluster/http/connection.ts';
+import { isProxyUrl, proxyAgent, proxyFromEnvironment } from '#net/proxy.ts';
+import { type Connection, ConnectionError, type Credentials } from '#store/cluster/http/connection.ts';
 import { POOL } from '#store/cluster/http/http.ts';
-import { chooseContext } from './choose-context.ts';
-import { proxyOf, serverOf } from './cluster-address.ts';
+import type { KubeConfigLike } from '#store/port.ts';
 import type { ConnectContext } from './connect-context.ts';
 import { impersonationHeaders } from './impersonation.ts';
 import { type KubeconfigRequest, kubeconfigFiles } from './kubeconfig-files.ts';
-import type { Cluster } from './kubeconfig-schema.ts';
-import { authorityOf } from './tls-material.ts';
-import { userCredentials } from './user-credentials.ts';
+import { describeEntry, selectContext } from './read-kubeconfig.ts';
+import { applyKubeConfig, userCredentials } from './user-credentials.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
-interface Transport extends Pick<Connection, 'server' | 'tls' | 'namespace'> {
-  readonly proxy: string | undefined;
-  readonly headers: IdentityHeaders;
-  /** When the credentials expire, in milliseconds since the epoch. */
-  readonly expires: number;
-}
-
-const EXTENSION = 'client.authentication.k8s.io/exec';
-
-/** The cluster information for a credential plugin. */
-function clusterInfo(server: string, cluster: Cluster, authority: Buffer | undefined): object {
-  const config = cluster.extensions?.find(({ name }) => name === EXTENSION)?.extension;
+function fromFiles(request: KubeconfigRequest, context: ConnectContext) {
+  const { cluster, user, namespace } = selectContext(kubeconfigFiles(request, context.env), request);
   return {
-    server,
-    'tls-server-name': cluster['tls-server-name'] ?? undefined,
-    'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'] ?? undefined,
-    'certificate-authority-data': authority?.toString('base64'),
-    'proxy-url': cluster['proxy-url'] ?? undefined,
-    config,
+    cluster: { name: cluster.name, server: cluster.value.server, proxyUrl: cluster.value['proxy-url'] },
+    namespace,
+    impersonation: impersonationHeaders(user.value, request.as),
+    authenticate: (server: string) => userCredentials(server, cluster, user, context),
   };
 }
 
-async function transportOf(
-  files: readonly string[],
-  request: KubeconfigRequest,
-  context: ConnectContext,
-): Promise<Transport> {
-  const { cluster, user, namespace } = chooseContext(files, request);
-  const server = serverOf(cluster);
-  const ca = authorityOf(cluster.value, `the kubeconfig's cluster ${JSON.stringify(cluster.name)}`);
-  const proxy = proxyOf(cluster, context.env);
-  const impersonation = impersonationHeaders(user?.value ?? {}, request.as);
-  const info = clusterInfo(server, cluster.value, ca);
-  const {
-    authorization,
-    certificate,
-    expires = Number.POSITIVE_INFINITY,
-  } = user === undefined ? {} : await userCredentials(user, { ...context, cluster: info });
-  const { 'tls-server-name': servername, 'insecure-skip-tls-verify': isUnverified } = cluster.value;
-  const tls = {
-    ...certificate,
-    ...(ca === undefined ? {} : { ca }),
-    ...(servername ? { servername } : {}),
-    ...(isUnverified ? { rejectUnauthorized: false } : {}),
+/** A `KubeConfig` caches its credentials and does not reveal their expiry. */
+const REAPPLY_MS = 60_000;
+
+function fromObject(config: KubeConfigLike, request: KubeconfigRequest, { clock }: ConnectContext) {
+  const cluster = config.getCurrentCluster();
+  if (!cluster)
+    throw new ConnectionError('the KubeConfig has no current cluster; load it, and set a context');
+  return {
+    cluster,
+    namespace: config.getContextObject(config.getCurrentContext())?.namespace,
+    impersonation: impersonationHeaders({ as: config.getCurrentUser()?.impersonateUser }, request.as),
+    async authenticate(): Promise<Credentials> {
+      // A SyntaxError quotes the output of a plugin.
+      const describe = ({ name, message = '' }: Error): string =>
+        `the KubeConfig cannot authenticate: ${name === 'SyntaxError' ? 'invalid JSON' : withoutSecrets(message, [])}`;
+      return { ...(await applyKubeConfig(config, describe)), expires: clock() + REAPPLY_MS };
+    },
   };
-  const headers = {
-    ...(authorization === undefined ? {} : { Authorization: authorization }),
-    ...impersonation,
-  };
-  return { server, namespace, tls, proxy, headers, expires };
+}
+
+/** Returns the API server URL without a trailing slash. Errors hide any credentials in it. */
+function serverOf(server: string | null | undefined, owner: string): string {
+  if (!server) throw new ConnectionError(`${owner} has no server; use https://HOST:PORT`);
+  const has = `${owner} has server ${JSON.stringify(server.replace(/^(\w*:?\/\/)?.*@/s, '$1…@'))}`;
+  // `host:6443` also parses as a URL, with the protocol `host:`.
+  const url = /^https?:\/\//i.test(server) && URL.parse(server);
+  const address = /^[\w.-]+(?::\d{1,5})?$/.test(server) ? server : 'HOST:PORT';
+  if (!url) throw new ConnectionError(`${has}, which is not a URL; use https://${address}`);
+  if (url.username || url.password)
+    throw new ConnectionError(`${has}, with credentials in it; move them to a user entry`);
+  return server.replace(/\/+$/, '').replace(/^https?/i, (scheme) => scheme.toLowerCase());
+}
+
+async function resolveConnection(request: KubeconfigRequest, context: ConnectContext) {
+  const { kubeconfig } = request;
+  const { cluster, namespace, impersonation, authenticate } =
+    typeof kubeconfig === 'object' ? fromObject(kubeconfig, request, context) : fromFiles(request, context);
+  const owner = describeEntry('cluster', cluster);
+  const server = serverOf(cluster.server, owner);
+  const proxy = cluster.proxyUrl || proxyFromEnvironment(server, context.env);
+  if (proxy !== undefined && !isProxyUrl(proxy)) {
+    const fix = 'use http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT';
+    throw new ConnectionError(`${owner} has an invalid proxy-url; ${fix}`);
+  }
+  // As in kubectl, a server without TLS gets the impersonation headers, but no credentials.
+  const credentials = server.startsWith('https:') ? await authenticate(server) : undefined;
+  const { tls = {}, headers, expires = Infinity } = credentials ?? {};
+  return { server, namespace, tls, proxy, headers: { ...headers, ...impersonation }, expires };
 }
 
 /**
- * The connection that kubectl would use with the same flags: `--kubeconfig`, else the list in KUBECONFIG, else
- * `~/.kube/config`.
+ * Connects with a `KubeConfig` object, or with the files that kubectl would use.
  * @throws ConnectionError
  */
 export async function kubeconfigConnection(
   request: KubeconfigRequest,
   context: ConnectContext,
 ): Promise<Connection> {
-  const files = kubeconfigFiles(request, context.env);
-  const first = await transportOf(files, request, context);
+  const first = await resolveConnection(request, context);
   const { server, namespace, tls, proxy } = first;
   let { headers, expires } = first;
-
-  async function replace(): Promise<void> {
-    try {
-      const next = await transportOf(files, request, context);
-      headers = next.headers;
-      expires = next.expires;
-    } finally {
-      // If renewal failed or returned expired credentials, stop renewing and let the server decide.
-      if (context.clock() >= expires) expires = Number.POSITIVE_INFINITY;
-    }
-  }
-
-  let replacing: Promise<void> | undefined;
-
   /** Concurrent requests share one renewal. */
-  function renew(): Promise<void> {
-    replacing ??= replace().finally(() => {
-      replacing = undefined;
-    });
-    return replacing;
+  let renewal: Promise<void> | undefined;
+
+  async function renew(): Promise<void> {
+    try {
+      const next = await resolveConnection(request, context);
+      // If the current context has changed, the new credentials are for another server.
+      if (next.server === server) ({ headers, expires } = next);
+    } finally {
+      renewal = undefined;
+      // If renewal failed or returned expired credentials, stop renewing and let the server decide.
+      if (context.clock() >= expires) expires = Infinity;
+    }
   }
 
   return {
@@ -104,8 +102,9 @@ export async function kubeconfigConnection(
     tls,
     ...(proxy === undefined ? {} : { agent: await proxyAgent(proxy, server, POOL) }),
     credentials: async (refused) => {
-      if (refused) await renew();
-      else if (context.clock() >= expires) await renew().catch(() => undefined);
+      if (!refused && context.clock() < expires) return headers;
+      renewal ??= renew();
+      await (refused ? renewal : renewal.catch(() => undefined));
       return headers;
     },
   };

@@ -2,13 +2,17 @@ import { randomUUID } from 'node:crypto';
 import { access, constants, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { parseDocument, visit } from 'yaml';
-import { textMembers } from '#core/object/canonical.ts';
+import { isObject, textMembers } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { describeFailure, requestOnce, type SingleRequest } from '#net/request.ts';
+import { secureContextOf } from '#net/trust.ts';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
 import type { ConnectContext } from './connect-context.ts';
+import { YAML_OPTIONS } from './kubeconfig-yaml.ts';
 
 type Texts = Readonly<Record<string, string>>;
+
+const FORM_HEADERS = { 'Content-Type': 'application/x-www-form-urlencoded', Accept: 'application/json' };
 
 async function issuerAuthority(config: Texts): Promise<Buffer | undefined> {
   const { 'idp-certificate-authority-data': data, 'idp-certificate-authority': file } = config;
@@ -20,7 +24,7 @@ async function issuerAuthority(config: Texts): Promise<Buffer | undefined> {
 async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectContext): Promise<Texts> {
   const { 'idp-issuer-url': issuer, 'client-id': id, 'client-secret': secret = '' } = config;
   if (!issuer || !id) throw new ConnectionError('idp-issuer-url and client-id are required');
-  const tls = { ca: await issuerAuthority(config) };
+  const tls = { secureContext: secureContextOf({ ca: await issuerAuthority(config) }) };
   const send = async (request: SingleRequest): Promise<{ status: number; json: Texts }> => {
     const { status, body } = await requestOnce(
       { ...request, tls },
@@ -35,28 +39,14 @@ async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectCon
   });
   const url = discovery.json.token_endpoint;
   if (!url) throw new ConnectionError(`discovery answered ${discovery.status} without a token_endpoint`);
-  const grant = (headers: Texts, client: Texts): ReturnType<typeof send> =>
-    send({
-      method: 'POST',
-      url,
-      headers: {
-        'Content-Type': 'application/x-www-form-urlencoded',
-        Accept: 'application/json',
-        ...headers,
-      },
-      body: String(
-        new URLSearchParams({
-          grant_type: 'refresh_token',
-          refresh_token: config['refresh-token'] ?? '',
-          ...client,
-        }),
-      ),
-    });
+  const form = { grant_type: 'refresh_token', refresh_token: config['refresh-token'] ?? '' };
+  const grant = (identity: Texts, client: Texts = {}): ReturnType<typeof send> => {
+    const body = String(new URLSearchParams({ ...form, ...client }));
+    return send({ method: 'POST', url, headers: { ...FORM_HEADERS, ...identity }, body });
+  };
   // Issuers differ in where they expect the client's credentials. kubectl tries the header, then the form.
-  const first = await grant(
-    { Authorization: `Basic ${btoa([id, secret].map(encodeURIComponent).join(':'))}` },
-    {},
-  );
+  const basic = btoa([id, secret].map(encodeURIComponent).join(':'));
+  const first = await grant({ Authorization: `Basic ${basic}` });
   const { status, json } =
     first.status === 200
       ? first
@@ -72,11 +62,15 @@ async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectCon
 /** Updates every entry that shares the used refresh token. Replaces the file atomically and keeps its comments. */
 async function storeTokens(file: string, used: Texts, tokens: Texts): Promise<void> {
   const text = await readFile(file, 'utf8');
-  const document = parseDocument(text);
+  const document = parseDocument(text, YAML_OPTIONS);
   visit(document, {
     Map: (_, map) => {
-      if (map.get('refresh-token') !== used['refresh-token']) return;
-      for (const [key, token] of Object.entries(tokens)) map.set(key, token);
+      const pairsOf = (key: string) => map.items.filter((pair) => String(pair.key) === key);
+      if (String(pairsOf('refresh-token').at(-1)?.value) !== used['refresh-token']) return;
+      for (const [key, token] of Object.entries(tokens)) {
+        while (pairsOf(key).length > 1) map.delete(key);
+        map.set(key, token);
+      }
     },
   });
   const isJson = text.trimStart().startsWith('{');
@@ -92,16 +86,24 @@ async function storeTokens(file: string, used: Texts, tokens: Texts): Promise<vo
   }
 }
 
+/** Returns when to refresh an ID token: 10 seconds before it expires, as kubectl does. */
+export function refreshTimeOf(token = ''): number {
+  const claims = parseJson(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
+  return isObject(claims) && typeof claims.exp === 'number' ? (claims.exp - 10) * 1000 : 0;
+}
+
 /**
- * Refreshes an ID token and writes the new tokens back to the kubeconfig, as kubectl does.
+ * Returns the ID token. An expired one is refreshed and written back to the kubeconfig, as kubectl does.
  * @throws ConnectionError
  */
-export async function refreshIdToken(
+export async function currentIdToken(
   config: Texts,
   kubeconfig: string,
   owner: string,
   context: ConnectContext,
 ): Promise<string | undefined> {
+  if (refreshTimeOf(config['id-token']) > context.clock()) return config['id-token'];
+  if (!config['refresh-token']) return undefined;
   try {
     const file = await realpath(kubeconfig);
     // Many issuers accept a refresh token only once, so do not use it unless its successor can be stored.

@@ -1,82 +1,71 @@
-import { readFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
-import { type Cluster, type Context, Kubeconfig, kubeconfigFault, type User } from './kubeconfig-schema.ts';
+import { type KubeconfigRequest, readText } from './kubeconfig-files.ts';
+import { type Cluster, Kubeconfig, kubeconfigFault, type User } from './kubeconfig-schema.ts';
 import { parseKubeconfig } from './kubeconfig-yaml.ts';
 
 export interface Entry<T> {
   readonly name: string;
+  /** The kubeconfig that defines the entry. The entry's paths are relative to its directory. */
+  readonly file: string;
   readonly value: T;
 }
 
-export interface UserEntry extends Entry<User> {
-  /** The kubeconfig that defines the user. Refreshed tokens are written back to it. */
-  readonly file: string;
+export function describeEntry(type: 'cluster' | 'user', { name }: { readonly name: string }): string {
+  return `the kubeconfig's ${type} ${JSON.stringify(name)}`;
 }
 
-/** The entries of one or more kubeconfigs, with their paths resolved. */
-export interface KubeconfigEntries {
-  readonly clusters: readonly Entry<Cluster>[];
-  readonly users: readonly UserEntry[];
-  readonly contexts: readonly Entry<Context>[];
-  readonly currentContext: string;
+export function resolvePath({ file }: Entry<unknown>, path: string | null | undefined): string {
+  return path ? resolve(dirname(file), path) : '';
 }
 
-/** Paths in a kubeconfig are relative to its directory. */
-function resolved(directory: string, path: string | null | undefined): string | undefined {
-  if (!path) return undefined;
-  return isAbsolute(path) ? path : join(directory, path);
+function readKubeconfig(file: string): Kubeconfig {
+  const what = `the kubeconfig ${file}`;
+  const { data, error } = Kubeconfig.safeParse(parseKubeconfig(readText(file, what), what) ?? {});
+  if (error) throw new ConnectionError(`${what} cannot be used: ${error.issues.map(kubeconfigFault)[0]}`);
+  return data;
 }
 
-function clusterAt(directory: string, cluster: Cluster): Cluster {
-  return { ...cluster, 'certificate-authority': resolved(directory, cluster['certificate-authority']) };
+function listNames(entries: readonly { name: string }[]): string {
+  return `it has ${[...new Set(entries.map(({ name }) => name))].join(', ') || 'none'}`;
 }
 
-function userAt(directory: string, user: User): User {
-  const { exec } = user;
-  // A command without a directory is looked up in PATH.
-  const command = exec?.command?.includes(sep) ? resolve(directory, exec.command) : exec?.command;
-  return {
-    ...user,
-    tokenFile: user.tokenFile && resolved(directory, user.tokenFile),
-    'client-certificate': user['client-certificate'] && resolved(directory, user['client-certificate']),
-    'client-key': user['client-key'] && resolved(directory, user['client-key']),
-    ...(exec ? { exec: { ...exec, command } } : {}),
-  };
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    const cause = error instanceof Error ? error.message : String(error);
-    throw new ConnectionError(`the kubeconfig ${file} cannot be read: ${cause}`);
-  }
+function find<T extends { name: string }>(entries: readonly T[], name: string, type: string): T {
+  const entry = entries.find((one) => one.name === name);
+  if (entry !== undefined) return entry;
+  throw new ConnectionError(
+    `the kubeconfig has no ${type} named ${JSON.stringify(name)}; ${listNames(entries)}`,
+  );
 }
 
 /**
- * Reads and validates one file. Errors show no values except names.
+ * Selects the cluster and user from the flags and the current context. As in kubectl, the first entry with a
+ * given name wins. Errors show no values except names.
  * @throws ConnectionError
  */
-export function readKubeconfig(file: string): KubeconfigEntries {
-  const parsed = parseKubeconfig(textOf(file));
-  if (!parsed.ok)
-    throw new ConnectionError(`the kubeconfig ${file}${parsed.place} cannot be read: ${parsed.reason}`);
-  const checked = Kubeconfig.safeParse(parsed.value ?? {});
-  if (!checked.success) {
-    const [issue] = checked.error.issues;
-    const fault = issue === undefined ? 'invalid structure' : kubeconfigFault(issue);
-    throw new ConnectionError(`the kubeconfig ${file} cannot be used: ${fault}`);
+export function selectContext(
+  files: readonly string[],
+  request: KubeconfigRequest,
+): { cluster: Entry<Cluster>; user: Entry<User>; namespace: string | undefined } {
+  const configs = files.map((file) => ({ file, ...readKubeconfig(file) }));
+  const merge = <T>(listIn: (config: Kubeconfig) => T[] | null | undefined) =>
+    configs.flatMap((config) => listIn(config)?.map((entry) => ({ ...entry, file: config.file })) ?? []);
+  const clusters = merge((config) => config.clusters);
+  const users = merge((config) => config.users);
+  const contexts = merge((config) => config.contexts);
+
+  const current = request.context ?? configs.map((config) => config['current-context']).find(Boolean);
+  if (!current && (request.cluster === undefined || request.user === undefined)) {
+    const fix = 'choose one with --context, or `kubectl config use-context NAME`';
+    throw new ConnectionError(`the kubeconfig has no current context (${listNames(contexts)}); ${fix}`);
   }
-  const { clusters, users, contexts, 'current-context': currentContext } = checked.data;
-  const directory = dirname(file);
+  const context = current ? find(contexts, current, 'context').context : undefined;
+  const cluster = find(clusters, request.cluster ?? context?.cluster ?? '', 'cluster');
+  const userName = request.user ?? context?.user;
+  const user = userName ? find(users, userName, 'user') : { name: 'anonymous', file: '', user: {} };
   return {
-    clusters: (clusters ?? []).map(({ name, cluster }) => ({
-      name,
-      value: clusterAt(directory, cluster ?? {}),
-    })),
-    users: (users ?? []).map(({ name, user }) => ({ name, file, value: userAt(directory, user ?? {}) })),
-    contexts: (contexts ?? []).map(({ name, context }) => ({ name, value: context ?? {} })),
-    currentContext: currentContext ?? '',
+    cluster: { ...cluster, value: cluster.cluster ?? {} },
+    user: { ...user, value: user.user ?? {} },
+    namespace: context?.namespace || undefined,
   };
 }

@@ -1,117 +1,128 @@
-import { readFileSync } from 'node:fs';
-import { ConnectionError } from '#store/cluster/http/connection.ts';
-import { bearer } from '#store/cluster/http/header-text.ts';
-import { providerToken } from './auth-provider.ts';
+import { sep } from 'node:path';
+import { ConnectionError, type Credentials } from '#store/cluster/http/connection.ts';
+import { checkToken } from '#store/cluster/http/header-text.ts';
+import type { KubeConfigLike } from '#store/port.ts';
 import type { ConnectContext } from './connect-context.ts';
-import { type ExecCredential, execCredential } from './exec-credential.ts';
-import type { AuthProvider, Exec, User } from './kubeconfig-schema.ts';
-import type { UserEntry } from './read-kubeconfig.ts';
-import { type ClientCertificate, clientCertificateFrom, clientCertificateOf } from './tls-material.ts';
+import { execCredential } from './exec-credential.ts';
+import { readText } from './kubeconfig-files.ts';
+import { type Cluster, User } from './kubeconfig-schema.ts';
+import { currentIdToken, refreshTimeOf } from './oidc-refresh.ts';
+import { describeEntry, type Entry, resolvePath } from './read-kubeconfig.ts';
+import { checkCertificate, checkKeyPair, pemSource } from './tls-material.ts';
 
-/** If all fields are omitted, requests are anonymous. */
-export interface UserCredentials {
-  /** The `Authorization` header. */
-  readonly authorization?: string;
-  readonly certificate?: ClientCertificate;
-  /** The expiry in Unix milliseconds. */
-  readonly expires?: number;
+const PROVIDERS = ['oidc', 'azure', 'gcp'];
+const NOT_CREDENTIALS = ['as', 'as-uid', 'as-groups', 'as-user-extra', 'extensions'];
+const EXEC_EXTENSION = 'client.authentication.k8s.io/exec';
+
+/** Lets a `KubeConfig` produce the TLS options and headers. Its agent is dropped, because it does not pool. */
+export async function applyKubeConfig(
+  config: KubeConfigLike,
+  describeError: (error: NodeJS.ErrnoException) => string,
+): Promise<Credentials> {
+  const options: Credentials['tls'] & { agent?: unknown; auth?: string; headers?: Record<string, string> } =
+    {};
+  await config.applyToHTTPSOptions(options).catch((error) => {
+    throw new ConnectionError(describeError(error));
+  });
+  const { agent: _agent, auth, headers, ...tls } = options;
+  const basic = auth && { Authorization: `Basic ${Buffer.from(auth).toString('base64')}` };
+  return { tls, headers: { ...basic, ...headers } };
 }
 
-export interface CredentialSources extends ConnectContext {
-  /** Passed to the plugin if `provideClusterInfo` is set. */
-  readonly cluster: unknown;
-}
-
-function tokenIn(file: string, owner: string): string {
-  const what = `the tokenFile ${file} of ${owner}`;
-  try {
-    return bearer(readFileSync(file, 'utf8').trim(), what);
-  } catch (error) {
-    if (error instanceof ConnectionError) throw error;
-    const cause = error instanceof Error ? error.message : String(error);
-    throw new ConnectionError(`${what} cannot be read: ${cause}`);
-  }
-}
-
-/** Reads static credentials. As in kubectl, `tokenFile` overrides `token`. */
-function writtenAuthorization(user: User, owner: string): string | undefined {
-  const { token, tokenFile, username, password } = user;
-  const isBasic = Boolean(username) || Boolean(password);
-  if (isBasic && (token || tokenFile)) {
-    throw new ConnectionError(
-      `${owner} has both a token and a username or password; only one of them can be sent`,
-    );
-  }
-  if (tokenFile) return tokenIn(tokenFile, owner);
-  if (token) return bearer(token, `the token of ${owner}`);
-  const pair = `${username ?? ''}:${password ?? ''}`;
-  return isBasic ? `Basic ${Buffer.from(pair).toString('base64')}` : undefined;
-}
-
-async function fromPlugin(exec: Exec, owner: string, sources: CredentialSources): Promise<UserCredentials> {
-  const { env, cluster } = sources;
-  const given: ExecCredential = await execCredential({ exec, owner, cluster, env }, sources);
-  const { token, certificate, expires } = given;
-  const what = `the token from the plugin of ${owner}`;
-  return {
-    ...(token === undefined ? {} : { authorization: bearer(token, what) }),
-    ...(certificate === undefined
-      ? {}
-      : { certificate: clientCertificateFrom(certificate.cert, certificate.key, owner) }),
-    ...(expires === undefined ? {} : { expires }),
-  };
-}
-
-async function fromProvider(
-  provider: AuthProvider,
-  file: string,
-  owner: string,
-  context: ConnectContext,
-): Promise<UserCredentials> {
-  const { token, expires } = await providerToken(provider, file, owner, context);
-  return { authorization: bearer(token, `the auth-provider token of ${owner}`), expires };
-}
-
-/** User fields that are not credentials. */
-const NO_CREDENTIALS = new Set(['as', 'as-uid', 'as-groups', 'as-user-extra', 'extensions']);
-
-const KNOWN = new Set([
-  ...['token', 'tokenFile', 'username', 'password', 'exec', 'auth-provider'],
-  ...['client-certificate', 'client-certificate-data', 'client-key', 'client-key-data'],
-]);
-
-/** Rejects unusable credentials instead of silently connecting anonymously. */
-function demandNone(user: User, owner: string): void {
-  const named = Object.keys(user).filter((key) => user[key] !== undefined && !NO_CREDENTIALS.has(key));
-  if (named.length === 0) return;
+/** Finds credentials that conflict, or that would silently leave the connection anonymous. */
+function problemOf(user: User): string | undefined {
+  const { token, tokenFile, username, password, exec, 'auth-provider': provider } = user;
+  if (exec && provider) return 'both exec and auth-provider; remove one';
+  if ((username || password) && (token || tokenFile))
+    return 'both a token and a username or password; only one of them can be sent';
+  if (password && !username) return 'a password and no username';
+  const fields = Object.keys(user).filter((key) => !NOT_CREDENTIALS.includes(key));
   // Unknown keys are not shown, because one may be a token without its `token:` prefix.
-  const empty = named.filter((key) => KNOWN.has(key));
-  const why = empty.length === 0 ? 'its fields are not known' : `${empty.join(', ')} has no value`;
-  throw new ConnectionError(`${owner} has no credentials: ${why}`);
+  const known = fields.filter((key) => Object.hasOwn(User.shape, key));
+  if (fields.length === 0 || known.some((key) => user[key])) return undefined;
+  return `no credentials: ${known.length === 0 ? 'its fields are not known' : `${known.join(', ')} has no value`}`;
+}
+
+function noValidToken(user: Entry<User>): string {
+  const provider = `the auth-provider ${user.value['auth-provider']?.name} of ${describeEntry('user', user)}`;
+  return `${provider} returned no valid token; log in again, or use the exec plugin of your provider`;
+}
+
+/** Selects the source of the Authorization header, in kubectl's order, as fields of a `KubeConfig` user. */
+async function loginOf(user: Entry<User>, owner: string, context: ConnectContext) {
+  const { token, tokenFile, username, password, 'auth-provider': provider } = user.value;
+  if (tokenFile) {
+    const file = resolvePath(user, tokenFile);
+    const what = `the tokenFile ${file} of ${owner}`;
+    return { token: checkToken(readText(file, what).trim(), what) };
+  }
+  if (token) return { token: checkToken(token, `the token of ${owner}`) };
+  if (username || !provider) return { username: username ?? '', password: password ?? '' };
+  const { name, config } = provider;
+  if (!PROVIDERS.includes(name ?? ''))
+    throw new ConnectionError(
+      `${owner} has an unknown auth-provider; use exec, or one of ${PROVIDERS.join(', ')}`,
+    );
+  const stored =
+    name === 'oidc'
+      ? await currentIdToken(config ?? {}, user.file, owner, context)
+      : config?.['access-token'];
+  if (!stored) throw new ConnectionError(noValidToken(user));
+  checkToken(stored, `the auth-provider token of ${owner}`);
+  if (name === 'oidc') return { token: stored, expires: refreshTimeOf(stored) };
+  // The client would run `cmd-path` in a shell.
+  return { authProvider: { name, config: { ...config, 'cmd-path': undefined } } };
 }
 
 /**
- * Resolves a kubeconfig user's credentials.
+ * Resolves the TLS options and credentials of a kubeconfig's cluster and user.
  * @throws ConnectionError
  */
 export async function userCredentials(
-  { name, file, value }: UserEntry,
-  sources: CredentialSources,
-): Promise<UserCredentials> {
-  const owner = `the kubeconfig's user ${JSON.stringify(name)}`;
-  const { exec, 'auth-provider': authProvider } = value;
-  if (exec && authProvider) throw new ConnectionError(`${owner} has both exec and auth-provider; remove one`);
-  const authorization = writtenAuthorization(value, owner);
-  const certificate = clientCertificateOf(value, owner);
+  server: string,
+  cluster: Entry<Cluster>,
+  user: Entry<User>,
+  context: ConnectContext,
+): Promise<Credentials> {
+  const owner = describeEntry('user', user);
+  const problem = problemOf(user.value);
+  if (problem) throw new ConnectionError(`${owner} has ${problem}`);
+  const ca = pemSource(cluster, 'certificate-authority', describeEntry('cluster', cluster));
+  const cert = pemSource(user, 'client-certificate', owner);
+  const key = pemSource(user, 'client-key', owner);
+  const keyPair = { certData: cert.data, certFile: cert.file, keyData: key.data, keyFile: key.file };
+  const { expires, ...login } = await loginOf(user, owner, context);
+  const tlsServerName = cluster.value['tls-server-name'] ?? '';
+  const skipTLSVerify = cluster.value['insecure-skip-tls-verify'] ?? false;
+
+  const { KubeConfig } = await import('@kubernetes/client-node/dist/config.js');
+  const config = new KubeConfig();
+  config.loadFromClusterAndUser(
+    { name: cluster.name, server, caData: ca.data, caFile: ca.file, tlsServerName, skipTLSVerify },
+    { name: user.name, ...keyPair, ...login },
+  );
+  const { tls, headers } = await applyKubeConfig(config, ({ code, path, message }) => {
+    const what = [ca, cert, key].find(({ file }) => file === path)?.field ?? 'a certificate or key file';
+    return code ? `${what} cannot be read: ${message}` : noValidToken(user);
+  });
+  checkCertificate(tls.ca, ca.what);
+  if (tls.key && !tls.cert) throw new ConnectionError(`${owner} has a client-key and no client-certificate`);
+  if (tls.cert && !tls.key) throw new ConnectionError(`${owner} has a client-certificate and no client-key`);
+  checkKeyPair(tls, cert.what, key.what);
+
   // As in kubectl, the plugin runs only if there are no static credentials.
-  if (authorization === undefined && certificate === undefined && exec)
-    return fromPlugin(exec, owner, sources);
-  if (authorization === undefined && certificate === undefined && !authProvider) demandNone(value, owner);
-  return {
-    ...(authorization === undefined ? {} : { authorization }),
-    ...(certificate === undefined ? {} : { certificate }),
-    ...(authorization === undefined && authProvider
-      ? await fromProvider(authProvider, file, owner, sources)
-      : {}),
+  const { exec } = user.value;
+  if (!exec || headers.Authorization || tls.cert) return { tls, headers, expires };
+  // A command without a directory is looked up in PATH.
+  const command = exec.command?.includes(sep) ? resolvePath(user, exec.command) : exec.command;
+  const info = {
+    server,
+    'tls-server-name': tls.servername,
+    'insecure-skip-tls-verify': skipTLSVerify || undefined,
+    'certificate-authority-data': tls.ca?.toString('base64'),
+    'proxy-url': cluster.value['proxy-url'] ?? undefined,
+    config: cluster.value.extensions?.find(({ name }) => name === EXEC_EXTENSION)?.extension,
   };
+  const issued = await execCredential({ ...exec, command }, owner, info, context);
+  return { ...issued, tls: { ...tls, ...issued.tls } };
 }

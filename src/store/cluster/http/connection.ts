@@ -10,6 +10,13 @@ export interface TlsOptions extends Pick<SecureContextOptions, 'ca' | 'cert' | '
 /** Authentication and impersonation headers. A list is sent as one header per item. */
 export type IdentityHeaders = Readonly<Record<string, string | string[]>>;
 
+export interface Credentials {
+  readonly tls: TlsOptions;
+  readonly headers: IdentityHeaders;
+  /** Milliseconds since the epoch. */
+  readonly expires?: number | undefined;
+}
+
 /** An API server's address and credentials. */
 export interface Connection {
   /** The name used in messages. */

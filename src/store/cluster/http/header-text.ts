@@ -17,7 +17,9 @@ export function headerText(text: string, what: string): string {
 }
 
 /** @throws ConnectionError */
-export function bearer(token: string, what: string): string {
+export function checkToken(token: string, what: string): string {
   if (token === '') throw new ConnectionError(`${what} is empty`);
-  return `Bearer ${headerText(token, what)}`;
+  return headerText(token, what);
 }
+
+export const bearer = (token: string, what: string): string => `Bearer ${checkToken(token, what)}`;

@@ -6,8 +6,11 @@ import {
   request as sendHttp,
 } from 'node:http';
 import { Agent as HttpsAgent, request as sendHttps } from 'node:https';
+import type { SecureContext } from 'node:tls';
+import { urlToHttpOptions } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { failOnAbort } from '#net/request.ts';
+import { secureContextOf } from '#net/trust.ts';
 import type { Connection, IdentityHeaders } from './connection.ts';
 
 export interface HttpRequest {
@@ -107,9 +110,12 @@ export function httpClient(
   stop: AbortSignal,
 ): HttpClient {
   const base = new URL(server);
+  const address = urlToHttpOptions(base);
   const secure = base.protocol === 'https:';
-  const agent = proxy ?? (secure ? new HttpsAgent({ ...POOL, ...tls }) : new HttpAgent(POOL));
+  const agent = proxy ?? (secure ? new HttpsAgent(POOL) : new HttpAgent(POOL));
+  const sendRequest = secure ? sendHttps : sendHttp;
   let hasConnected = false;
+  let secureContext: SecureContext | undefined;
   const prefix = base.pathname.replace(/\/$/, '');
 
   /** Shutdown cancels reads but not writes, whose outcome would then be unknown. */
@@ -119,12 +125,12 @@ export function httpClient(
   }
 
   function send(request: HttpRequest, credentials: IdentityHeaders): Promise<HttpReply> {
-    const { method, path, body, contentType } = request;
+    const { method, path, body, contentType = 'application/json' } = request;
+    const content = body && { 'Content-Type': contentType, 'Content-Length': Buffer.byteLength(body) };
     const signal = signalOf(method);
     const options: RequestOptions = {
-      protocol: base.protocol,
-      hostname: base.hostname.replace(/^\[|\]$/g, ''),
-      port: base.port,
+      ...address,
+      ...tls,
       path: `${prefix}${path}`,
       method,
       agent,
@@ -134,12 +140,7 @@ export function httpClient(
         'Accept-Encoding': 'gzip',
         'User-Agent': 'minutehand',
         ...credentials,
-        ...(body === undefined
-          ? {}
-          : {
-              'Content-Type': contentType ?? 'application/json',
-              'Content-Length': Buffer.byteLength(body),
-            }),
+        ...content,
       },
     };
     return new Promise((resolve) => {
@@ -161,7 +162,8 @@ export function httpClient(
         });
       };
       try {
-        const out = (secure ? sendHttps : sendHttp)({ ...options, ...(secure ? tls : {}) }, receive);
+        if (secure) secureContext ??= secureContextOf(tls);
+        const out = sendRequest({ ...options, ...(secure && { secureContext }) }, receive);
         out.on('error', give);
         // A request is flushed only on an established connection.
         out.on('finish', () => {

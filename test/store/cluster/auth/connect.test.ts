@@ -99,9 +99,24 @@ describe('a kubeconfig', () => {
     expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer newer-token' });
   });
 
-  test('speaks plain HTTP to a local proxy, as kubectl does', async () => {
+  test('keeps its credentials if the current context moves to another server', async () => {
+    const folder = await temporaryFolder({ config: STAGE });
+    const connection = await connect(named(folder), {});
+    await writeFile(join(folder, 'config'), STAGE.replace('-context":"stage', '-context":"prod'));
+    expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer token-of-ann' });
+  });
+
+  test('uses the last value of a repeated key', async () => {
+    const config = STAGE.replace('"token":', '"token":"older","token":');
+    expect((await seen(await connectIn({ config }, named)))[1]).toEqual({
+      Authorization: 'Bearer token-of-ann',
+    });
+  });
+
+  test('sends impersonation headers but no credentials over plain HTTP', async () => {
     const plain = STAGE.replace('https://stage.example:6443/', 'http://127.0.0.1:8001');
-    expect((await seen(await connectIn({ config: plain }, named)))[0]).toBe('http://127.0.0.1:8001');
+    const connection = await connectIn({ config: plain }, (folder) => ({ ...named(folder), as: 'bea' }));
+    expect(await seen(connection)).toEqual(['http://127.0.0.1:8001', { 'Impersonate-User': 'bea' }]);
   });
 
   test('is found in a list: of two entries of one name the first counts, and a missing file is no fault', async () => {
@@ -179,7 +194,7 @@ describe('a kubeconfig that cannot be used says what is wrong', () => {
       'users:\n- name: a\n  user: {token: secret}\n b: [\n',
       ':4:1 cannot be read: the indentation is wrong, or an entry of a list has no dash',
     ],
-    ['a: 1\na: 2\n', ':2:1 cannot be read: a key appears twice in one mapping'],
+    ['a: &b &c 1\n', ':1:7 cannot be read: multiple anchors'],
     ['a: "b\nc: 1\n', ':3:1 cannot be read: a quote is not closed'],
     ['a:\n\tb: 1\n', ':2:1 cannot be read: a tab is used for indentation'],
   ])('no YAML, in one line with its place and none of its contents: %j', async (config, message) => {

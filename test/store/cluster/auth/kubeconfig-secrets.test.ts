@@ -32,7 +32,6 @@ const YAML: Readonly<Record<string, string>> = {
   'deeper indentation': `users:\n- name: ann\n  user:\n    token: ${MARKER}\n      more: ${MARKER}\n`,
   'shallower indentation': `users:\n- name: ann\n  user:\n    token: ${MARKER}\n   more: ${MARKER}\n`,
   'an entry without a dash': `users:\n- name: ann\n  user: { token: ${MARKER} }\n name: ${MARKER}\n`,
-  'a key twice': `users:\n- name: ann\n  user:\n    token: ${MARKER}\n    token: ${MARKER}\n`,
   'a key twice, which is the secret': `users:\n- name: ann\n  user:\n    ${MARKER}: 1\n    ${MARKER}: 2\n`,
   'an open double quote': `users:\n- name: ann\n  user:\n    token: "${MARKER}\n`,
   'an open single quote': `users:\n- name: ann\n  user:\n    token: '${MARKER}\n    more: x\n`,

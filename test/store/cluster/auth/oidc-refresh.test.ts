@@ -57,6 +57,18 @@ describe('an expired OIDC token', () => {
     expect((await stat(kubeconfig)).mode & 0o777).toBe(0o600);
   });
 
+  test('is stored in a kubeconfig with a repeated key', async () => {
+    const config = stringify(parse(await oidcKubeconfig('first', 'header'))).replace(
+      / +refresh-token: /,
+      '$&older\n$&',
+    );
+    const kubeconfig = join(await temporaryFolder({ config }), 'config');
+    await connectBy('', { request: { kubeconfig } });
+    expect((await readFile(kubeconfig, 'utf8')).match(/refresh-token: .*/g)).toEqual([
+      'refresh-token: second',
+    ]);
+  });
+
   test('leaves the kubeconfig unchanged if the issuer rejects the refresh', async () => {
     const config = await oidcKubeconfig('revoked', 'header');
     const kubeconfig = join(await temporaryFolder({ config }), 'config');

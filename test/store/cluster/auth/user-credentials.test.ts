@@ -117,6 +117,7 @@ describe('credentials that are named and cannot be had are an error, never anony
       'unknown auth-provider; use exec',
     ],
     ['an auth-provider without a name', { 'auth-provider': {} }, 'unknown auth-provider; use exec'],
+    ['a password without a username', { password: 'p' }, 'a password and no username'],
     ['a token and a username', { token: 't', username: 'ann' }, 'both a token and a username or password'],
     [
       'a plugin and an auth-provider',
@@ -136,7 +137,12 @@ test('the token of an auth-provider that is still good is sent', async () => {
 
 test('a command of an auth-provider is not run', async () => {
   const folder = await temporaryFolder();
-  const config = { 'cmd-path': '/usr/bin/touch', 'cmd-args': join(folder, 'ran'), 'token-key': '{.t}' };
+  const config = {
+    'cmd-path': '/usr/bin/touch',
+    'cmd-args': join(folder, 'ran'),
+    'access-token': 'old',
+    expiry: '2020-01-01',
+  };
   const told = await faultOf(connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })));
   expect(told).toContain('returned no valid token');
   await expect(rm(join(folder, 'ran'))).rejects.toThrow('ENOENT');
