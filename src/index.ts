@@ -1,3 +1,5 @@
+import { check, checkMethods } from '#app/arguments/check.ts';
+import * as schemas from '#app/arguments/schemas.ts';
 import { capture } from '#app/capture/capture.ts';
 import { diff } from '#app/diff/diff.ts';
 import type { DiffOptions } from '#app/diff/request.ts';
@@ -6,42 +8,68 @@ import { type ImportOptions, importBackups } from '#app/import/import-backups.ts
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef, DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
 import { adopt, adoptMany } from '#app/manual/adopt.ts';
-import type { BackfillOptions } from '#app/manual/backfill.ts';
-import { backfill } from '#app/manual/backfill.ts';
-import type { RestoreOptions } from '#app/manual/restore.ts';
-import { restore } from '#app/manual/restore.ts';
-import type { RunOptions } from '#app/manual/run.ts';
-import { runSchedule } from '#app/manual/run.ts';
+import { type BackfillOptions, backfill } from '#app/manual/backfill.ts';
+import { type RestoreOptions, restore } from '#app/manual/restore.ts';
+import { type RunOptions, runSchedule } from '#app/manual/run.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
 import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
 import type { CommonOptions, WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, Ports } from '#app/ports.ts';
-import type { BackupsOptions } from '#app/query/backups.ts';
-import { listBackups } from '#app/query/backups.ts';
+import { type BackupsOptions, listBackups } from '#app/query/backups.ts';
 import { explainObject } from '#app/query/explain.ts';
-import type { NextOptions } from '#app/query/next.ts';
-import { next } from '#app/query/next.ts';
-import type { SimulateOptions } from '#app/query/simulate.ts';
-import { simulateStore } from '#app/query/simulate.ts';
-import type { StatusOptions } from '#app/query/status.ts';
-import { status } from '#app/query/status.ts';
-import type { TimelineOptions } from '#app/query/timeline.ts';
-import { timeline } from '#app/query/timeline.ts';
-import type { Notice, ResultStatus, UseCaseResult } from '#app/result.ts';
-import { invalidOptions, MinutehandError } from '#app/result.ts';
-import type { PlanOptions } from '#app/tick/plan.ts';
-import { plan } from '#app/tick/plan.ts';
-import type { ReconcileOptions } from '#app/tick/reconcile.ts';
-import { reconcileStore } from '#app/tick/reconcile.ts';
-import type { ValidateOptions } from '#app/validate/validate.ts';
-import { validate } from '#app/validate/validate.ts';
+import { type NextOptions, next } from '#app/query/next.ts';
+import { type SimulateOptions, simulateStore } from '#app/query/simulate.ts';
+import { type StatusOptions, status } from '#app/query/status.ts';
+import { type TimelineOptions, timeline } from '#app/query/timeline.ts';
+import {
+  invalidOptions,
+  MinutehandError,
+  type Notice,
+  type ResultStatus,
+  type UseCaseResult,
+} from '#app/result.ts';
+import { type PlanOptions, plan } from '#app/tick/plan.ts';
+import { type ReconcileOptions, reconcileStore } from '#app/tick/reconcile.ts';
+import { type ValidateOptions, validate } from '#app/validate/validate.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { nodePorts } from './node-ports.ts';
 
-export type { ManifestSource } from '#app/load/manifest-source.ts';
-export type { StoreRef } from '#app/load/session.ts';
-export { type ErrorCode, MinutehandError, type Notice } from '#app/result.ts';
-export type { Diagnostic } from '#core/model/diagnostic.ts';
+export type { LeaseName } from '#app/config/parsers.ts';
+export type { StatusSource } from '#app/diff/request.ts';
+export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
+export type { ChangeSetDocument } from '#core/change/document.ts';
+export type { Guard, GuardName } from '#core/comparison/comparison.ts';
+export type { Acknowledgement } from '#core/comparison/guard.ts';
+export type { Driver } from '#core/kind/driver.ts';
+export type { ScheduleKind } from '#core/kind/kind.ts';
+export type { JsonObject } from '#core/object/object.ts';
+export type { Shard } from '#core/reconcile/shard.ts';
+export type { PartRule } from '#core/simulation/orders/part-ends.ts';
+export type { KubeConfigLike } from '#store/port.ts';
+export type {
+  BackfillOptions,
+  BackupsOptions,
+  ClusterOptions,
+  CommonOptions,
+  Diagnostic,
+  DiffOptions,
+  ImportOptions,
+  ManifestSource,
+  NextOptions,
+  PlanOptions,
+  ReconcileOptions,
+  RestoreOptions,
+  RunOptions,
+  SideSource,
+  SimulateOptions,
+  StatusOptions,
+  StoreRef,
+  TimelineOptions,
+  ValidateOptions,
+  VerifyOptions,
+  WriteOptions,
+};
+export type RepositoryOptions = Omit<RepositorySource, 'kind' | 'dir'>;
 
 /** The defaults are the built-in kinds and drivers, and the clock, directory and environment of the process. */
 export interface MinutehandOptions extends Partial<Pick<Ports, 'kinds' | 'drivers' | 'clock' | 'cwd'>> {
@@ -57,44 +85,50 @@ export interface Result<Data> {
 }
 
 /** An aborted signal rejects a new call, and stops a running tick before its next write. */
-type Abortable<Options = unknown> = Options & { readonly signal?: AbortSignal };
+export type Abortable<Options = unknown> = Options & { readonly signal?: AbortSignal };
 
 /** Manifest files and directories. */
-export function files(paths: string | readonly string[], { recursive = false } = {}): ManifestSource {
-  return { kind: 'paths', paths: [paths].flat(), recursive };
+export function files(
+  paths: string | readonly string[],
+  options: { recursive?: boolean | undefined } = {},
+): ManifestSource {
+  const { recursive = false } = check('options', schemas.filesOptions, options);
+  return { kind: 'paths', paths: check('paths', schemas.strings, [paths].flat()), recursive };
 }
 
 /** A GitOps repository, rendered as Flux and Argo CD would deploy it. */
-export function repository(
-  dir: string,
-  options: Omit<RepositorySource, 'kind' | 'dir'> = {},
-): ManifestSource {
-  return { ...options, kind: 'repository', dir };
+export function repository(dir: string, options: RepositoryOptions = {}): ManifestSource {
+  check('dir', schemas.string, dir);
+  return { ...check('options', schemas.repositoryOptions, options), kind: 'repository', dir };
 }
 
 /** Manifests, with their status and runs in the directory `state`. Without `state`, the store is read-only. */
-export function directoryStore(manifests: ManifestSource, state?: string): DirectoryStoreRef {
-  return { kind: 'directory', manifests, state };
+export function directoryStore(
+  manifests: ManifestSource,
+  state?: string,
+  ...extra: never[]
+): DirectoryStoreRef {
+  if (extra.length > 0) throw invalidOptions('directoryStore takes no options; pass them to the method');
+  return check('', schemas.store, { kind: 'directory', manifests, state });
 }
 
 /** A cluster, found as kubectl finds it. */
 export function clusterStore(options: ClusterOptions = {}): ClusterStoreRef {
-  return { ...options, kind: 'cluster' };
+  return { ...check('options', schemas.clusterOptions, options), kind: 'cluster' };
 }
 
 /** A read-only store that replays a capture file. */
 export function captureStore(file: string): Extract<StoreRef, { kind: 'capture' }> {
-  return { kind: 'capture', file };
+  return check('', schemas.store, { kind: 'capture', file });
 }
 
 export type Minutehand = ReturnType<typeof createMinutehand>;
 
 /** Returns one method per command. A call that cannot produce a result rejects with a `MinutehandError`. */
-export function createMinutehand({
-  cwd = process.cwd(),
-  env = process.env,
-  ...overrides
-}: MinutehandOptions = {}) {
+export function createMinutehand(options: MinutehandOptions = {}) {
+  const { cwd = process.cwd(), env = process.env, ...rest } = check('options', schemas.hostOptions, options);
+  const overrides = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
+
   async function call<Data>(
     { signal: stop = new AbortController().signal }: Abortable,
     useCase: (ports: Ports) => Promise<UseCaseResult<Data>>,
@@ -106,7 +140,7 @@ export function createMinutehand({
     return { data: document(), status, diagnostics, notices };
   }
 
-  return {
+  const methods = {
     /** Decides one tick without writing. */
     plan: (store: StoreRef, options: Abortable<PlanOptions> = {}) =>
       call(options, (ports) => plan(ports, store, options)),
@@ -168,4 +202,5 @@ export function createMinutehand({
       options: Abortable<WriteOptions> = {},
     ) => call(options, (ports) => adoptMany(ports, store, which, options)),
   };
+  return checkMethods(methods, schemas.SIGNATURES);
 }
