@@ -31,6 +31,18 @@ jobs:
           sudo apt-get install --yes --no-install-recommends busybox shellcheck fish postgresql prometheus prometheus-pushgateway redis-server zsh
       - run: .ci/run
 
+  audit:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm run audit
+
   images:
     runs-on: ubuntu-24.04
     steps:
