@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { toDotPath } from 'zod/v4/core';
 import { didYouMean, invalidOptions, type Notice, notice } from '#app/result.ts';
 
 type Shape = Readonly<Record<string, z.ZodMiniType>>;
@@ -33,7 +34,7 @@ export function check<const T>(name: string, schema: z.ZodMiniType, value: T): T
   if (issue === undefined) return data as T;
   // A union reports a value of the wrong kind at its discriminator.
   const path = issue.code === 'invalid_union' ? issue.path.slice(0, -1) : issue.path;
-  throw invalidOptions(`\`${z.core.toDotPath(name ? [name, ...path] : path)}\` ${issue.message}`);
+  throw invalidOptions(`\`${toDotPath(name ? [name, ...path] : path)}\` ${issue.message}`);
 }
 
 /** Makes each method check its arguments. Callers may share one options object, so another method's option is a notice. */
