@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
+import type { FiresNowCause } from '#core/comparison/catch-up.ts';
 import type { ObjectChange, StatusBasis, Totals } from '#core/comparison/comparison.ts';
 import { GUARD_NAMES } from '#core/comparison/comparison.ts';
-import type { FiresNowCause } from '#core/comparison/merge-effects.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { count, diagnostic, fieldDiff, objectKey, objectRef, place, time, verdict } from './schema-parts.ts';
 

@@ -1,5 +1,5 @@
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { CreateChange } from '#core/model/change.ts';
-import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { isRunOfSlot } from '#core/run/ownership.ts';
@@ -68,7 +68,7 @@ async function existing(progress: Progress, change: CreateChange): Promise<Creat
 }
 
 function isWanted(object: KubeObject, { schedule, reconciliation }: Progress, change: CreateChange): boolean {
-  const kind = reconciliation.entries.get(keyId(schedule.key))?.kind;
+  const kind = decidedEntry(reconciliation, schedule.key)?.kind;
   if (kind === undefined || object.metadata.deletionTimestamp !== undefined) return false;
   const { uid } = schedule;
   return (

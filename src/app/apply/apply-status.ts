@@ -1,10 +1,10 @@
 import type { Entry } from '#core/decide/settle.ts';
 import { isComplete } from '#core/decide/still-due.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import { withHeldAnchor } from '#core/kind/held-anchor.ts';
 import type { SettledSlot } from '#core/kind/kind.ts';
 import type { ApplyChange } from '#core/model/change.ts';
-import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import { baseCutoff } from '#core/slot/due-window.ts';
@@ -29,7 +29,7 @@ export async function applyStatus(
     recordChange(progress, change, 'skipped', stopped);
     return false;
   }
-  const entry = progress.reconciliation.entries.get(keyId(change.key));
+  const entry = decidedEntry(progress.reconciliation, change.key);
   const result =
     entry !== undefined && isHandedOver(entry.kind, entry.schedule.object)
       ? await writeSharedStatus(progress.store, entry.kind, change, entry.schedule.object)
@@ -54,7 +54,7 @@ export async function applyStatus(
 
 /** @returns whether the anchor is stored where the next tick reads it */
 async function storeAnchor(progress: Progress, change: ApplyChange, object: KubeObject): Promise<boolean> {
-  const rules = progress.reconciliation.entries.get(keyId(change.key))?.kind.rules;
+  const rules = decidedEntry(progress.reconciliation, change.key)?.kind.rules;
   const place =
     rules === undefined
       ? ({ in: 'status' } as const)
@@ -83,7 +83,7 @@ async function recordAnchor(
     kind: 'conflict',
     message: `${key.name} changed during the tick; the next tick will update its status`,
   };
-  const entry = progress.reconciliation.entries.get(keyId(key));
+  const entry = decidedEntry(progress.reconciliation, key);
   const moved = entry === undefined ? undefined : settledSlot(entry, creates);
   if (entry === undefined || moved === undefined) return changed;
   const read = await progress.store.get(type, key);

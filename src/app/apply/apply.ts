@@ -1,6 +1,7 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { stillDue } from '#core/decide/still-due.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
 import type { Change, DeleteChange } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -183,7 +184,7 @@ function mergeResult<Result extends AppliedSchedule | AppliedRetention>(
 
 /** Whether another controller may delete a new run soon. Until the status is written, only the run proves its slot. */
 function isShortLived({ reconciliation, schedule }: Progress, creates: readonly CreateOutcome[]): boolean {
-  const history = reconciliation.entries.get(keyId(schedule.key))?.schedule.history ?? [];
+  const history = decidedEntry(reconciliation, schedule.key)?.schedule.history ?? [];
   return creates.some((outcome) => {
     const spec = 'object' in outcome ? outcome.object.spec : undefined;
     const ttl = isObject(spec) ? spec.ttlSecondsAfterFinished : undefined;

@@ -2,6 +2,7 @@ import type { Selection } from '#app/load/select.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type Tick, wholeChangeSet } from '#app/tick/tick.ts';
 import type { ComparedSide } from '#core/comparison/lookup.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -16,7 +17,7 @@ import { isComplete, nameOf, withoutRevision } from './side.ts';
 
 /** A missing referent is only a warning, because it may be defined elsewhere. */
 function absentReferents({ reconciliation }: Tick): readonly Diagnostic[] {
-  return [...reconciliation.entries.values()].flatMap(({ schedule }) =>
+  return decidedEntries(reconciliation).flatMap(({ schedule }) =>
     schedule.absent().map((finding) => ({ ...finding, object: keyOf(schedule.object) })),
   );
 }

@@ -2,7 +2,7 @@ import type { Input } from '#app/load/input.ts';
 import { connectCluster } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { diagnosed } from '#app/result.ts';
-import { observeForecastKinds } from '#app/tick/read-externals.ts';
+import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
 import { observeTypes } from '#app/tick/staged-read.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { decideTick, unreachableDiagnostics } from '#app/tick/tick.ts';

@@ -13,6 +13,7 @@ import { toComparisonDocument } from '#core/comparison/comparison-document.ts';
 import { trippedGuards } from '#core/comparison/guard.ts';
 import type { ComparedSide } from '#core/comparison/lookup.ts';
 import { unresolvedChanges } from '#core/comparison/unresolved-changes.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -167,7 +168,7 @@ function basisOf(
   const hasStatus = ({ object }: SourcedObject): boolean =>
     Object.keys(object.status ?? {}).length > 0 && kinds.some(({ resource }) => isOfType(object, resource));
   const hasRuns = ({ reconciliation }: Tick): boolean =>
-    [...reconciliation.entries.values()].some(({ runs }) => runs.length > 0);
+    decidedEntries(reconciliation).some(({ runs }) => runs.length > 0);
   return sources.some(hasStatus) || decided.some(hasRuns) ? 'declared' : 'assumed';
 }
 

@@ -12,13 +12,14 @@ import type { ObjectDocument } from '#core/change/change-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { handoverAdvice } from '#core/kind/handover.ts';
 import { withoutHeldAnchor } from '#core/kind/held-anchor.ts';
 import type { FieldOwners } from '#core/kind/writer.ts';
 import { fieldOwners, writerOf } from '#core/kind/writer.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';
-import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { fieldOf } from '#core/text/field-of.ts';
@@ -78,7 +79,7 @@ export async function adoptMany(
     };
     const entries =
       refs === undefined
-        ? [...reconciliation.entries.values()].filter(isCandidate)
+        ? decidedEntries(reconciliation).filter(isCandidate)
         : [...new Set(refs.map((ref) => adoptable(evaluation, findSchedule(evaluation, ref))))];
     const schedules = await inLanes(entries, evaluation.store.writesAtOnce, (entry) =>
       takeOwnership(evaluation, entry),
@@ -91,7 +92,7 @@ export async function adoptMany(
 }
 
 function adoptable({ tick, diagnostics }: Evaluation, { key, verdict }: ScheduleChanges): Entry {
-  const entry = tick.reconciliation.entries.get(keyId(key));
+  const entry = decidedEntry(tick.reconciliation, key);
   if (entry === undefined)
     throw new MinutehandError(
       'Blocked',

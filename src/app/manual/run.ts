@@ -12,10 +12,11 @@ import { toBody } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { newMask } from '#core/change/mask.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { ByHand } from '#core/manual/manual-run.ts';
 import { decideManualRun } from '#core/manual/manual-run.ts';
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
-import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
 import { listed } from '#core/text/plural.ts';
@@ -32,7 +33,7 @@ export interface RunResult extends UseCaseResult<Json> {
 
 /** Throws if the schedule is invalid, unreadable or being deleted. */
 export function startableEntry({ tick, diagnostics }: Evaluation, { key, verdict }: ScheduleChanges): Entry {
-  const entry = tick.reconciliation.entries.get(keyId(key));
+  const entry = decidedEntry(tick.reconciliation, key);
   if (entry !== undefined && verdict.code !== 'deleting') return entry;
   const state = entry === undefined ? verdict.code : 'being deleted';
   throw new MinutehandError(

@@ -26,7 +26,7 @@ import { toExplanationDocument } from '#core/explain/explanation-document.ts';
 import type { ExternalDocument } from '#core/explain/external-document.ts';
 import { toExternalDocument } from '#core/explain/external-document.ts';
 import { toOrderDocument } from '#core/explain/order-document.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import {
   type RestoreEvidence,
   toVerificationDocument,
@@ -68,7 +68,7 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
   /** Set in place of `explanation` for an invalid or unreadable schedule. */
   readonly undecided?: ScheduleChanges;
   /** Set in place of `explanation` for a forecast-only schedule. */
-  readonly external?: { readonly schedule: ExternalSchedule; readonly now: Instant };
+  readonly external?: { readonly schedule: ForecastEntry; readonly now: Instant };
   readonly orders: readonly PlannedOrder[];
   readonly evidence?: RestoreEvidence | undefined;
 }
@@ -112,7 +112,7 @@ function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult 
   const entry = tick.reconciliation.entries.get(keyId(key));
   const diagnostics = diagnosticsForObject(evaluation.diagnostics, key);
   const status = readStatus(evaluation);
-  if (entry === undefined) {
+  if (entry?.decision === undefined) {
     const document = {
       formatVersion: 1,
       ...toObjectDocument(apiVersionOf(type), key),
@@ -120,14 +120,13 @@ function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult 
       verdict: toVerdictDocument(verdict),
       diagnostics: diagnostics.map(toDiagnosticDocument),
     };
-    const external = tick.reconciliation.externals?.get(keyId(key));
-    if (external !== undefined && verdict.code === 'observed')
+    if (entry !== undefined && verdict.code === 'observed')
       return {
         status,
         diagnostics,
-        external: { schedule: external, now },
+        external: { schedule: entry, now },
         orders: [],
-        document: () => ({ ...document, ...toExternalDocument(external, now) }),
+        document: () => ({ ...document, ...toExternalDocument(entry, now) }),
       };
     return { status, diagnostics, undecided: schedule, orders: [], document: () => document };
   }

@@ -8,6 +8,7 @@ import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
+import { ifDecided } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Durations } from '#core/simulation/duration.ts';
@@ -96,7 +97,7 @@ function remarksFrom({ tick, changeSet }: Evaluation): (schedule: ScheduleSimula
   return ({ key }) => {
     const id = keyId(key);
     const actor = verdicts.get(id)?.actor;
-    const isExample = tick.reconciliation.entries.get(id)?.range !== undefined;
+    const isExample = ifDecided(tick.reconciliation.entries.get(id))?.range !== undefined;
     return { ...(actor === undefined ? {} : { actor }), ...(isExample ? { example: true } : {}) };
   };
 }

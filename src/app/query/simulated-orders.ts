@@ -1,7 +1,7 @@
 import type { Evaluation } from '#app/tick/evaluate.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
-import { keyId } from '#core/object/key.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import type { PlayedOrders } from '#core/simulation/course.ts';
 import type { PartEnds, PartRule, PlaceRange } from '#core/simulation/orders/part-ends.ts';
@@ -45,10 +45,9 @@ function indexesOfSchedules(evaluation: Evaluation, { driver, play }: PlayedOrde
   const types = new Set(driver.orders.map(typeId));
   const kinds = tick.kinds.filter(({ run }) => types.has(typeId(run)));
   const makers = new Set(kinds.map(({ resource }) => typeId(resource)));
-  const { entries } = tick.reconciliation;
   return changeSet.schedules.flatMap(({ key, type }): readonly IndexCount[] => {
     if (!makers.has(typeId(type))) return [];
-    const made = entries.get(keyId(key))?.schedule.manualRuns(now).runs ?? [];
+    const made = decidedEntry(tick.reconciliation, key)?.schedule.manualRuns(now).runs ?? [];
     if (made.length === 0) return [[key.name, Number.POSITIVE_INFINITY]];
     const played = made.map(({ build }) => build()).filter(play.isPlayed);
     return played.map((one) => [key.name, play.places(one)]);

@@ -16,13 +16,13 @@ import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import { isSwept } from '#core/read-plan/sweep.ts';
+import { withForecastEntries } from '#core/reconcile/forecast-entries.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { isOfShard, type Shard, servesOrder } from '#core/reconcile/shard.ts';
-import { withExternals } from '#core/reconcile/with-externals.ts';
 import type { Phase } from '#core/telemetry/tick-record.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { evaluateExternals, observeForecastKinds, unreadForecastKinds } from './read-externals.ts';
 import { readForDrivers } from './read-for-drivers.ts';
+import { observeForecastKinds, openForecastEntries, unreadForecastKinds } from './read-forecast-kinds.ts';
 import type { Sweeps } from './read-large.ts';
 import { observeEvents, observeFirst, observeForHealth, observeNeeded, observeTypes } from './staged-read.ts';
 
@@ -155,7 +155,7 @@ async function withForecasts(
   const lists = await observeForecastKinds(store, forecasts, tick.observed);
   const observed = new Map([...tick.observed, ...lists]);
   const context = { settings, now, referents: referentsOf(observed) };
-  const externals = await evaluateExternals(
+  const entries = await openForecastEntries(
     forecasts,
     selectSchedules(observed, forecasts, selection),
     context,
@@ -163,7 +163,7 @@ async function withForecasts(
   return {
     ...tick,
     observed,
-    reconciliation: withExternals(tick.reconciliation, externals),
+    reconciliation: withForecastEntries(tick.reconciliation, entries),
     diagnostics: [...tick.diagnostics, ...unreadForecastKinds(forecasts, lists)],
     unreachable: [...observed.values()].every(({ state }) => state === 'unreadable'),
     leftOut: [...tick.leftOut, ...unselected(lists, forecasts, selection)],

@@ -5,8 +5,8 @@ import type { SchemaCheck } from '#api/schema-findings.ts';
 import type { Registry } from '#app/ports.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
-import { evaluateExternal } from '#core/forecast/external.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
@@ -153,10 +153,10 @@ export function concernsDrivers(sources: readonly SourcedObject[], drivers: read
 }
 
 /** Evaluates an object of a forecast-only kind, in any API version. */
-export function externalOf(source: SourcedObject, context: CheckContext): ExternalSchedule | undefined {
+export function forecastEntryOf(source: SourcedObject, context: CheckContext): ForecastEntry | undefined {
   const id = typeId(keyOf(source.object));
   const kind = context.forecastKinds.find(({ resource }) => typeId(resource) === id);
-  return kind && evaluateExternal(kind, source, context);
+  return kind && openForecastEntry(kind, source, context);
 }
 
 export function kindOf<Kind extends BaseKind>(
@@ -201,7 +201,7 @@ export function checkObject(source: SourcedObject, context: CheckContext): reado
       ? [
           ...referentFindings(source, context),
           ...driverFindings(source, context),
-          ...(externalOf(source, context)?.findings ?? []),
+          ...(forecastEntryOf(source, context)?.findings ?? []),
         ]
       : kindFindings(source, kind, context);
   const found = [

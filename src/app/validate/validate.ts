@@ -21,7 +21,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { admissionCheck } from './admission-findings.ts';
 import { checkContext } from './check-context.ts';
-import { checkObject, externalOf, kindOf } from './check-object.ts';
+import { checkObject, forecastEntryOf, kindOf } from './check-object.ts';
 import { withObsoleteAsErrors } from './obsolete-version.ts';
 
 export type ValidateOptions = CommonOptions &
@@ -162,7 +162,7 @@ export async function validate(
   const document = toDocument({
     objects: objects.length,
     schedules: objects.filter(
-      (object) => (kindOf(object, kinds) ?? externalOf(object, context)?.verdict) !== undefined,
+      (object) => (kindOf(object, kinds) ?? forecastEntryOf(object, context)?.verdict) !== undefined,
     ).length,
     others: otherKinds(objects, knownTypes(context)),
     rules: { evaluated: admission.tally.count(), notEvaluated: admission.tally.openRules() },

@@ -26,7 +26,7 @@ function settledSlot(
 }
 
 function assumedOf({ changes, entry }: Side, now: Instant): Assumed | undefined {
-  if (entry === undefined || entry.range !== undefined) return undefined;
+  if (entry?.decision === undefined || entry.range !== undefined) return undefined;
   const { decision, schedule } = entry;
   if (schedule.object.status !== undefined) return undefined;
   const timing = timingOf(decision);

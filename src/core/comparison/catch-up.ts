@@ -1,12 +1,25 @@
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
 import { previousSlot } from '#core/forecast/triggers.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { latestOf } from '#core/time/instant.ts';
-import type { FiresNow, FiresNowCause } from './merge-effects.ts';
+
+/** The reason why merging makes a slot run in the next tick. */
+export type FiresNowCause =
+  /** `added`: a new schedule has runOnCreate or a slot that is already due. */
+  'added' | 'unsuspended' | 'deadline' | 'released' | 'zone' | 'expression' | 'other';
+
+export interface FiresNow {
+  readonly slot: Instant;
+  readonly lateSeconds: number;
+  readonly cause: FiresNowCause;
+  /** The runs that are created. */
+  readonly runs: readonly ObjectKey[];
+}
 
 /** Returns the slot that a trigger runs at once because of an edit or a resume. */
-function missedSlot(before: ExternalSchedule, trigger: CompiledTrigger, now: Instant): Instant | undefined {
+function missedSlot(before: ForecastEntry, trigger: CompiledTrigger, now: Instant): Instant | undefined {
   const slot = previousSlot(trigger, now);
   const old = before.triggers.find(({ name }) => name === trigger.name);
   const recorded = trigger.progress?.anchor ?? before.delegate?.schedule.anchor;
@@ -15,16 +28,16 @@ function missedSlot(before: ExternalSchedule, trigger: CompiledTrigger, now: Ins
   return slot !== undefined && slot > (handled ?? 0) ? slot : undefined;
 }
 
-function causeOf(before: ExternalSchedule, { name, compiled }: CompiledTrigger): FiresNowCause {
+function causeOf(before: ForecastEntry, { name, compiled }: CompiledTrigger): FiresNowCause {
   if (before.schedule.suspended) return 'unsuspended';
   const old = before.triggers.find((trigger) => trigger.name === name);
   return old !== undefined && old.compiled.zone.name !== compiled.zone.name ? 'zone' : 'expression';
 }
 
 /** Forecasts whether another operator starts a run as soon as the change is applied. */
-export function externalFiresNow(
-  before: ExternalSchedule | undefined,
-  { schedule, triggers }: ExternalSchedule,
+export function forecastCatchUp(
+  before: ForecastEntry | undefined,
+  { schedule, triggers }: ForecastEntry,
   now: Instant,
 ): FiresNow | undefined {
   if (schedule.suspended || triggers.length === 0) return undefined;

@@ -1,17 +1,14 @@
-import { timingOf } from '#core/decide/entry-timing.ts';
+import { triggersOf } from '#core/forecast/entries.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { type DstNote, dstNotes } from '#core/slot/notes.ts';
+import type { DstNote } from '#core/slot/notes.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ClockChange } from './comparison.ts';
 import type { Window } from './firings.ts';
 import type { Side } from './merge-effects.ts';
 
 function notesOf(side: Side | undefined, { now, until }: Window): ReadonlyMap<Instant, DstNote> {
-  const { entry, external } = side ?? {};
-  if ((external ?? entry)?.schedule.suspended) return new Map();
-  const timing = timingOf(entry?.decision);
-  const notes = timing ? dstNotes(timing, now, until) : triggerDstNotes(external?.triggers ?? [], now, until);
+  const notes = side?.entry?.schedule.suspended ? [] : triggerDstNotes(triggersOf(side?.entry), now, until);
   return new Map(notes.map((note) => [note.at, note]));
 }
 

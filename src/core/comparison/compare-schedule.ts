@@ -7,7 +7,6 @@ import { ACKNOWLEDGE_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
-import { externalFiresNow } from './catch-up.ts';
 import { clockChanges } from './clock-changes.ts';
 import type { ObjectChange, ScheduleComparison } from './comparison.ts';
 import { declaredDiffs, type FieldRules } from './declared-fields.ts';
@@ -63,14 +62,11 @@ function changeOf(isBefore: boolean, isAfter: boolean, fields: readonly FieldDif
 
 /** Whether an existing, unsuspended schedule has no future slot. */
 function isDry(side: Side | undefined): boolean {
-  if (side?.external !== undefined)
-    return side.external.verdict?.foreseen?.code === 'waiting' && side.external.triggers.length === 0;
   if (side?.entry === undefined || side.entry.schedule.suspended) return false;
-  const { decision } = side.entry;
-  if (decision.state === 'never') return true;
-  if (decision.state === 'deleting' || decision.state === 'badTiming') return false;
+  const state = side.entry.decision?.state;
+  if (state === 'never' || state === 'badTiming') return state === 'never';
   const { code, next } = effectiveVerdict(side.changes.verdict);
-  return code !== 'invalid' && next === undefined;
+  return code !== 'invalid' && code !== 'deleting' && next === undefined;
 }
 
 function acknowledgedBy(source: SourcedObject | undefined): readonly string[] {
@@ -142,12 +138,11 @@ function effectsOf(
   if (unknown !== undefined) return NO_CHANGE;
   const before = firingsOf(old);
   const after = firingsOf(fresh);
-  const firesNow = fresh?.external && externalFiresNow(old?.external, fresh.external, window.now);
   return {
     runsBefore: runsPerFiring(old?.entry, before),
     runsAfter: runsPerFiring(fresh?.entry, after),
     firings: firingChanges(before, after),
-    merge: firesNow ? { ...NO_EFFECTS, firesNow } : mergeEffects(old, fresh),
+    merge: mergeEffects(old, fresh, window.now),
     clockChanges: clockChanges(old, fresh, window),
   };
 }

@@ -5,6 +5,7 @@ import { toVerdictDocument, type VerdictDocument } from '#core/change/verdict-do
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { FiresNowCause } from './catch-up.ts';
 import type {
   Comparison,
   ObjectChange,
@@ -16,7 +17,6 @@ import type {
 } from './comparison.ts';
 import type { DayCount } from './firing-changes.ts';
 import type { Firing } from './firings.ts';
-import type { FiresNowCause } from './merge-effects.ts';
 import type { Peak } from './peaks.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 

@@ -1,6 +1,6 @@
-import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
+import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
 import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
@@ -36,9 +36,9 @@ function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string
 /** Caches results, so that schedules with the same timing need only one search. */
 export function firingsIn(window: Window): FiringsOf {
   const byShape = new Map<string, readonly Firing[]>();
-  const byEntry = new WeakMap<Entry, readonly Firing[]>();
-  const find = (entry: Entry): readonly Firing[] => {
-    const shape = entry.range === undefined ? shapeOf(entry, window) : undefined;
+  const byEntry = new WeakMap<AnyEntry, readonly Firing[]>();
+  const find = (entry: AnyEntry): readonly Firing[] => {
+    const shape = entry.decision && entry.range === undefined ? shapeOf(entry, window) : undefined;
     const known = shape === undefined ? undefined : byShape.get(shape);
     if (known !== undefined) return known;
     const found = search(entry, window);
@@ -46,8 +46,7 @@ export function firingsIn(window: Window): FiringsOf {
     return found;
   };
   return (side) => {
-    const { entry, external } = side ?? {};
-    if (external !== undefined) return externalFirings(external, window);
+    const entry = side?.entry;
     if (entry === undefined || entry.schedule.suspended) return NONE;
     const found = byEntry.get(entry) ?? find(entry);
     byEntry.set(entry, found);
@@ -70,20 +69,9 @@ function ranges({ first, last, reach }: SlotRange, { now, until }: Window): read
   return found;
 }
 
-function search(entry: Entry, { now, until }: Window): readonly Firing[] {
-  const { decision, range } = entry;
-  if (range !== undefined) return ranges(range, { now, until });
-  const timing = timingOf(decision);
-  if (timing === undefined || decision.state === 'never') return NONE;
-  const owing = dueWindowOfEntry(entry, timing);
-  const found: Firing[] = [];
-  for (let slot = owing.next(now); slot !== undefined && slot <= until; slot = owing.next(slot))
-    found.push({ slot });
-  return found;
-}
-
-function externalFirings({ schedule, triggers }: ExternalSchedule, window: Window): readonly Firing[] {
-  if (schedule.suspended) return NONE;
+function search(entry: AnyEntry, window: Window): readonly Firing[] {
+  if (entry.decision?.state === 'never') return NONE;
+  const triggers = triggersOf(entry);
   const exact = mergedSlots(
     triggers.filter(({ range }) => range === undefined),
     window.now,

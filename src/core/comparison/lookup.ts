@@ -1,4 +1,3 @@
-import type { ExternalSchedule } from '#core/forecast/external.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
@@ -70,11 +69,11 @@ function problemsOf(diagnostics: readonly Diagnostic[], unusable: readonly Objec
 
 export function lookUp(side: ComparedSide): Lookup {
   const { reconciliation, sources, unusable, complete, diagnostics } = side;
-  const { changeSet, entries, externals = new Map<string, ExternalSchedule>() } = reconciliation;
+  const { changeSet, entries } = reconciliation;
   const sides = new Map(
     changeSet.schedules.map((changes) => {
       const id = keyId(changes.key);
-      return [id, { changes, entry: entries.get(id), external: externals.get(id) }];
+      return [id, { changes, entry: entries.get(id) }];
     }),
   );
   const byId = new Map(sources.map((source) => [keyId(keyOf(source.object)), source]));
@@ -85,7 +84,8 @@ export function lookUp(side: ComparedSide): Lookup {
     sources: byId,
     unseen,
     presenceOf: (id) => {
-      if (sides.has(id) || externals.has(id)) return 'there';
+      // An object of a forecast-only kind may declare no schedule.
+      if (sides.has(id) || (entries.has(id) && !entries.get(id)?.decision)) return 'there';
       if (unseen.has(id)) return 'unreadable';
       if (byId.has(id)) return 'unselected';
       return illegible.has(id) || !complete ? 'unreadable' : 'gone';

@@ -1,26 +1,13 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
-import type { Entry } from '#core/decide/settle.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import { type AnyEntry, ifDecided } from '#core/forecast/entries.ts';
 import type { DeleteChange } from '#core/model/change.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
-
-/** The reason why merging makes a slot run in the next tick. */
-export type FiresNowCause =
-  /** `added`: a new schedule has runOnCreate or a slot that is already due. */
-  'added' | 'unsuspended' | 'deadline' | 'released' | 'zone' | 'expression' | 'other';
-
-export interface FiresNow {
-  readonly slot: Instant;
-  readonly lateSeconds: number;
-  readonly cause: FiresNowCause;
-  /** The runs that are created. */
-  readonly runs: readonly ObjectKey[];
-}
+import { type FiresNow, type FiresNowCause, forecastCatchUp } from './catch-up.ts';
 
 /** The effects of the change on the first tick after the merge. */
 export interface MergeEffects {
@@ -39,8 +26,7 @@ export interface MergeEffects {
 /** A schedule's decision on one side. */
 export interface Side {
   readonly changes: ScheduleChanges;
-  readonly entry: Entry | undefined;
-  readonly external?: ExternalSchedule | undefined;
+  readonly entry: AnyEntry | undefined;
 }
 
 function fate({ changes }: Side): Verdict {
@@ -63,7 +49,7 @@ function without(keys: readonly ObjectKey[], others: readonly ObjectKey[]): read
 
 /** Garbage collection deletes only the runs that have an owner reference to the schedule. */
 function goingWith({ entry }: Side, isDone: boolean): readonly ObjectKey[] {
-  if (entry === undefined || entry.kind.rules.ownedBy !== 'controller') return [];
+  if (entry?.decision === undefined || entry.kind.rules.ownedBy !== 'controller') return [];
   return entry.runs
     .filter((run) => isFinished(run) === isDone && run.phase !== 'unknown')
     .map(({ object }) => keyOf(object));
@@ -84,7 +70,8 @@ function causeOf(before: Side | undefined, after: Side): FiresNowCause {
   if (old?.zone !== fresh?.zone) return 'zone';
   if (old?.expression !== fresh?.expression) return 'expression';
   if (fate(before).code === 'held') return 'released';
-  return before.entry?.schedule.deadlineSeconds === after.entry?.schedule.deadlineSeconds
+  return ifDecided(before.entry)?.schedule.deadlineSeconds ===
+    ifDecided(after.entry)?.schedule.deadlineSeconds
     ? 'other'
     : 'deadline';
 }
@@ -93,7 +80,9 @@ function createsOf({ changes }: Side): readonly ObjectKey[] {
   return changes.changes.flatMap((change) => (change.verb === 'create' ? [change.key] : []));
 }
 
-function firesNow(before: Side | undefined, after: Side): FiresNow | undefined {
+function firesNow(before: Side | undefined, after: Side, now: Instant): FiresNow | undefined {
+  const old = before?.entry;
+  if (after.entry && !after.entry.decision && !old?.decision) return forecastCatchUp(old, after.entry, now);
   const { code, slot, lateSeconds = 0 } = fate(after);
   if (code !== 'fired' || slot === undefined) return undefined;
   const isDue = before !== undefined && fate(before).code === 'fired' && fate(before).slot === slot;
@@ -115,15 +104,15 @@ function stoppedSlot(before: Side | undefined, after: Side | undefined): Instant
 }
 
 /** Compares the first tick with and without the change. */
-export function mergeEffects(before: Side | undefined, after: Side | undefined): MergeEffects {
+export function mergeEffects(before: Side | undefined, after: Side | undefined, now: Instant): MergeEffects {
   const keysOf = (deletes: readonly DeleteChange[]): readonly ObjectKey[] => deletes.map(({ key }) => key);
   const pruned = (side: Side | undefined): readonly ObjectKey[] => [
     ...keysOf(deletesOf(side, false)),
-    ...(side?.entry?.schedule.forecastRetention?.([]).deletedExisting ?? []),
+    ...(ifDecided(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
   ];
   const isGone = before !== undefined && after === undefined;
   const going = (isDone: boolean): readonly ObjectKey[] => (isGone ? goingWith(before, isDone) : []);
-  const fires = after === undefined ? undefined : firesNow(before, after);
+  const fires = after === undefined ? undefined : firesNow(before, after, now);
   const stopped = stoppedSlot(before, after);
   const [heldBefore, heldAfter] = [heldSlot(before), heldSlot(after)];
   return {

@@ -1,5 +1,5 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
-import type { Entry } from '#core/decide/settle.ts';
+import { type AnyEntry, ifDecided } from '#core/forecast/entries.ts';
 import { countDays } from './firing-changes.ts';
 import type { Firing, FiringsOf, Window } from './firings.ts';
 import type { Side } from './merge-effects.ts';
@@ -13,12 +13,11 @@ export interface Starts {
 }
 
 /** Counts the runs of the next firing. Later firings are assumed to have the same number. */
-export function runsPerFiring(entry: Entry | undefined, firings: readonly Firing[]): number {
+export function runsPerFiring(entry: AnyEntry | undefined, firings: readonly Firing[]): number {
   const [first] = firings;
   const timing = timingOf(entry?.decision);
   if (first === undefined) return 0;
-  // A forecast-only schedule has no entry.
-  if (entry === undefined || timing === undefined) return 1;
+  if (entry?.decision === undefined || timing === undefined) return 1;
   return entry.schedule.planRuns(first.slot, timing).runs.length;
 }
 
@@ -33,7 +32,7 @@ export function startsOf(sides: Iterable<Side>, firingsOf: FiringsOf, window: Wi
     if (firings.length === 0) continue;
     const runs = runsPerFiring(entry, firings);
     total += firings.length * runs;
-    counts.add(firings, runs, entry?.schedule.lanes() ?? []);
+    counts.add(firings, runs, ifDecided(entry)?.schedule.lanes() ?? []);
     perList.set(firings, (perList.get(firings) ?? 0) + runs);
   }
   // Schedules with the same timing share a list, which is processed once.

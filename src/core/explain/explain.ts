@@ -1,6 +1,7 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { forecastEntry, lookBack } from '#core/forecast/forecast.ts';
+import { triggersOf } from '#core/forecast/entries.ts';
+import { forecast, lookBack } from '#core/forecast/forecast.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Schedule } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -100,11 +101,12 @@ export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSecon
     verdict,
     removed: [...replaced(entry), ...entry.removed.map(({ object }) => object.metadata.name)],
     events: [],
-    previous:
-      timing === undefined || entry.range !== undefined
+    previous: triggersOf(entry).flatMap((trigger) =>
+      trigger.range
         ? []
-        : withAbsences(withRuns(lookBack(timing, now, SLOTS), runs), { schedule, runs, owed }),
-    next: timing === undefined ? [] : forecastEntry(entry, timing, now, { count: SLOTS }),
+        : withAbsences(withRuns(lookBack(trigger, now, SLOTS), runs), { schedule, runs, owed }),
+    ),
+    next: forecast(triggersOf(entry), now, { count: SLOTS }),
     mayDiffer: verdict.code === 'observed' ? schedule.foretell(decision, now) : [],
   };
 }

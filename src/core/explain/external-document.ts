@@ -1,7 +1,7 @@
-import type { ExternalSchedule } from '#core/forecast/external.ts';
-import { forecastExternal } from '#core/forecast/forecast.ts';
+import { forecast } from '#core/forecast/forecast.ts';
 import type { ForecastSlotDocument } from '#core/forecast/forecast-document.ts';
 import { toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatOrNull } from '#core/time/instant.ts';
 /** The explanation of a forecast-only schedule. */
@@ -23,7 +23,7 @@ export interface ExternalDocument {
 
 export const EXPLAINED_SLOTS = { count: 5 };
 
-export function toExternalDocument(external: ExternalSchedule, now: Instant): ExternalDocument {
+export function toExternalDocument(external: ForecastEntry, now: Instant): ExternalDocument {
   return {
     forecastOnly: true,
     operator: external.kind.operator,
@@ -37,6 +37,6 @@ export function toExternalDocument(external: ExternalSchedule, now: Instant): Ex
       handledUntil: formatOrNull(progress?.anchor),
       lastSuccess: formatOrNull(progress?.lastSuccess),
     })),
-    next: forecastExternal(external, now, EXPLAINED_SLOTS).map(toForecastSlotDocument),
+    next: forecast(external.triggers, now, EXPLAINED_SLOTS).map(toForecastSlotDocument),
   };
 }

@@ -1,4 +1,5 @@
 import type { Trigger } from '#core/kind/forecast-kind.ts';
+import { type Debt, dueWindowOf } from '#core/slot/due-window.ts';
 import { nextLocal } from '#core/slot/local-time.ts';
 import type { DstNote } from '#core/slot/notes.ts';
 import { dstNotes } from '#core/slot/notes.ts';
@@ -13,6 +14,8 @@ export interface CompiledTrigger extends Trigger {
   readonly compiled: Timing;
   /** Set while the slots depend on a uid that is not known. */
   readonly range: SlotRange | undefined;
+  /** The anchor and pin, if Minutehand decides the slots. */
+  readonly debt?: Debt;
 }
 
 export interface TriggerSlot {
@@ -55,11 +58,10 @@ export function previousSlot(trigger: CompiledTrigger, at: Instant): Instant | u
 function exactSlots(trigger: CompiledTrigger, after: Instant, upTo: number, count: number): TriggerSlot[] {
   const slots: TriggerSlot[] = [];
   const triggers = [trigger];
-  let slot = nextSlot(trigger, after);
-  while (slot !== undefined && slot <= upTo && slots.length < count) {
+  const { compiled, debt } = trigger;
+  const next = debt ? dueWindowOf(compiled, debt).next : (at: Instant) => nextSlot(trigger, at);
+  for (let slot = next(after); slot !== undefined && slot <= upTo && slots.length < count; slot = next(slot))
     slots.push({ slot, triggers });
-    slot = nextSlot(trigger, slot);
-  }
   return slots;
 }
 
@@ -71,16 +73,19 @@ export function mergedSlots(
   count = Number.POSITIVE_INFINITY,
 ): readonly TriggerSlot[] {
   const end = upTo ?? Number.POSITIVE_INFINITY;
-  const all = triggers.flatMap((trigger): readonly TriggerSlot[] => {
+  const lists = triggers.map((trigger): readonly TriggerSlot[] => {
     const { range } = trigger;
     if (range === undefined) return exactSlots(trigger, after, end, count);
-    const most = upTo === undefined ? count : Math.min(count, countBetween(range.last, after, upTo) + 1);
+    // Every span that begins in the window ends before the next one begins.
+    const horizon = upTo && (firstAfter(range.first, upTo) ?? upTo);
+    const most = horizon ? Math.min(count, countBetween(range.last, after, horizon) + 1) : count;
     return spansAfter(range, after, most)
       .filter(({ from }) => from <= end)
       .map(({ from, until }) => ({ slot: from, until, triggers: [trigger] }));
   });
+  if (lists.length < 2) return lists[0] ?? [];
   const merged: TriggerSlot[] = [];
-  for (const one of all.sort((a, b) => a.slot - b.slot)) {
+  for (const one of lists.flat().sort((a, b) => a.slot - b.slot)) {
     const last = merged.at(-1);
     if (last?.slot !== one.slot || last.until !== one.until) merged.push(one);
     else merged[merged.length - 1] = { ...one, triggers: [...last.triggers, ...one.triggers] };

@@ -1,28 +1,24 @@
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
+import type { EntryList } from '#core/forecast/entries.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
-import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { entryHealth } from './entry-health.ts';
 import { externalHealth } from './external-health.ts';
 import type { Diagnosis, RunFacts, ScheduleHealth } from './health.ts';
 import { HEALTH_STATES, STATE_BY_REASON } from './health.ts';
 
-type Decided = Pick<Reconciliation, 'entries' | 'externals'> & {
+type Decided = EntryList & {
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
 };
 
 /** Allows for a restart of the scheduler. */
 const MIN_TOLERANCE = 300;
 
-function diagnose(
-  { key, verdict }: ScheduleChanges,
-  { changeSet, entries, externals }: Decided,
-): Diagnosis & RunFacts {
+function diagnose({ key, verdict }: ScheduleChanges, { changeSet, entries }: Decided): Diagnosis & RunFacts {
   const { code, detail } = effectiveVerdict(verdict);
   const clock = { now: changeSet.now, tolerance: Math.max(MIN_TOLERANCE, changeSet.graceSeconds) };
   const entry = entries.get(keyId(key));
-  const external = externals?.get(keyId(key));
-  const health = external ? externalHealth(external, clock) : entry && entryHealth(entry, clock);
+  const health = entry && (entry.decision ? entryHealth(entry, clock) : externalHealth(entry, clock));
   if (code === 'invalid')
     return { ...health, reason: 'Invalid', message: detail ?? 'the schedule is invalid' };
   if (code === 'deleting') return { ...health, reason: 'Deleting', message: 'the schedule is being deleted' };

@@ -1,5 +1,5 @@
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
 import { nextSlot, previousSlot } from '#core/forecast/triggers.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -9,7 +9,7 @@ import type { Diagnosis, HealthClock, RunFacts } from './health.ts';
 import { futureAnchor, NO_OUTCOME, overdue, SUCCEEDED, SUSPENDED } from './health.ts';
 
 function findProblem(
-  { schedule }: ExternalSchedule,
+  { schedule }: ForecastEntry,
   trigger: CompiledTrigger,
   { now, tolerance }: HealthClock,
 ): Diagnosis | undefined {
@@ -28,7 +28,7 @@ function findProblem(
   return now > limit ? overdue(slot, now) : undefined;
 }
 
-function diagnose(external: ExternalSchedule, clock: HealthClock): Diagnosis {
+function diagnose(external: ForecastEntry, clock: HealthClock): Diagnosis {
   const { kind, schedule, triggers } = external;
   if (schedule.suspended) return SUSPENDED;
   if (triggers.length === 0) return { ...SUSPENDED, message: 'no date matches the schedule' };
@@ -49,7 +49,7 @@ function diagnose(external: ExternalSchedule, clock: HealthClock): Diagnosis {
 }
 
 /** The health of a valid forecast-only schedule, from its status alone. */
-export function externalHealth(external: ExternalSchedule, clock: HealthClock): Diagnosis & RunFacts {
+export function externalHealth(external: ForecastEntry, clock: HealthClock): Diagnosis & RunFacts {
   if (external.delegate !== undefined) return entryHealth(external.delegate, clock);
   const records = external.triggers.flatMap(({ progress }) => progress ?? []);
   return {

@@ -4,7 +4,8 @@ import { unmetText } from '#core/change/verdict-of.ts';
 import { takeCensus } from '#core/decide/census.ts';
 import { compileSchedule, createOf } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { forecastEntry } from '#core/forecast/forecast.ts';
+import { triggersOf } from '#core/forecast/entries.ts';
+import { forecast } from '#core/forecast/forecast.ts';
 import type { CreateChange } from '#core/model/change.ts';
 import { listingOf, type Observed } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
@@ -138,7 +139,7 @@ function withinLanes(
 }
 
 function verdictOf({ entry, now }: BackfillInput, timing: Timing, creates: readonly CreateChange[]): Verdict {
-  const [next] = forecastEntry(entry, timing, now, { count: 1 });
+  const [next] = forecast(triggersOf(entry, timing), now, { count: 1 });
   const coming = next === undefined ? {} : { next: next.slot };
   const [first] = creates;
   if (first === undefined) return { code: 'waiting', ...coming };

@@ -1,5 +1,6 @@
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Driver, Lookup } from '#core/kind/driver.ts';
 import type { Decision, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
@@ -226,7 +227,7 @@ export function eventNamespaces({
   tellsEvents,
 }: Pick<Reconciliation, 'changeSet' | 'entries' | 'tellsEvents'>): ReadonlySet<string> {
   if (!tellsEvents) return new Set();
-  const firing = [...entries.values()].filter((entry) => firingOf(entry) !== undefined);
+  const firing = decidedEntries({ entries }).filter((entry) => firingOf(entry) !== undefined);
   const uids = new Set(firing.map(({ schedule }) => schedule.object.metadata.uid));
   const again = firing.filter((entry) => (firingOf(entry)?.owed.lateSeconds ?? 0) >= FRESH_SECONDS);
   const telling = [...changeSet.schedules.filter(({ uid }) => !uids.has(uid)), ...changeSet.works];

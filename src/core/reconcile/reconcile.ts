@@ -14,11 +14,10 @@ import {
   needingRuns,
   type ReconcileInput as ScheduleInput,
 } from '#core/decide/draft.ts';
-import { timingOf } from '#core/decide/entry-timing.ts';
 import { isQuiet } from '#core/decide/quiet.ts';
 import { type Entry, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
-import { forecastEntry } from '#core/forecast/forecast.ts';
+import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import { forecast } from '#core/forecast/forecast.ts';
 import type { Finding, Outcomes, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { Change, DeleteChange } from '#core/model/change.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
@@ -47,14 +46,10 @@ import { type AdmittedSchedule, openWaitlist, type Waitlist } from './waitlist.t
 
 export type ReconcileInput = ScheduleInput & Pick<OrdersInput, 'drivers' | 'live' | 'render'>;
 
-export interface Reconciliation {
+export interface Reconciliation extends EntryList {
   readonly changeSet: ChangeSet;
   /** Recomputes a schedule's status and events from the actual write outcomes. */
   readonly settleWith: (schedule: ScheduleChanges, outcomes: Outcomes) => Settlement | undefined;
-  /** The decision inputs of each managed schedule, by `keyId`. */
-  readonly entries: ReadonlyMap<string, Entry>;
-  /** The objects of forecast-only kinds by `keyId`, if they were requested. */
-  readonly externals?: ReadonlyMap<string, ExternalSchedule>;
   /** All orders, including finished ones, by `keyId`. */
   readonly works: ReadonlyMap<string, PlannedOrder>;
   /** Whether Events are emitted. */
@@ -227,10 +222,8 @@ function entriesByKey(concluded: readonly Concluded[]): ReadonlyMap<string, Entr
 
 /** For an object without a uid, reports a range and does not record a provisional slot. */
 function ranged(entry: Entry, settlement: Settlement, now: Instant): Settlement {
-  const { decision, range } = entry;
-  const timing = timingOf(decision);
-  if (range === undefined || timing === undefined) return settlement;
-  const [next] = forecastEntry(entry, timing, now, { count: 1 });
+  if (entry.range === undefined) return settlement;
+  const [next] = forecast(triggersOf(entry), now, { count: 1 });
   if (next?.until === undefined) return settlement;
   const verdict = { ...settlement.verdict, next: next.slot, nextUntil: next.until };
   return { ...settlement, verdict, status: undefined };

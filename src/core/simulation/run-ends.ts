@@ -21,9 +21,9 @@ function linesOfRuns(
   entries: Reconciliation['entries'],
 ): ReadonlyMap<KubeObject, Line> {
   const owners = new Map<KubeObject, Line>();
-  for (const [id, { runs }] of entries) {
+  for (const [id, entry] of entries) {
     const line = lines.get(id);
-    if (line !== undefined) for (const { object } of runs) owners.set(object, line);
+    if (line && entry.decision) for (const { object } of entry.runs) owners.set(object, line);
   }
   return owners;
 }

@@ -1,4 +1,5 @@
 import type { Entry } from '#core/decide/settle.ts';
+import { ifDecided } from '#core/forecast/entries.ts';
 import type { RetentionForecast, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -80,7 +81,7 @@ function runTick(course: Course, tick: Instant, ids?: ReadonlySet<string>): void
     const id = keyId(schedule.key);
     const entry = reconciliation.entries.get(id);
     const line = lines.get(id);
-    if (entry === undefined || line === undefined) continue;
+    if (entry?.decision === undefined || line === undefined) continue;
     const { decision } = entry;
     line.ledger.record(tick, entry, schedule);
     if ('timing' in decision) line.zone = decision.timing?.zone;
@@ -97,7 +98,7 @@ function openLines({ changeSet, entries }: Reconciliation, durations: Durations)
   return new Map(
     changeSet.schedules.map((changes) => {
       const id = keyId(changes.key);
-      const entry = entries.get(id);
+      const entry = ifDecided(entries.get(id));
       const duration = entry === undefined ? undefined : durationOf(entry.kind, entry.runs, durations);
       return [id, { changes, ledger: openLedger(), schedule: entry?.schedule, duration, zone: undefined }];
     }),
@@ -122,7 +123,8 @@ function setOut(input: SimulationInput, beginning: Instant, tickAt: Course['tick
     ...open,
     orders: played === undefined ? undefined : openOrders(open, played),
   };
-  for (const [id, { kind, schedule }] of first.entries) {
+  for (const [id, { kind, schedule, decision }] of first.entries) {
+    if (decision === undefined) continue;
     for (const key of schedule.ownKeys) addTo(course.watchers, watchKey(typeId(kind.run), key), id);
   }
   planKnownEnds(course, first.entries);

@@ -1,15 +1,13 @@
-import { dueWindowOfEntry } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type DueInput, reportedDueWindow, slotOutcome } from '#core/explain/explain-due.ts';
 import type { EventSummary, SlotOutcome } from '#core/explain/explanation.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { compareText } from '#core/object/key.ts';
 import { readTimeValue } from '#core/object/time-field.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
-import { spansAfter } from '#core/slot/range.ts';
-import { countBetween, enumerateSlots } from '#core/slot/search.ts';
+import { enumerateSlots } from '#core/slot/search.ts';
 import { type Timing, unbound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { SlotEventFinder } from './slot-events.ts';
@@ -41,8 +39,8 @@ export interface TimelineWindow {
 }
 
 /** A schedule with a valid timing, and its tick. */
-export interface SlotSource {
-  readonly entry: Entry;
+export interface SlotSource<E extends AnyEntry = Entry> {
+  readonly entry: E;
   readonly timing: Timing;
   readonly verdict: Verdict;
   readonly now: Instant;
@@ -76,7 +74,7 @@ function runsBySlot({ runs }: Entry, { from, end }: TimelineWindow): ReadonlyMap
 }
 
 /** A schedule has no slots before its creation. */
-function creationOf({ schedule }: Entry | ExternalSchedule): number {
+function creationOf({ schedule }: AnyEntry): number {
   const created = readTimeValue(schedule.object.metadata.creationTimestamp);
   return created.state === 'read' ? created.at : Number.NEGATIVE_INFINITY;
 }
@@ -131,34 +129,27 @@ function pastSlots(source: SlotSource, { from, end }: TimelineWindow): readonly 
   });
 }
 
-function codeToCome({ entry, verdict }: SlotSource): SlotCode {
+function codeToCome({ entry, verdict }: SlotSource<AnyEntry>): SlotCode {
   if (entry.schedule.suspended) return 'suspended';
   return verdict.code === 'observed' ? 'observed' : 'foretold';
 }
 
-function slotsToCome(source: SlotSource, { from, end }: TimelineWindow): readonly TimelineSlot[] {
-  const { entry, timing, now } = source;
-  const code = codeToCome(source);
-  const { range } = entry;
-  if (range !== undefined) {
-    const most = countBetween(range.last, now, end) + 1;
-    return spansAfter(range, now, most)
-      .filter((span) => span.from >= from && span.from < end)
-      .map((span) => ({ slot: span.from, until: span.until, code }));
-  }
-  const owing = dueWindowOfEntry(entry, timing);
-  const slots: TimelineSlot[] = [];
-  const after = instant(Math.max(now, from - 1));
-  for (let slot = owing.next(after); slot !== undefined && slot < end; slot = owing.next(slot))
-    slots.push({ slot, code });
-  return slots;
-}
-
-/** Returns the window's slots in order. Past slots take their outcomes from the runs and the verdict. */
-export function slotsIn(source: SlotSource, window: TimelineWindow): readonly TimelineSlot[] {
+/** Returns the window's slots in order. Past slots have outcomes if the kind has runs and a decision. */
+export function slotsIn(
+  source: SlotSource<AnyEntry>,
+  { from, end }: TimelineWindow,
+): readonly TimelineSlot[] {
+  const { entry, now } = source;
+  const future = codeToCome(source);
+  const slotsAfter = (after: number): readonly TimelineSlot[] =>
+    mergedSlots(triggersOf(entry), instant(after), instant(end - 1)).map(({ slot, until }) => {
+      const code = slot > now ? future : 'settled';
+      return until === undefined ? { slot, code } : { slot, until, code };
+    });
+  if (entry.decision === undefined) return slotsAfter(Math.max(from - 1, creationOf(entry)));
   // An object without a uid has no past slots.
-  const past = source.entry.range === undefined ? pastSlots(source, window) : [];
-  return [...past, ...slotsToCome(source, window)];
+  if (entry.range !== undefined) return slotsAfter(now).filter(({ slot }) => slot >= from);
+  return [...pastSlots({ ...source, entry }, { from, end }), ...slotsAfter(Math.max(now, from - 1))];
 }
 
 /** Whether a run starts, or may have started, at this slot. */
@@ -184,18 +175,4 @@ export function isStart({ code }: Pick<TimelineSlot, 'code'>): boolean {
     case 'deleting':
       return false;
   }
-}
-
-/** The runs of a forecast-only schedule are not read, so its past slots have no outcome. */
-export function externalSlotsIn(
-  external: ExternalSchedule,
-  now: Instant,
-  { from, end }: TimelineWindow,
-): readonly TimelineSlot[] {
-  const future = external.schedule.suspended ? 'suspended' : 'observed';
-  const after = instant(Math.max(from - 1, creationOf(external)));
-  return mergedSlots(external.triggers, after, instant(end - 1)).map(({ triggers: _triggers, ...span }) => ({
-    ...span,
-    code: span.slot > now ? future : 'settled',
-  }));
 }

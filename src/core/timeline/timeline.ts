@@ -1,7 +1,5 @@
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { timingOf } from '#core/decide/entry-timing.ts';
-import type { Entry } from '#core/decide/settle.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
+import { type AnyEntry, type EntryList, ifDecided, triggersOf } from '#core/forecast/entries.ts';
 import { whyNone } from '#core/forecast/forecast.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import { assessSchedule } from '#core/health/assess.ts';
@@ -12,8 +10,6 @@ import type { VerdictCode } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import { dstNotes } from '#core/slot/notes.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
@@ -22,7 +18,6 @@ import { NEAR, type Piece, piecesByDay } from '#core/timeline/pieces.ts';
 import { slotsIn, type TimelineSlot, type TimelineWindow } from '#core/timeline/slots.ts';
 import { countStarts, type Starts } from '#core/timeline/starts.ts';
 import { type SlotEventFinder, slotEventFinder } from './slot-events.ts';
-import { externalSlotsIn } from './slots.ts';
 import type { StartSource } from './starts.ts';
 
 /** One schedule over the window. */
@@ -62,7 +57,7 @@ export interface TimelineRequest extends TimelineWindow {
   readonly zone: Zone;
 }
 
-type TimelineInput = Pick<Reconciliation, 'entries' | 'externals'> & {
+type TimelineInput = EntryList & {
   /** Supplies the events that explain slots without runs. */
   readonly observed?: Observed;
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
@@ -75,8 +70,7 @@ const NO_PIECES: readonly Piece[] = [];
 
 interface Read {
   readonly schedule: ScheduleChanges;
-  readonly entry: Entry | undefined;
-  readonly external: ExternalSchedule | undefined;
+  readonly entry: AnyEntry | undefined;
   readonly timing: Timing | undefined;
   readonly source: StartSource;
   readonly health: ScheduleHealth;
@@ -89,21 +83,18 @@ function read(
   window: TimelineWindow,
   teller: SlotEventFinder,
 ): Read {
-  const { changeSet, entries, externals } = input;
+  const { changeSet, entries } = input;
   const { now, graceSeconds } = changeSet;
   const { key, verdict } = schedule;
   const entry = entries.get(keyId(key));
-  const external = externals?.get(keyId(key));
-  const timing = external?.triggers[0]?.compiled ?? timingOf(entry?.decision);
+  const timing = triggersOf(entry)[0]?.compiled;
   const within = (part: TimelineWindow): readonly TimelineSlot[] => {
-    if (external !== undefined) return externalSlotsIn(external, now, part);
     if (entry === undefined || timing === undefined) return [];
     return slotsIn({ entry, timing, verdict, now, graceSeconds, tell: teller(entry.schedule.object) }, part);
   };
   return {
     schedule,
     entry,
-    external,
     timing,
     health: assessSchedule(schedule, input),
     source: { key, within },
@@ -115,15 +106,11 @@ type Calendar = Pick<Timeline, 'zone' | 'days' | 'from' | 'end' | 'now'>;
 
 /** Returns clock change notes by base slot, and the notes for skipped slots. */
 function notesOf(
-  timing: Timing,
-  external: ExternalSchedule | undefined,
+  entry: AnyEntry | undefined,
   { from, end }: TimelineWindow,
 ): { readonly all: readonly string[]; readonly bySlot: ReadonlyMap<Instant, string> } {
   // Widen the range, because a change just outside the window can repeat an hour inside it.
-  const around = [instant(from - DAY), instant(end + DAY)] as const;
-  const notes = (
-    external ? triggerDstNotes(external.triggers, ...around) : dstNotes(timing, ...around)
-  ).filter(
+  const notes = triggerDstNotes(triggersOf(entry), instant(from - DAY), instant(end + DAY)).filter(
     ({ at, instants }) => (at >= from && at < end) || instants.some((slot) => slot >= from && slot < end),
   );
   const bySlot = new Map(
@@ -133,31 +120,31 @@ function notesOf(
 }
 
 function rowOf(
-  { schedule, entry, external, timing, slots, health }: Read,
+  { schedule, entry, timing, slots, health }: Read,
   calendar: Calendar,
   near: number,
 ): TimelineRow {
   const { type, key, verdict } = schedule;
 
-  const notes = timing === undefined ? undefined : notesOf(timing, external, calendar);
+  const notes = notesOf(entry, calendar);
   const row = {
     type,
     key,
     verdict: verdict.code,
     health,
-    expression:
-      external?.schedule.triggers.map(({ written }) => written).join('; ') ??
-      entry?.schedule.timing.expression,
+    expression: entry?.decision
+      ? entry.schedule.timing.expression
+      : entry?.schedule.triggers.map(({ written }) => written).join('; '),
     zone: timing?.zone,
-    suspended: (external ?? entry)?.schedule.suspended ?? false,
-    suspendedSlots: entry?.kind.rules.suspendedSlots ?? 'none',
+    suspended: entry?.schedule.suspended ?? false,
+    suspendedSlots: ifDecided(entry)?.kind.rules.suspendedSlots ?? 'none',
     observed: verdict.code === 'observed',
     count: slots.length,
     days:
-      timing === undefined || notes === undefined
+      timing === undefined
         ? calendar.days.map(() => NO_PIECES)
         : piecesByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
-    notes: notes?.all ?? [],
+    notes: notes.all,
   };
   return slots.length > 0 ? row : { ...row, why: whyNone(schedule, timing) };
 }

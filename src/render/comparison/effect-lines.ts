@@ -1,9 +1,9 @@
 import { type FieldDiff, pointerKeys } from '#core/change/diff.ts';
+import type { FiresNowCause } from '#core/comparison/catch-up.ts';
 import type { GuardName, ReferentComparison, ScheduleComparison } from '#core/comparison/comparison.ts';
 import type { DayCount, MovedFiring } from '#core/comparison/firing-changes.ts';
 import type { Firing } from '#core/comparison/firings.ts';
 import { stopsFiring } from '#core/comparison/guard.ts';
-import type { FiresNowCause } from '#core/comparison/merge-effects.ts';
 import { nextBeyond } from '#core/comparison/next-beyond.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';

@@ -1,7 +1,6 @@
 import { EXPLAINED_SLOTS } from '#core/explain/external-document.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
-import { externalZone } from '#core/forecast/external.ts';
-import { forecastExternal } from '#core/forecast/forecast.ts';
+import { forecast } from '#core/forecast/forecast.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
 import { keyOf } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -32,15 +31,13 @@ function catchUpText(seconds = 0): string {
 }
 
 /** Explains a forecast-only schedule. */
-export function externalText(external: ExternalSchedule, now: Instant, { palette }: TextOptions): string {
+export function externalText(external: ForecastEntry, now: Instant, { palette }: TextOptions): string {
   const { kind, schedule, triggers } = external;
-  const zone = externalZone(external);
-  const slots = forecastExternal(external, now, EXPLAINED_SLOTS).map(
-    ({ slot, until, expressions = [], note }) => {
-      const time = momentText(slot, zone) + (until === undefined ? '' : ` to ${momentText(until, zone)}`);
-      return `  ${time}  ${escapeText(expressions.concat(note ?? []).join('; '))}`.trimEnd();
-    },
-  );
+  const zone = triggers[0]?.compiled.zone;
+  const slots = forecast(triggers, now, EXPLAINED_SLOTS).map(({ slot, until, expressions = [], note }) => {
+    const time = momentText(slot, zone) + (until === undefined ? '' : ` to ${momentText(until, zone)}`);
+    return `  ${time}  ${escapeText(expressions.concat(note ?? []).join('; '))}`.trimEnd();
+  });
   return [
     `${palette.strong(objectText(keyOf(schedule.object)))} is run by ${escapeText(kind.operator)}. Minutehand only forecasts it.`,
     ...triggers.flatMap(triggerLines),

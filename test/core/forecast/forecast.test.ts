@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { forecast } from '#core/forecast/forecast.ts';
+import { type ForecastWindow, forecast as forecastTriggers } from '#core/forecast/forecast.ts';
+import type { CompiledTrigger } from '#core/forecast/triggers.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { compileTiming, type Timing, type TimingInput } from '#core/slot/timing.ts';
-import { formatInstant, instant } from '#core/time/instant.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { at } from '#test/support/given-tick.ts';
 
 function timing(input: Partial<TimingInput>): Timing {
@@ -16,6 +17,10 @@ function timing(input: Partial<TimingInput>): Timing {
   });
   if (!compiled.ok) throw new Error(compiled.problem.what);
   return compiled.timing;
+}
+
+function forecast(compiled: Timing, after: Instant, window: ForecastWindow) {
+  return forecastTriggers([{ compiled, debt: { anchor: after } } as CompiledTrigger], after, window);
 }
 
 function told(input: Partial<TimingInput>, after: string, count: number): readonly string[] {

@@ -9,14 +9,14 @@ import type { Verdict } from '#core/model/verdict.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { rangeOf } from '#core/slot/range.ts';
-import type { Zone } from '#core/time/zone.ts';
 import type { CompiledTrigger } from './triggers.ts';
 import { mergedSlots } from './triggers.ts';
 /** An evaluated object of a forecast-only kind. */
-export interface ExternalSchedule {
+export interface ForecastEntry {
   readonly kind: ForecastKind;
   readonly source: SourcedObject;
   readonly schedule: ForecastSchedule;
+  readonly decision?: undefined;
   /** Empty if the object is invalid or being deleted. */
   readonly triggers: readonly CompiledTrigger[];
   readonly findings: readonly Finding[];
@@ -26,14 +26,14 @@ export interface ExternalSchedule {
   readonly delegate?: Entry | undefined;
 }
 
-export interface ExternalContext extends OpenContext {
+export interface ForecastContext extends OpenContext {
   readonly extend?: ExtendedDays | undefined;
 }
 
 function compileTrigger(
   trigger: Trigger,
   { provisional }: SourcedObject,
-  { extend }: ExternalContext,
+  { extend }: ForecastContext,
 ): { readonly usable?: CompiledTrigger; readonly findings: readonly Finding[] } {
   const result = compileSchedule(trigger, extend);
   if (!result.ok)
@@ -52,11 +52,11 @@ function compileTrigger(
   };
 }
 
-export function evaluateExternal(
+export function openForecastEntry(
   kind: ForecastKind,
   source: SourcedObject,
-  context: ExternalContext,
-): ExternalSchedule {
+  context: ForecastContext,
+): ForecastEntry {
   const schedule = kind.open(source.object, context);
   const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source, context));
   const all = [
@@ -79,9 +79,4 @@ export function evaluateExternal(
     ...(next?.until === undefined ? {} : { nextUntil: next.until }),
   };
   return { ...base, triggers, verdict: { code: 'observed', actor: kind.operator, foreseen } };
-}
-
-/** The time zone in which a schedule's slots are shown. */
-export function externalZone({ triggers }: ExternalSchedule): Zone | undefined {
-  return triggers[0]?.compiled.zone;
 }

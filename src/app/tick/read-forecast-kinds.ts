@@ -1,6 +1,6 @@
 import { FORECAST_DEPTH, loadCronExtension } from '#app/load/cron-extension.ts';
-import type { ExternalSchedule } from '#core/forecast/external.ts';
-import { evaluateExternal } from '#core/forecast/external.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -37,11 +37,11 @@ export function unreadForecastKinds(kinds: readonly ForecastKind[], lists: Obser
 }
 
 /** Evaluates every object of the forecast-only kinds in `selected`. */
-export async function evaluateExternals(
+export async function openForecastEntries(
   kinds: readonly ForecastKind[],
   selected: Observed,
   context: OpenContext,
-): Promise<readonly ExternalSchedule[]> {
+): Promise<readonly ForecastEntry[]> {
   const objects = kinds.flatMap((kind) => {
     const listing = listingOf(selected, kind.resource);
     return listing.state === 'read' ? listing.objects.map((source) => ({ kind, source })) : [];
@@ -50,5 +50,5 @@ export async function evaluateExternals(
     objects.map(({ source }) => source),
     FORECAST_DEPTH,
   );
-  return objects.map(({ kind, source }) => evaluateExternal(kind, source, { ...context, extend }));
+  return objects.map(({ kind, source }) => openForecastEntry(kind, source, { ...context, extend }));
 }

@@ -1,0 +1,39 @@
+import { timingOf } from '#core/decide/entry-timing.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import { keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import type { ForecastEntry } from './forecast-entry.ts';
+import type { CompiledTrigger } from './triggers.ts';
+
+/** A schedule of any kind. All have triggers. Only a kind that can start runs has a `decision` and runs. */
+export type AnyEntry = Entry | ForecastEntry;
+
+export interface EntryList {
+  /** By `keyId`. Includes forecast-only kinds if they were requested. */
+  readonly entries: ReadonlyMap<string, AnyEntry>;
+}
+
+export function ifDecided(entry: AnyEntry | undefined): Entry | undefined {
+  return entry?.decision === undefined ? undefined : entry;
+}
+
+export function decidedEntry({ entries }: EntryList, key: ObjectKey): Entry | undefined {
+  return ifDecided(entries.get(keyId(key)));
+}
+
+export function decidedEntries({ entries }: EntryList): readonly Entry[] {
+  return [...entries.values()].filter((entry) => entry.decision !== undefined);
+}
+
+/** Empty if the schedule is invalid or being deleted. Built on demand, because a tick does not need them. */
+export function triggersOf(
+  entry: AnyEntry | undefined,
+  compiled = timingOf(entry?.decision),
+): readonly CompiledTrigger[] {
+  if (entry?.decision === undefined) return entry?.triggers ?? [];
+  const { timing, anchor, pin } = entry.schedule;
+  const debt = { anchor, pin, proved: entry.proved };
+  return compiled
+    ? [{ name: '', written: timing.expression, timing, compiled, range: entry.range, debt }]
+    : [];
+}
