@@ -7,7 +7,7 @@ import type { UseCaseResult } from '#app/result.ts';
 import { didYouMean, MinutehandError } from '#app/result.ts';
 import type { EvaluateOptions, Evaluation } from '#app/tick/evaluate.ts';
 import { withEvaluation } from '#app/tick/evaluate.ts';
-import type { Tick } from '#app/tick/tick.ts';
+import type { Tick, TickRequest } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { diagnosticsForName, isError } from '#core/model/diagnostic.ts';
@@ -114,4 +114,10 @@ export async function withAllSchedules<R extends UseCaseResult>(
 
 export function forecastsFor({ forecastKinds }: Loaded, ref: ObjectRef | undefined): EvaluateOptions {
   return { forecasts: forecastKinds.filter(({ resource }) => ref?.types.includes(resource) !== false) };
+}
+
+/** Slots and health depend on schedules and runs alone, not on drivers, events, retention or budgets. */
+export function schedulesOnly({ settings }: Loaded): Pick<TickRequest, 'drivers' | 'settings'> {
+  const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...rest } = settings;
+  return { drivers: [], settings: { ...rest, events: 'off', retention: {} } };
 }

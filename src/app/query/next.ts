@@ -6,14 +6,14 @@ import { resolveNow } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
-import { readStatus } from '#app/tick/evaluate.ts';
+import { type Evaluation, readStatus } from '#app/tick/evaluate.ts';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { instant } from '#core/time/instant.ts';
-import { findSchedules, withAllSchedules } from './find-schedule.ts';
-import { matchesRef, parseScheduleRef } from './object-ref.ts';
+import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
+import { matchesRef, type ObjectRef, parseScheduleRef } from './object-ref.ts';
 
 /** One week of a schedule that fires every minute. */
 export const MAX_SLOTS_IN_WINDOW = 10_080;
@@ -77,7 +77,7 @@ export async function next(ports: Ports, store: StoreRef, options: NextOptions):
 
   if (store.kind === 'directory' && store.manifests.kind === 'repository' && store.state === undefined)
     return nextInRepository(ports, store.manifests, options);
-  return withAllSchedules(ports, store, options, (evaluation, ref) => {
+  const report = (evaluation: Evaluation, ref: ObjectRef | undefined): NextResult => {
     const { tick, now } = evaluation;
     const changeSet = findSchedules(evaluation, ref);
     const window = windowSeconds === undefined ? { count } : { count, upTo: instant(now + windowSeconds) };
@@ -89,5 +89,6 @@ export async function next(ports: Ports, store: StoreRef, options: NextOptions):
       now,
       document: () => toForecastDocument(forecasts, now),
     };
-  });
+  };
+  return withAllSchedules(ports, store, options, report, { overrides: schedulesOnly });
 }

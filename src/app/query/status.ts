@@ -5,7 +5,6 @@ import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { readStatus } from '#app/tick/evaluate.ts';
-import type { TickRequest } from '#app/tick/tick.ts';
 import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
 import { assessHealth } from '#core/health/assess.ts';
 import type { ScheduleHealth } from '#core/health/health.ts';
@@ -14,7 +13,7 @@ import { toStatusDocument } from '#core/health/status-document.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
-import { findSchedules, withAllSchedules } from './find-schedule.ts';
+import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 export type StatusOptions = CommonOptions &
   Optional<{
@@ -49,12 +48,8 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
   return withAllSchedules(ports, store, options, report, { overrides: healthRequest, installedConfig: true });
 }
 
-/** Health depends on schedules and runs alone, not on drivers, events, retention or budgets. */
-function healthRequest({
-  settings,
-}: Loaded): Required<Pick<TickRequest, 'reading' | 'drivers' | 'settings'>> {
-  const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...rest } = settings;
-  return { reading: 'health', drivers: [], settings: { ...rest, events: 'off', retention: {} } };
+function healthRequest(loaded: Loaded) {
+  return { ...schedulesOnly(loaded), reading: 'health' } as const;
 }
 
 /** Reads the health for a tick's metrics. A list that cannot be read is only a warning. */

@@ -114,29 +114,41 @@ describe('lists that a cluster forbids', () => {
   beforeEach(() => server.reset([policy('p', {})]));
   afterAll(() => server.close());
 
-  test.each(VERBS)('are told by %s in one error for one way out', async (...argv) => {
-    forbid(({ verb, resource }) => verb === 'list' && resource !== EVENT.plural);
-    const { code, stderr } = await run(server.url, argv);
-    const [, user = ''] = /: (User ".*?") may not/.exec(stderr) ?? [];
-    expect(user).toMatch(/^User ".+"$/);
-    const denied = `could not be read: ${user} may not list them in the whole cluster`;
-    const isTick = argv[0] === 'plan' || argv[0] === 'reconcile';
-    const wholeCluster =
-      `error ListUnreadable: ${isTick ? UNREFERRED : NAMESPACED} ${denied}\n${why}` +
-      `  fix:    ${role} to that account with a ClusterRoleBinding, or name the namespaces that it may read, with -n or \`namespaces: [a, b]\` in the configuration\n`;
-    if (isTick) {
-      expect({ code, stderr }).toEqual({ code: 1, stderr: `${wholeCluster}1 error.\n` });
-      return;
-    }
-    expect({ code, stderr }).toEqual({
-      code: 1,
-      stderr:
-        `${argv[0] === 'explain' ? 'error: no EtcdDefragPolicy named p was found\n' : ''}` +
-        `error ListUnreadable: ${CLUSTER_WIDE} ${denied}\n${why}` +
-        `  fix:    ${role} to that account with a ClusterRoleBinding; if you do not use SnapshotSchedules and BackupJobs, RestoreJobs, Backups, set \`snapshotSchedule: off\` and \`jobDriver: off\` in the configuration\n` +
-        `${wholeCluster}2 errors.\n`,
-    });
+  test('do not affect next if only drivers or events need them', async () => {
+    const allowed = await run(server.url, ['next']);
+    const unused = ['backups', 'backupclasses', 'restorejobs', 'jobbackupstrategies', 'events'];
+    forbid(({ resource }) => unused.includes(resource ?? ''));
+    expect(await run(server.url, ['next'])).toEqual({ ...allowed, code: 0 });
+    forbid(({ verb }) => verb === 'list');
+    expect(await run(server.url, ['next'])).toMatchObject({ code: 1, stderr: expect.stringContaining(role) });
   });
+
+  test.each(VERBS.filter(([verb]) => verb !== 'next'))(
+    'are told by %s in one error for one way out',
+    async (...argv) => {
+      forbid(({ verb, resource }) => verb === 'list' && resource !== EVENT.plural);
+      const { code, stderr } = await run(server.url, argv);
+      const [, user = ''] = /: (User ".*?") may not/.exec(stderr) ?? [];
+      expect(user).toMatch(/^User ".+"$/);
+      const denied = `could not be read: ${user} may not list them in the whole cluster`;
+      const isTick = argv[0] === 'plan' || argv[0] === 'reconcile';
+      const wholeCluster =
+        `error ListUnreadable: ${isTick ? UNREFERRED : NAMESPACED} ${denied}\n${why}` +
+        `  fix:    ${role} to that account with a ClusterRoleBinding, or name the namespaces that it may read, with -n or \`namespaces: [a, b]\` in the configuration\n`;
+      if (isTick) {
+        expect({ code, stderr }).toEqual({ code: 1, stderr: `${wholeCluster}1 error.\n` });
+        return;
+      }
+      expect({ code, stderr }).toEqual({
+        code: 1,
+        stderr:
+          `${argv[0] === 'explain' ? 'error: no EtcdDefragPolicy named p was found\n' : ''}` +
+          `error ListUnreadable: ${CLUSTER_WIDE} ${denied}\n${why}` +
+          `  fix:    ${role} to that account with a ClusterRoleBinding; if you do not use SnapshotSchedules and BackupJobs, RestoreJobs, Backups, set \`snapshotSchedule: off\` and \`jobDriver: off\` in the configuration\n` +
+          `${wholeCluster}2 errors.\n`,
+      });
+    },
+  );
 
   test('of what only one kind needs leave the others, and the setting is named', async () => {
     server.reset([policy('p', {}), SNAPSHOT_SCHEDULE]);
