@@ -51,7 +51,7 @@ export function planKnownEnds(course: Course, entries: Reconciliation['entries']
       if (played.has(keyId(keyOf(run)))) continue;
       const line = owners.get(run);
       const { seconds } = line?.duration ?? durationOf(kind, [], input.durations);
-      const at = endOfKnown(run, seconds, input.from);
+      const at = endOfKnown(run, Math.max(1, seconds), input.from);
       planEnding(course, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
     }
   }

@@ -144,3 +144,19 @@ test('whatever the schedules are, ticks that were left out would have done nothi
     { numRuns: 15 * RANDOM_FACTOR },
   );
 }, 1_200_000);
+
+test('an active run with a duration of 0 holds the slot of the first tick', async () => {
+  const from = at('2026-06-30T21:00:00Z');
+  const schedule = cronJob('a', from - 1800, { schedule: '0 * * * *', concurrencyPolicy: 'Forbid' });
+  const active = runOf(schedule, 'Job', { name: 'a-1', created: from - 30, status: { active: 1 } });
+  const { fast, slow } = await bothWays({
+    objects: [schedule, active],
+    settings: SETTINGS,
+    from,
+    until: instant(from + 300),
+    offset: 0,
+    durations: evenDurations(0),
+    end: 'succeeded',
+  });
+  expect(fast).toEqual(slow);
+});
