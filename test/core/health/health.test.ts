@@ -6,6 +6,7 @@ import { pieceLook } from '#render/timeline/piece-text.ts';
 import { timelineHtml } from '#render/timeline/timeline-html.ts';
 import { statusJsonSchema } from '#schemas/status-schema.ts';
 import { backupClass } from '#test/drivers/job/support/given.ts';
+import { schedule, snapshot, policy as snapshotPolicy } from '#test/kinds/snapshot-schedule/world.ts';
 import { cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';
 import { timelineOfObjects } from '#test/support/given-timeline.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
@@ -65,6 +66,21 @@ test.each([
   ['a status from the future', 'AnchorInFuture', [hourly('15:00', '09:01')]],
 ])('%s is %s', (_name, reason, objects) => {
   expect(assessHealth(tick(now, objects))).toMatchObject([{ reason }]);
+});
+
+test.each([
+  ['Succeeded', 'Succeeded', 'Succeeded'],
+  ['Succeeded', 'Failed', 'RunFailed'],
+  ['Failed', 'Succeeded', 'RunFailed'],
+  ['Running', 'Failed', 'RunFailed'],
+  ['Succeeded', 'Running', 'NoOutcome'],
+])('a fan-out with a %s and a %s run is %s', async (first, second, reason) => {
+  const runs = [first, second].map((phase, index) =>
+    snapshot(`run-${index}`, '2026-06-10T03:00:00Z', { phase }),
+  );
+  const objects = [schedule('nightly'), snapshotPolicy('pg'), ...runs];
+  const { json } = await runOnObjects(['status'], objects, { now: '2026-06-10T03:04:00Z' });
+  expect(json.schedules).toMatchObject([{ reason }]);
 });
 
 const matchesSchema = new Ajv2020().compile(statusJsonSchema());

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
-import { cronJobNamed, policy } from '#test/support/given-tick.ts';
+import { decided } from '#test/properties/support/decided.ts';
+import { at, cronJobNamed, policy } from '#test/support/given-tick.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const now = '2026-11-29T03:00:40Z';
@@ -56,6 +57,14 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
     expect(json.counts.creates).toBe(verdict === 'fired' ? 1 : 0);
     const problems = json.diagnostics.filter(({ code }: { code: string }) => code === 'InvalidHandover');
     expect(problems).toMatchObject(severities.map((severity) => ({ severity })));
+  });
+
+  test("leaves the operator's conditions and observed generation alone", () => {
+    const [schedule] = decided(objects(true, HANDOVER), at(now)).changeSet.schedules;
+    const fields = schedule?.changes.flatMap((one) => (one.verb === 'apply' ? Object.keys(one.fields) : []));
+    expect(fields).toContainEqual(expect.stringMatching(/^lastSchedule/));
+    expect(fields).not.toContain('conditions');
+    expect(fields).not.toContain('observedGeneration');
   });
 
   test('suspend does not complete a partial handover', async () => {

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { cronJob } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { KUSTOMIZE_CASES, RELEASE_CASES } from './helm-values.ts';
 import { argo, CHART, type Files, flux, manifest, next, REPO_URL, release, SOURCE } from './support.ts';
 
 type Case = readonly [about: string, files: Files, found: readonly string[]];
@@ -433,4 +434,8 @@ it('explains a repeated warning once', async () => {
   });
   const { stdout } = await runMinutehand(['validate', '--repo', '.'], { cwd });
   expect([stdout.match(/NeverFires/g)?.length, stdout.match(/fix:/g)?.length]).toEqual([2, 1]);
+});
+
+it.each([...RELEASE_CASES, ...KUSTOMIZE_CASES])('Helm value precedence in %s', async (_name, files) => {
+  expect((await next(files)).found).toEqual([expect.stringMatching(/\/r 07:00$/)]);
 });
