@@ -28,15 +28,18 @@ import {
   type ResultStatus,
   type UseCaseResult,
 } from '#app/result.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
-import { type ReconcileOptions, reconcileStore } from '#app/tick/reconcile.ts';
 import { type ValidateOptions, validate } from '#app/validate/validate.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { type ReconcileOptions, reconcileWithSinks } from './library-tick.ts';
 import { nodePorts } from './node-ports.ts';
 
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';
 export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
+export { otlpSink, pingSink, pushgatewaySink } from '#app/sinks/http-sinks.ts';
+export type { Sink } from '#app/sinks/sink.ts';
 export type { ChangeSetDocument } from '#core/change/document.ts';
 export type { Guard, GuardName } from '#core/comparison/comparison.ts';
 export type { Acknowledgement } from '#core/comparison/guard.ts';
@@ -131,7 +134,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
 
   async function call<Data>(
     { signal: stop = new AbortController().signal }: Abortable,
-    useCase: (ports: Ports) => Promise<UseCaseResult<Data>>,
+    useCase: (ports: Ports & SinkPorts) => Promise<UseCaseResult<Data>>,
   ): Promise<Result<Data>> {
     if (stop.aborted) throw new MinutehandError('Stopped');
     const readStdin = () => Promise.reject(invalidOptions('the library does not read standard input'));
@@ -146,7 +149,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       call(options, (ports) => plan(ports, store, options)),
     /** Decides and applies one tick. */
     reconcile: (store: StoreRef, options: Abortable<ReconcileOptions> = {}) =>
-      call(options, (ports) => reconcileStore(ports, store, options)),
+      call(options, (ports) => reconcileWithSinks(ports, store, options)),
     /** Shows how a change affects schedules. */
     diff: (base: SideSource, head: ManifestSource, options: Abortable<DiffOptions> = {}) =>
       call(options, (ports) => diff(ports, base, head, options)),

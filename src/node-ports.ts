@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Ports } from '#app/ports.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
 import { readBytes } from '#source/files/read-bytes.ts';
@@ -40,7 +41,7 @@ async function newHolder(): Promise<string> {
 }
 
 /** The built-in kinds, drivers and stores, on the real file system. Each store is loaded on first use. */
-export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'readStdin'> {
+export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'readStdin'> & SinkPorts {
   return {
     kinds: KINDS,
     drivers: DRIVERS,
@@ -55,6 +56,8 @@ export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'read
     readText: (path) => readText(resolve(cwd, path)),
     isDirectory: (path) => isDirectory(resolve(cwd, path)),
     holder: newHolder,
+    env: host.env,
+    push: async (request) => (await import('#push/send.ts')).sendPush(request, host.stop, host.env),
     async openStore(request) {
       const { openDirectoryStore } = await import('#store/directory/open-directory-store.ts');
       const holder = request.state === undefined ? '' : await newHolder();

@@ -3,7 +3,6 @@ import process from 'node:process';
 import type { Io, Output } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import type { PushReply, PushRequest } from './core/telemetry/push.ts';
 import { nodePorts } from './node-ports.ts';
 
 /** The exit code for unwritable output. For `reconcile`, the tick has still been applied. */
@@ -62,11 +61,6 @@ async function writeText(path: string, text: string): Promise<void> {
   await writeWholeFile(resolve(path), text);
 }
 
-async function push(request: PushRequest): Promise<PushReply> {
-  const { sendPush } = await import('#push/send.ts');
-  return sendPush(request, stop.signal, process.env);
-}
-
 function processIo(): Io {
   const onPrompt = (text: string): boolean => process.stderr.write(`note: ${escapeText(text)}\n`);
   return {
@@ -79,7 +73,6 @@ function processIo(): Io {
     }),
     stdout: outputTo(process.stdout),
     stderr: outputTo(process.stderr),
-    env: process.env,
     runtime: {
       node: process.versions.node,
       timeZoneData: process.versions['tz'] ?? 'unknown',
@@ -88,7 +81,6 @@ function processIo(): Io {
     isStopped,
     readStdin,
     writeText,
-    push,
   };
 }
 

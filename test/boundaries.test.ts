@@ -26,8 +26,9 @@ const LAYERS = {
   '#build/': 'node: esbuild',
 };
 
-/** Packages that only one part of a layer may import. */
+/** Modules that only one part of a layer may import. */
 const EXCEPTIONS = {
+  '#app/sinks/': '#render/metrics/ #render/text/',
   '#core/time/zone.ts': 'luxon',
   '#core/change/diff.ts': 'rfc6902',
   '#kinds/forecast-only/rules.ts': 'node:crypto',

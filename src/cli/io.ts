@@ -1,6 +1,6 @@
 import type { Ports } from '#app/ports.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { PushReply, PushRequest } from '#core/telemetry/push.ts';
 
 export interface Output {
   readonly write: (text: string) => void;
@@ -9,15 +9,12 @@ export interface Output {
 }
 
 /** The application's ports, plus the terminal and the process environment. */
-export interface Io extends Ports {
+export interface Io extends Ports, SinkPorts {
   readonly stdout: Output;
   readonly stderr: Output;
-  readonly env: Readonly<Record<string, string | undefined>>;
   readonly runtime: { readonly node: string; readonly timeZoneData: string; readonly platform: string };
   /** Replaces a file atomically. */
   readonly writeText: (path: string, text: string) => Promise<void>;
-  /** Sends a telemetry request. Never rejects. */
-  readonly push: (request: PushRequest) => Promise<PushReply>;
   /** Standard input, if it has been read. Diagnostics quote lines from it. */
   readonly consumedStdin?: () => Uint8Array | undefined;
   /** If set, receives diagnostics in place of stderr. */

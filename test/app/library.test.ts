@@ -2,9 +2,19 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { startReceiver } from '#test/support/receiver.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import { captureStore, clusterStore, createMinutehand, directoryStore, files } from '../../src/index.ts';
+import {
+  captureStore,
+  clusterStore,
+  createMinutehand,
+  directoryStore,
+  files,
+  otlpSink,
+  pingSink,
+  pushgatewaySink,
+  // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
+} from '../../src/index.ts';
 
 const NOW = '2026-11-29T03:00:20Z';
 const MANIFESTS = files(resolve('examples/etcd-defrag'));
@@ -24,6 +34,51 @@ test('plan writes nothing, and reconcile applies the plan once', async () => {
   expect((await app.reconcile(STORE, { savedPlan })).status).toBe('complete');
   expect((await app.plan(STORE)).data.counts).toMatchObject({ creates: 0, deletes: 0 });
   await expect(app.reconcile(STORE, { savedPlan })).rejects.toMatchObject({ code: 'StalePlan' });
+});
+
+test('reconcile sends pings and metrics only to the given sinks', async () => {
+  const { url, received } = await startReceiver();
+  const app = createMinutehand({ cwd: await temporaryFolder(), env: { OTEL_EXPORTER_OTLP_ENDPOINT: url } });
+  const config = { telemetry: { ping: `${url}/configured`, health: true } };
+  await app.reconcile(STORE, { config });
+  const sinks = [pingSink(`${url}/ok`, `${url}/fail`), pushgatewaySink(url), otlpSink()];
+  expect(await app.reconcile(STORE, { config, sinks })).toMatchObject({ status: 'complete', notices: [] });
+  expect(received.map(({ method, path }) => `${method} ${path}`).sort()).toEqual([
+    'GET /ok',
+    'POST /v1/metrics',
+    'PUT /metrics/job/minutehand',
+  ]);
+  expect(String(received.find(({ method }) => method === 'PUT')?.body)).toContain('"nightly"');
+});
+
+test('a failed tick reaches the sinks, unless it is a dry run', async () => {
+  const { app } = await setUp();
+  const { url, received } = await startReceiver({ status: 500 });
+  const options = { config: 'missing.yaml', sinks: [pingSink(`${url}/ok`, `${url}/fail`)] };
+  await expect(app.reconcile(STORE, { ...options, dryRun: 'server' })).rejects.toMatchObject({ notices: [] });
+  await expect(app.reconcile(STORE, options)).rejects.toMatchObject({
+    code: 'InvalidConfig',
+    notices: [{ message: expect.stringContaining('was 500') }],
+  });
+  expect(received.map(({ path }) => path)).toEqual(['/fail']);
+});
+
+test('a sink that throws fails neither the tick nor another sink', async () => {
+  const { app } = await setUp();
+  const broken = () => {
+    throw new Error('down');
+  };
+  const result = await app.reconcile(STORE, {
+    sinks: [broken, async ({ exitCode }) => [`exit ${exitCode}`]],
+  });
+  expect(result).toMatchObject({
+    status: 'complete',
+    notices: [{ message: 'a sink failed: Error: down' }, { message: 'exit 0' }],
+  });
+});
+
+test.each([pingSink, pushgatewaySink])('%o rejects an invalid URL without quoting it', (sink) => {
+  expect(() => sink('ftp://127.0.0.1/secret')).toThrow(/^the \w+ address must be an http or https URL$/);
 });
 
 test('diff trips a guard for a removed schedule only', async () => {

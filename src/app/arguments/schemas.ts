@@ -110,6 +110,7 @@ const reconcile = {
   ...plan,
   dryRun: z.literal('server', 'must be "server"; use plan for a client dry run'),
   lease: z.object({ namespace: string, name: string }),
+  sinks: z.array(callback),
   onProgress: callback,
 };
 const simulate = {

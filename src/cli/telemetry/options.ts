@@ -1,8 +1,8 @@
 import type { LogFormat, TelemetryOptions } from '#app/config/telemetry.ts';
 import { urlProblem } from '#app/config/telemetry.ts';
+import { isOtlpEnabled } from '#app/sinks/otlp-settings.ts';
 import type { CommonFlags, OutputFormat } from '#cli/args/flags.ts';
 import type { Io } from '#cli/io.ts';
-import { isOtlpEnabled } from './otlp-settings.ts';
 
 export interface TelemetryFlags extends CommonFlags {
   readonly output: OutputFormat;

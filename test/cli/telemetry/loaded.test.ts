@@ -5,7 +5,7 @@ import { startReceiver } from '#test/support/receiver.ts';
 import { WHEN, world } from './ticking.ts';
 
 /** What pushes, and nobody needs who did not ask for it. */
-const PUSHERS = ['src/cli/telemetry/push.ts', 'src/push/send.ts', 'src/render/metrics/'];
+const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/push/send.ts', 'src/render/metrics/'];
 
 async function pushersIn(
   more: readonly string[],

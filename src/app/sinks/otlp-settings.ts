@@ -1,5 +1,5 @@
-import type { Io } from '#cli/io.ts';
 import type { Attributes } from '#render/metrics/otlp.ts';
+import type { Environment } from './sink.ts';
 
 /** The settings from OpenTelemetry's standard environment variables. */
 export interface OtlpSettings {
@@ -25,13 +25,13 @@ const LOCAL = 'http://localhost:4318';
 const PATH = '/v1/metrics';
 
 /** An empty variable counts as unset. */
-function variable(env: Io['env'], name: string): string | undefined {
+function variable(env: Environment, name: string): string | undefined {
   const value = env[name]?.trim();
   return value === '' ? undefined : value;
 }
 
 /** The metrics-specific variable takes precedence over the general one. */
-function named(env: Io['env'], name: string): readonly [string, string] | undefined {
+function named(env: Environment, name: string): readonly [string, string] | undefined {
   for (const full of [`OTEL_EXPORTER_OTLP_METRICS_${name}`, `OTEL_EXPORTER_OTLP_${name}`]) {
     const value = variable(env, full);
     if (value !== undefined) return [full, value];
@@ -40,7 +40,7 @@ function named(env: Io['env'], name: string): readonly [string, string] | undefi
 }
 
 /** Whether the environment enables OTLP metrics. */
-export function isOtlpEnabled(env: Io['env']): boolean {
+export function isOtlpEnabled(env: Environment): boolean {
   if (variable(env, 'OTEL_SDK_DISABLED')?.toLowerCase() === 'true') return false;
   const exporter = variable(env, EXPORTER);
   if (exporter === 'none') return false;
@@ -56,7 +56,7 @@ function decoded(text: string): string | undefined {
 }
 
 /** Parses percent-encoded `key=value,key=value` pairs. */
-function readPairs(env: Io['env'], name: string, notes: string[]): Record<string, string> {
+function readPairs(env: Environment, name: string, notes: string[]): Record<string, string> {
   const pairs: Record<string, string> = {};
   for (const part of (variable(env, name) ?? '').split(',')) {
     if (part.trim() === '') continue;
@@ -70,7 +70,7 @@ function readPairs(env: Io['env'], name: string, notes: string[]): Record<string
   return pairs;
 }
 
-function readTimeout(env: Io['env'], notes: string[]): number | undefined {
+function readTimeout(env: Environment, notes: string[]): number | undefined {
   const found = named(env, 'TIMEOUT');
   if (found === undefined) return undefined;
   const [name, value] = found;
@@ -80,20 +80,20 @@ function readTimeout(env: Io['env'], notes: string[]): number | undefined {
 }
 
 /** The metrics endpoint is used as it is. The general endpoint is a base URL. */
-function endpointOf(env: Io['env']): readonly [string, string] {
+function endpointOf(env: Environment): readonly [string, string] {
   const own = 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT';
   const [name, value] = named(env, 'ENDPOINT') ?? ['its default', LOCAL];
   return [name, name === own ? value : `${value.replace(/\/+$/, '')}${PATH}`];
 }
 
 /** `OTEL_SERVICE_NAME` takes precedence over the `service.name` attribute. */
-function resourceOf(env: Io['env'], identity: Attributes, notes: string[]): Attributes {
+function resourceOf(env: Environment, identity: Attributes, notes: string[]): Attributes {
   const attributes = readPairs(env, 'OTEL_RESOURCE_ATTRIBUTES', notes);
   const name = variable(env, 'OTEL_SERVICE_NAME');
   return { ...identity, ...attributes, ...(name === undefined ? {} : { 'service.name': name }) };
 }
 
-function filesOf(env: Io['env']): OtlpSettings['files'] {
+function filesOf(env: Environment): OtlpSettings['files'] {
   const [, ca] = named(env, 'CERTIFICATE') ?? [];
   const [, cert] = named(env, 'CLIENT_CERTIFICATE') ?? [];
   const [, key] = named(env, 'CLIENT_KEY') ?? [];
@@ -110,7 +110,7 @@ const ENCODINGS: Readonly<Record<string, OtlpSettings['encoding']>> = {
 };
 
 /** Reads the OTLP exporter's variables. `identity` holds the default resource attributes. */
-export function readOtlpSettings(env: Io['env'], identity: Attributes): ReadOtlp {
+export function readOtlpSettings(env: Environment, identity: Attributes): ReadOtlp {
   if (!isOtlpEnabled(env)) return { state: 'off' };
   const exporter = variable(env, EXPORTER);
   if (exporter !== undefined && exporter !== 'otlp')

@@ -1,0 +1,53 @@
+import type { OpenedStore, Ports } from '#app/ports.ts';
+import type { TickObserver } from '#app/tick/reconcile.ts';
+import type { PushReply, PushRequest } from '#core/telemetry/push.ts';
+import type { TickRecord } from '#core/telemetry/tick-record.ts';
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface SinkPorts extends Pick<Ports, 'clock' | 'readText'> {
+  readonly env: Environment;
+  /** Sends a request. Never rejects. */
+  readonly push: (request: PushRequest) => Promise<PushReply>;
+}
+
+/** Reports a finished or failed tick, and returns a note for each problem. */
+export type Sink = (record: TickRecord, ports: SinkPorts) => Promise<readonly string[] | undefined>;
+
+/** Calls the sinks concurrently, and returns their notes. A sink never fails the tick or another sink. */
+export async function sendToSinks(
+  sinks: readonly Sink[],
+  record: TickRecord,
+  ports: SinkPorts,
+): Promise<string[]> {
+  const results = await Promise.allSettled(sinks.map(async (sink) => sink(record, ports)));
+  return results.flatMap((one) =>
+    one.status === 'fulfilled' ? (one.value ?? []) : `a sink failed: ${one.reason}`,
+  );
+}
+
+/** Builds a tick's record from its reports. A clock that moves backwards counts as zero. */
+export function recordTick(clock: Ports['clock'], onConfig: TickObserver['onConfig'] = () => undefined) {
+  const started = clock();
+  const phases = { read: 0, decide: 0, apply: 0 };
+  const facts: Partial<TickRecord> = {};
+  let last = started;
+  let store: OpenedStore | undefined;
+  const observer: TickObserver = {
+    onConfig,
+    onFacts: (more) => Object.assign(facts, more),
+    onStore: (opened) => {
+      store = opened;
+    },
+    onPhaseEnd: (phase) => {
+      const now = clock();
+      phases[phase] += Math.max(0, now - last);
+      last = now;
+    },
+  };
+  const finish = (exitCode: number): TickRecord => {
+    const durations = { ...phases, total: Math.max(0, clock() - started) };
+    return { ...facts, exitCode, durations, ...(store?.requests && { requests: store.requests() }) };
+  };
+  return { observer, finish };
+}
