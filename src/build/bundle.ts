@@ -24,6 +24,8 @@ const COMMON = {
   target: 'node22',
   // The licences are collected in THIRD-PARTY-NOTICES.txt.
   legalComments: 'none',
+  // zod shares its configuration with every other copy in the process, such as a library user's.
+  define: { 'globalThis.__zod_globalConfig': '{}' },
   metafile: true,
   logLevel: 'warning',
   // The ES module builds of these packages are smaller when bundled.

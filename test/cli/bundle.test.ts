@@ -5,8 +5,10 @@ import { delimiter, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeProblem } from '#cli/node-version.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
+import { policy } from '#test/support/given-tick.ts';
 import { preload } from '#test/support/preload.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 const CASES: readonly (readonly string[])[] = [
@@ -53,6 +55,15 @@ describe('the bundled file', () => {
   }, 120_000);
 
   afterAll(() => rm(folder, { recursive: true }));
+
+  test('the library ignores the zod configuration of its host program', async () => {
+    const cwd = await temporaryFolder({ 'a.json': JSON.stringify(policy('a', { suspend: 'yes' })) });
+    const script = `require('zod').config({ customError: () => 'a message of the host' });
+      const { createMinutehand, files } = require(process.argv[1]);
+      createMinutehand().validate(files(process.argv[2])).then(({ data }) => console.log(JSON.stringify(data)));`;
+    const { stdout } = spawnSync(process.execPath, ['-e', script, join(folder, 'index.cjs'), cwd]);
+    expect(String(stdout)).toContain('use true or false');
+  });
 
   test.each(CASES.map((argv) => ({ line: JSON.stringify(argv.join(' ')), argv })))(
     'says what the sources say: $line',

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
 import { decided } from './support/decided.ts';
 import { effort, PATIENCE } from './support/effort.ts';
 import { somePoisoned } from './support/poison.ts';
@@ -71,6 +72,11 @@ describe('one broken object of a SnapshotSchedule', () => {
     ];
     expect(words.filter((word) => !told.includes(word))).toEqual([]);
   });
+});
+
+test('parsing a deeply nested selector does not overflow the stack', () => {
+  const matchLabels = JSON.parse('['.repeat(50_000) + ']'.repeat(50_000));
+  expect(() => ScheduleSpec.safeParse({ policySelector: { matchLabels } })).not.toThrow();
 });
 
 /** Broken objects in each world. */

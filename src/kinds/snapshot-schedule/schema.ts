@@ -13,8 +13,8 @@ const Jitter = z.string('a string such as "30m"').check(z.maxLength(64));
 
 export const PolicyRef = z.object({ name: Name, namespace: z.optional(Text) });
 
-/** Validated separately as a Kubernetes label selector. */
-const Selector = z.record(z.string(), z.json());
+/** Validated separately as a Kubernetes label selector. A recursive schema would overflow the stack on deep values. */
+const Selector = z.record(z.string(), z.any());
 
 /** A negative deadline is rejected only at admission. */
 export const Timetable = z.object({
