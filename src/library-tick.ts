@@ -2,11 +2,8 @@ import type { StoreRef } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { MinutehandError, notice } from '#app/result.ts';
 import { recordTick, type Sink, type SinkPorts, sendToSinks } from '#app/sinks/sink.ts';
-import {
-  reconcileStore,
-  type ReconcileOptions as TickOptions,
-  type TickResult,
-} from '#app/tick/reconcile.ts';
+import { reconcileStore, type ReconcileOptions as TickOptions } from '#app/tick/reconcile.ts';
+import type { TickResult } from '#app/tick/report.ts';
 import { EXIT, EXIT_BY_ERROR, EXIT_BY_STATUS } from '#cli/exit-code.ts';
 
 export type ReconcileOptions = TickOptions & { readonly sinks?: readonly Sink[] | undefined };

@@ -47,7 +47,7 @@ function flush(stream: NodeJS.WriteStream): Promise<unknown> {
 function limitHeapGrowth(): void {
   const { setFlagsFromString } = process.getBuiltinModule('node:v8');
   setFlagsFromString('--semi-space-growth-factor=1');
-  setFlagsFromString('--heap-growing-percent=50');
+  setFlagsFromString('--heap-growing-percent=25');
 }
 
 async function readStdin(): Promise<Uint8Array> {

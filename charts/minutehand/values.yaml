@@ -21,6 +21,8 @@ config:
   budgets:
     maxCreates: 200
     maxDeletes: 500
+    # Leaves time to finish before the pod's deadline of 50s.
+    cleanupTime: 40s
 
 # Observed kinds that need write permissions for handed-over schedules, such as [cronJob].
 handover: []

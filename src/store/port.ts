@@ -56,6 +56,8 @@ export interface ListNarrowing {
   readonly optional?: boolean;
   /** A store may give up on a longer list and report it as `tooLarge`. */
   readonly atMost?: number;
+  /** Once this is true, a store may give up and report the list as unreadable. */
+  readonly isCancelled?: () => boolean;
   /** A store may omit objects with other names. */
   readonly name?: string;
   /**
@@ -172,6 +174,8 @@ export interface AcquiredLease {
   readonly recorded: Recorded;
   /** True once another process may hold the lease. The caller must stop writing. */
   readonly isLost: () => boolean;
+  /** Catches up on a renewal that a long computation has delayed. It fails only if another process took the lease. */
+  readonly renewIfDue: () => Promise<void>;
   /** Releases the lease and records the completion time, if given. Does nothing if the lease was lost. */
   readonly release: (completed: Instant | undefined) => Promise<Released>;
 }

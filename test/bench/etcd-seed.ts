@@ -14,7 +14,9 @@ const BATCH = 128;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 function etcdKey({ group, plural }: ResourceType, { metadata }: KubeObject): string {
-  return base64(`/registry/${group}/${plural}/${metadata.namespace}/${metadata.name}`);
+  return base64(
+    `/registry/${group === 'batch' ? '' : `${group}/`}${plural}/${metadata.namespace}/${metadata.name}`,
+  );
 }
 
 function fieldsOf(value: unknown): JsonObject {
@@ -50,7 +52,7 @@ async function transact({ folder }: ApiServer, operations: readonly object[]): P
   }
 }
 
-/** Writes custom resources straight to the test server's etcd, and waits until its watch cache has them. */
+/** Writes objects straight to the test server's etcd, and waits until its watch cache has them. */
 export async function seed(
   server: ApiServer,
   type: ResourceType,

@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto';
+import { type BackupFields, newBackup } from '#api/backups/backup.ts';
 import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
@@ -53,20 +55,24 @@ function pastRuns(
 }
 
 function backupOf({
-  apiVersion,
-  metadata: { ownerReferences: _owners, ...metadata },
+  metadata: { name, namespace = '', creationTimestamp = '' },
   spec,
 }: KubeObject): KubeObject {
-  const { backupClassName: _class, ...references } = spec as JsonObject;
-  const strategyRef = { apiGroup: JOB_DRIVER_GROUP, kind: 'JobBackupStrategy', name: 'dump' };
-  const artifact = { uri: `s3://backups/${metadata.namespace}/${metadata.name}`, sizeBytes: 1_000_000 };
-  return {
-    apiVersion,
-    kind: BACKUP.kind,
-    metadata,
-    spec: { ...references, strategyRef, takenAt: metadata.creationTimestamp ?? '' },
-    status: { phase: 'Ready', artifact },
-  };
+  const backup = newBackup({
+    ...(spec as Pick<BackupFields, 'applicationRef'>),
+    name,
+    namespace,
+    strategyRef: { apiGroup: JOB_DRIVER_GROUP, kind: 'JobBackupStrategy', name: 'dump' },
+    takenAt: instant(Date.parse(creationTimestamp) / 1000),
+    parameters: { bucket: 'backups' },
+    artifact: {
+      uri: `s3://backups/${namespace}/${name}`,
+      sizeBytes: 1_000_000,
+      checksum: `sha256:${hash('sha256', name)}`,
+    },
+    annotations: { 'minutehand.dev/owner-uid': crypto.randomUUID() },
+  });
+  return { ...backup, metadata: { ...backup.metadata, creationTimestamp } };
 }
 
 /** At size 1: 100 four-hourly Plans with 90 days of history. */

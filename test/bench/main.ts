@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
+import { cleanupSection } from './cleanup.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
 import { diffSection } from './diff.section.ts';
 import { historySections } from './history.section.ts';
@@ -44,6 +45,7 @@ const SECTIONS: readonly Section[] = [
   snapshotsSection,
   cronJobsSection(Math.ceil(500 * size)),
   ...historySections({ size, rounds, namespaces }),
+  cleanupSection({ size, rounds, namespaces }),
   jobsSection,
   startUpSection,
   inClusterSection,

@@ -74,6 +74,7 @@ async function idle(
   const downloads: number[] = [];
   const bare: number[] = [];
   const ticks: number[] = [];
+  const unswept: number[] = [];
   let peak = 0;
   let swept = 0;
   const from = instant(world.slot - HOUR / 2);
@@ -91,6 +92,9 @@ async function idle(
     swept += sweptAt(world, now);
   }
   const traffic = trafficOf(await sent.next(), DEFRAG);
+  const minutes = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
+  for (const now of minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS))
+    unswept.push((await tick(kubeconfig, now)).milliseconds);
   const scenario = `${world.schedules} schedules, ${world.schedules * world.runsEach} runs over, nothing due`;
   const items = world.schedules;
   const note = `peak ${peak.toFixed(0)} MB, ${traffic.lists / RUNS} lists a tick, ${swept / RUNS} of ${world.namespaces} namespaces swept`;
@@ -98,6 +102,7 @@ async function idle(
     { scenario, subject: 'kubectl get --raw of the schedules', runs: downloads, items },
     { scenario, subject: 'the pages of a tick read and parsed, and nothing else', runs: bare, items },
     { scenario, subject: 'tick', runs: ticks, items, note },
+    { scenario, subject: 'tick without sweeps', runs: unswept, items },
   ];
 }
 

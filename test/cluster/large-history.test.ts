@@ -71,6 +71,20 @@ describeOnServer('a history above the size limit', () => {
     for (const account of [writer, reader]) expect(await expectFullDecision(account)).toEqual([]);
   });
 
+  test.each([
+    ['explain', 'plan/app-2'],
+    ['get', 'backups --plan app-2'],
+    ['run', `restorejob --dry-run=server --despite-running --backup app-2-${SLOT / 60 - 240}`],
+  ])('%s %s lists backup objects only in its namespace', async (command, words) => {
+    const { kubeconfig } = await sharedServer();
+    const { document, requests } = await run(command, kubeconfig, NOW, ...words.split(' '), '-n', NAMESPACE);
+    expect(JSON.stringify(document)).toContain(`app-2-${SLOT / 60 - 240}`);
+    const lists = requests.filter(({ objectRef }) =>
+      /^(backups|backupjobs|jobs)$/.test(objectRef?.resource ?? ''),
+    );
+    expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace))).toEqual(new Set([NAMESPACE]));
+  });
+
   test('gives the same decision if the CRD has no selectable fields', async () => {
     const server = await sharedServer();
     const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/backupjobs.${BACKUP_JOB.group}`;

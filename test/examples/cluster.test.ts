@@ -22,7 +22,7 @@ const WANTED = {
   failedJobsHistoryLimit: 3,
   jobTemplate: {
     spec: {
-      activeDeadlineSeconds: 50,
+      activeDeadlineSeconds: 110,
       backoffLimit: 0,
       podFailurePolicy: {
         rules: [
@@ -37,6 +37,7 @@ const WANTED = {
           automountServiceAccountToken: true,
           enableServiceLinks: false,
           restartPolicy: 'Never',
+          activeDeadlineSeconds: 50,
           terminationGracePeriodSeconds: 3,
           securityContext: {
             runAsNonRoot: true,
@@ -83,8 +84,10 @@ describe('the CronJob of the tick', () => {
   });
 
   test('is over before the next one is due', () => {
-    const { activeDeadlineSeconds, template } = WANTED.jobTemplate.spec;
-    expect(activeDeadlineSeconds + template.spec.terminationGracePeriodSeconds).toBeLessThan(60);
+    const { template } = WANTED.jobTemplate.spec;
+    expect(template.spec.activeDeadlineSeconds + template.spec.terminationGracePeriodSeconds).toBeLessThan(
+      60,
+    );
   });
 
   test('is valid, with nothing to remark, and so is the Job for hand use', async () => {

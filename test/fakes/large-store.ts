@@ -1,5 +1,5 @@
+import { TOO_LARGE } from '#core/model/observed.ts';
 import { hasFieldValue } from '#core/object/field-value.ts';
-import { TOO_LARGE } from '#store/cluster/read/list-pages.ts';
 import type { Store } from '#store/port.ts';
 
 /** A store in which every list exceeds the size limit, and which omits everything that it may. */

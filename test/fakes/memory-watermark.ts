@@ -24,6 +24,9 @@ function tenureIn(place: Place, holder: string): AcquiredLease {
   return {
     recorded: recordedIn(place),
     isLost: () => place.holder !== holder || place.now - place.renewed >= LIFETIME_MS,
+    renewIfDue: async () => {
+      if (place.holder === holder) place.renewed = place.now;
+    },
     release: async (completed) => {
       if (place.holder !== holder)
         return { ok: false, message: `it was taken over by ${holderText(place.holder ?? 'nobody')}` };

@@ -94,6 +94,18 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
       expect(await second.release(undefined)).toEqual({ ok: true });
     });
 
+    test.each([false, true])(
+      'survives a pause of its holder unless it was taken over: %s',
+      async (isTaken) => {
+        const first = await take(ONE);
+        world.killAll();
+        await world.pass(2 * LIFETIME);
+        if (isTaken) await take(TWO);
+        await first.renewIfDue();
+        expect(first.isLost()).toBe(isTaken);
+      },
+    );
+
     test('is found by its holder where only the response was lost', async () => {
       await take(ONE);
       expect((await world.open(ONE).take()).state).toBe('taken');

@@ -20,6 +20,8 @@ defaults:
 budgets:
   maxCreates: 200
   maxDeletes: 500
+  # Leaves time to finish before the pod's deadline of 50s.
+  cleanupTime: 40s
 retries:
   budget: 20s
   timeout: 10s

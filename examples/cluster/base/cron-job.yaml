@@ -15,8 +15,8 @@ spec:
   failedJobsHistoryLimit: 3
   jobTemplate:
     spec:
-      # Including the three-second grace period, a hung tick ends before the next one is due.
-      activeDeadlineSeconds: 50
+      # Ends a Job whose pod never reaches a node. This deadline deletes the pod.
+      activeDeadlineSeconds: 110
       # The next tick serves as the retry.
       backoffLimit: 0
       podFailurePolicy:
@@ -41,6 +41,8 @@ spec:
           automountServiceAccountToken: true
           enableServiceLinks: false
           restartPolicy: Never
+          # A hung tick ends before the next one is due. The kubelet keeps the pod and its log.
+          activeDeadlineSeconds: 50
           terminationGracePeriodSeconds: 3
           securityContext:
             runAsNonRoot: true

@@ -13,6 +13,7 @@ defaults:
 budgets:
   maxCreates: 50
   maxDeletes: 100
+  cleanupTime: 40s
 retries:
   budget: 20s
   timeout: 10s

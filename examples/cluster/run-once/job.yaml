@@ -8,7 +8,7 @@ metadata:
 spec:
   # Long enough to read the log.
   ttlSecondsAfterFinished: 3600
-  activeDeadlineSeconds: 50
+  activeDeadlineSeconds: 110
   backoffLimit: 0
   podFailurePolicy:
     rules:
@@ -30,6 +30,8 @@ spec:
       automountServiceAccountToken: true
       enableServiceLinks: false
       restartPolicy: Never
+      # A hung tick ends before the next one is due. The kubelet keeps the pod and its log.
+      activeDeadlineSeconds: 50
       terminationGracePeriodSeconds: 3
       securityContext:
         runAsNonRoot: true

@@ -14,6 +14,8 @@ interface NamespaceBackups {
   readonly byPlan: ReadonlyMap<string | undefined, readonly KubeObject[]>;
   /** The number of Backups that refer to each artifact. */
   readonly uriUses: ReadonlyMap<string | undefined, number>;
+  /** The uids of the Backups' owners. */
+  readonly owners: ReadonlySet<string>;
 }
 
 /** Keyed by one tick's list, so that the Plans of a namespace share one pass over it. */
@@ -33,7 +35,10 @@ export function backupsIn(referents: Referents, namespace = ''): NamespaceBackup
       const uri = textMember(backupStatus(object).artifact, 'uri');
       uriUses.set(uri, (uriUses.get(uri) ?? 0) + 1);
     }
-    indexes.set(listed.objects, { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses });
+    const owners = new Set(
+      listed.objects.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? []),
+    );
+    indexes.set(listed.objects, { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses, owners });
   }
   return indexes.get(listed.objects);
 }

@@ -25,6 +25,8 @@ export interface Progress<Owner = ScheduleChanges | RetentionChanges> {
   readonly protectedRuns: Map<string, RunProtection>;
   /** Checked before every write. */
   readonly stopReason: () => string | undefined;
+  /** Checked before every write that can wait for a later tick. */
+  readonly cleanupStop: () => string | undefined;
 }
 
 export function recordChange(

@@ -1,5 +1,5 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
-import type { ScheduleChanges } from '#core/change/change-set.ts';
+import type { OrderChanges, ScheduleChanges } from '#core/change/change-set.ts';
 import { stillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
@@ -26,6 +26,8 @@ import { markAdmitted, refundUnused } from './reuse-budget.ts';
 export interface ApplyOptions {
   /** Checked between writes. Writes in flight are completed. */
   readonly isStopped?: () => boolean;
+  /** Once true, history limits and retention are left to a later tick. That is not a failure. */
+  readonly isOutOfTime?: () => boolean;
   readonly onSchedule?: (done: number, total: number) => void;
   /** Gives the budget of rejected writes to deferred ones. Leave it off to apply nothing but the change set. */
   readonly reuseBudget?: boolean;
@@ -33,6 +35,7 @@ export interface ApplyOptions {
 
 const SHORT_TTL_SECONDS = 3600;
 const STOPPED = 'stopped before this change';
+const OUT_OF_TIME = 'left to a later tick, because the time for cleanup is used up';
 
 /**
  * Applies a change set. One schedule's writes are sequential; schedules run concurrently if the store allows
@@ -50,6 +53,8 @@ export async function applyChangeSet(
     if (options.isStopped?.() === true) halt.reason ??= STOPPED;
     return halt.reason;
   };
+  const cleanupStop = (): string | undefined =>
+    stopReason() ?? (options.isOutOfTime?.() ? OUT_OF_TIME : undefined);
   const protectedRuns: Progress['protectedRuns'] = new Map();
   const progressOf = <Owner>(schedule: Owner, found = diagnostics): Progress<Owner> => ({
     store,
@@ -59,6 +64,7 @@ export async function applyChangeSet(
     diagnostics: found,
     halt,
     stopReason,
+    cleanupStop,
     protectedRuns,
   });
   const { changeSet } = reconciliation;
@@ -85,18 +91,30 @@ export async function applyChangeSet(
   }
   await applyDeferredDeletes(context, schedules, retention);
   const works: AppliedOrder[] = [];
-  for (const order of orders) {
-    const driven = reconciliation.works.get(keyId(order.key));
-    if (driven === undefined) continue;
-    works.push(await applyOrder(progressOf(order), driven));
+  const applyOne = async (progress: Progress<OrderChanges>): Promise<void> => {
+    const driven = reconciliation.works.get(keyId(progress.schedule.key));
+    if (driven !== undefined) works.push(await applyOrder(progress, driven));
     reportProgress();
-  }
+  };
+  const { first = [], claiming = [], cleanup = [] } = Object.groupBy(orders, roundOf);
+  for (const order of [...first, ...claiming]) await applyOne(progressOf(order));
+  await inLanes(cleanup, store.writesAtOnce, (order) =>
+    applyOne({ ...progressOf(order), stopReason: cleanupStop }),
+  );
+  works.sort((a, b) => compareKeys(a.work.key, b.work.key));
   const partial = [...schedules, ...retention, ...works].some(({ applied }) =>
     applied.some(
-      ({ change, state }) => change.verb !== 'event' && (state === 'failed' || state === 'skipped'),
+      ({ change, state, message }) =>
+        change.verb !== 'event' && message !== OUT_OF_TIME && (state === 'failed' || state === 'skipped'),
     ),
   );
   return { schedules, retention, works, diagnostics, partial };
+}
+
+/** A restore's claim changes its Backup's version. It follows the Backup's own writes, and wins over its deletion. */
+function roundOf({ state, key, changes }: OrderChanges): 'first' | 'claiming' | 'cleanup' {
+  if (state === 'deleting') return 'cleanup';
+  return changes.some((one) => one.verb === 'annotate' && one.key.kind !== key.kind) ? 'claiming' : 'first';
 }
 
 /** The state shared by all writes of one change set. */
@@ -211,7 +229,8 @@ async function* applySchedule(progress: Progress, schedule: ScheduleChanges): As
   for (const change of schedule.changes)
     if (change.verb === 'annotate') await applyAnnotate(progress, change);
   const settlement = reconciliation.settleWith(schedule, { ...firing, removals });
-  for (const change of settlement?.events ?? []) await applyEvent(progress, change);
+  for (const change of settlement?.events ?? [])
+    if (reconciliation.isNewEvent?.(change) !== false) await applyEvent(progress, change);
   const verdict = settlement?.verdict ?? schedule.verdict;
   return creates.some(({ state }) => state === 'skipped') && progress.halt.reason !== undefined
     ? { ...verdict, code: 'deferred', detail: progress.halt.reason }
@@ -242,7 +261,9 @@ function whyKept({ slot }: DeleteChange, protection: RunProtection | undefined):
 async function applyRemovals(progress: Progress): Promise<readonly DeleteOutcome[]> {
   const outcomes: DeleteOutcome[] = [];
   for (const change of deletesOf(progress.schedule, false)) {
-    const why = whyKept(change, progress.protectedRuns.get(change.owner ?? progress.schedule.uid));
+    const why =
+      whyKept(change, progress.protectedRuns.get(change.owner ?? progress.schedule.uid)) ??
+      progress.cleanupStop();
     outcomes.push(why === undefined ? await applyDelete(progress, change) : keep(progress, change, why));
   }
   return outcomes;

@@ -144,6 +144,10 @@ function sectionFields() {
       maxCreates: count('Maximum runs to create per tick'),
       maxCreatesPerLane: count('Maximum runs to create per tick for one repository, cluster or BackupClass'),
       maxDeletes: count('Maximum runs to delete per tick'),
+      cleanupTime: duration(
+        'Time into a tick at which sweeps, history limits and retention stop (default: none)',
+        readWait(1),
+      ),
     },
     retries: {
       budget: duration('Total time per tick for retries (default: 20s)', readWait(0)),

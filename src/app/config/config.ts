@@ -40,6 +40,7 @@ export interface Config {
   readonly maxCreates?: number | undefined;
   readonly maxCreatesPerLane?: number | undefined;
   readonly maxDeletes?: number | undefined;
+  readonly cleanupTimeMs?: number | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly requestTimeoutMs?: number | undefined;
   readonly repository?: Optional<Record<'entries' | 'urls' | 'revisions', readonly string[]>> | undefined;
@@ -121,7 +122,7 @@ function configOf(
   value: JsonObject,
   { namespaces, selector, lease, ...file }: File,
 ): Config {
-  const { defaults = {}, budgets = {}, retries = {} } = file;
+  const { defaults = {}, budgets: { cleanupTime, ...budgets } = {}, retries = {} } = file;
   return {
     modes: modesOf(registry, value),
     retention: retentionOf(registry, value),
@@ -136,6 +137,7 @@ function configOf(
     graceSeconds: secondsOf(defaults.grace),
     dst: defaults.dst,
     ...budgets,
+    cleanupTimeMs: millisecondsOf(cleanupTime),
     retryBudgetMs: millisecondsOf(retries.budget),
     requestTimeoutMs: millisecondsOf(retries.timeout),
     telemetry: file.telemetry,

@@ -2,17 +2,16 @@ import { recoveryAdvice } from '#api/backups/backup-status.ts';
 import { BACKUP, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
+import { dnsSubdomainProblem } from '#api/metadata.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { preferContextNamespace } from '#app/query/context-namespace.ts';
 import { ambiguousName } from '#app/query/object-ref.ts';
 import { didYouMean, MinutehandError } from '#app/result.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
+import type { ListNarrowing } from '#store/port.ts';
 
-export function findReadyBackup(
-  points: readonly RestorePoint[],
-  name: string,
-  session: Session,
-): RestorePoint {
+function selectReadyBackup(points: readonly RestorePoint[], name: string, session: Session): RestorePoint {
   const { namespace } = session.options;
   const inScope = points.filter(({ key }) => namespace === undefined || key.namespace === namespace);
   const matches = preferContextNamespace(
@@ -39,8 +38,33 @@ export function findReadyBackup(
   );
 }
 
-export async function readRestorePoints(store: OpenedStore): Promise<readonly RestorePoint[]> {
-  const listing = await store.list(BACKUP);
+/** Reads by name. Only a miss reads more, to suggest another name or namespace. */
+export async function findReadyBackup(session: Session, name: string): Promise<RestorePoint> {
+  const {
+    store,
+    options: { namespace },
+  } = session;
+  const bounds = namespace === undefined ? {} : { namespaces: [namespace] };
+  let points = dnsSubdomainProblem(name) ? [] : await readRestorePoints(store, { ...bounds, name });
+  if (!points.some(({ key }) => key.name === name))
+    points = await readRestorePoints(store, {
+      records: 'none',
+      reduce: (page) => {
+        const near = nearestName(
+          name,
+          page.map(({ metadata }) => metadata.name),
+        );
+        return page.filter(({ metadata }) => metadata.name === name || metadata.name === near);
+      },
+    });
+  return selectReadyBackup(points, name, session);
+}
+
+async function readRestorePoints(
+  store: OpenedStore,
+  narrowing: ListNarrowing,
+): Promise<readonly RestorePoint[]> {
+  const listing = await store.list(BACKUP, narrowing);
   if (listing.state === 'read') return listing.objects.map(({ object }) => restorePointOf(object));
   const reason = listing.state === 'unreadable' ? `: ${listing.reason}` : '';
   throw new MinutehandError('Unavailable', `backups could not be read${reason}`);

@@ -10,6 +10,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
+import type { ListNarrowing } from '#store/port.ts';
 
 function sourceOf(restore: KubeObject, points: readonly RestorePoint[]): RestorePoint | undefined {
   const name = backupNameOf(restore);
@@ -41,6 +42,8 @@ interface Operation {
   readonly does: readonly [string, string];
 }
 
+const SUCCEEDED = { path: ['status', 'phase'], value: 'Succeeded' } as const;
+
 const RESTORES: Operation = {
   type: RESTORE_JOB,
   worksOn: restoreTargetOf,
@@ -71,8 +74,9 @@ async function objectsOf(
   store: OpenedStore,
   type: ResourceType,
   obstacles: Obstacle[],
+  narrowing: ListNarrowing,
 ): Promise<readonly KubeObject[]> {
-  const listing = await store.list(type);
+  const listing = await store.list(type, narrowing);
   if (listing.state === 'unreadable')
     obstacles.push({ state: 'unreadable', what: `${type.plural} could not be read: ${listing.reason}` });
   return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
@@ -80,26 +84,33 @@ async function objectsOf(
 
 /**
  * Throws if an unfinished order conflicts with `wanted`, or if that cannot be determined.
- * @param known the restore points, if they have been read
+ * @param known the Backup of `wanted`, if it is a restore
  */
 export async function assertNoConflictingOrder(
   store: OpenedStore,
   wanted: KubeObject,
-  known?: readonly RestorePoint[],
+  known: readonly RestorePoint[] = [],
 ): Promise<void> {
   const found = CONFLICTS.find(({ of: { type } }) => isOfType(wanted, type));
   if (found === undefined) return;
   const obstacles: Obstacle[] = [];
+  const namespaces = [wanted.metadata.namespace ?? ''];
   const candidates: Unfinished[] = [];
   for (const work of found.rivals) {
-    const all = await objectsOf(store, work.type, obstacles);
+    const all = await objectsOf(store, work.type, obstacles, {
+      namespaces,
+      without: SUCCEEDED,
+      reduce: (page) => page.filter(isOpenOrder),
+    });
     const objects = all.filter(
       (object) => object.metadata.namespace === wanted.metadata.namespace && isOpenOrder(object),
     );
     if (objects.length > 0) candidates.push({ work, objects });
   }
-  const isKnown = known !== undefined || candidates.length === 0;
-  const points = isKnown ? (known ?? []) : (await objectsOf(store, BACKUP, obstacles)).map(restorePointOf);
+  const used = new Set(candidates.flatMap(({ objects }) => objects.map(backupNameOf)).filter(Boolean));
+  const reduce: ListNarrowing['reduce'] = (page) => page.filter(({ metadata }) => used.has(metadata.name));
+  const backups = used.size === 0 ? [] : await objectsOf(store, BACKUP, obstacles, { namespaces, reduce });
+  const points = [...known, ...backups.map(restorePointOf)];
   const application = found.of.worksOn(wanted, points);
   if (application === undefined) return;
   for (const { work, objects } of candidates) {

@@ -18,7 +18,7 @@ import { shortened } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { findReadyBackup, readRestorePoints } from './find-backup.ts';
+import { findReadyBackup } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
 import { checkTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
@@ -92,8 +92,7 @@ export async function restore(
   const diagnostics = loaded.input.diagnostics.filter(isError);
   return withSession(loaded, async (session): Promise<RestoreResult> => {
     const { store, now } = session;
-    const points = await readRestorePoints(store);
-    const backup = findReadyBackup(points, backupName, session);
+    const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);
     if (backup.verification?.result === 'Failed')
       session.notices.push(
@@ -101,7 +100,7 @@ export async function restore(
       );
     const job = restoreJob(backup, await checkTarget(session, backup, target), options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
-    if (!options.despiteRunning) await assertNoConflictingOrder(store, job, points);
+    if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);
     const written = options.dryRun === 'client' ? undefined : await store.create(RESTORE_JOB, job);
     if (written?.ok === false) {
       const { kind, message } = written.failure;
@@ -111,7 +110,7 @@ export async function restore(
         `the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`,
       );
     }
-    return { status: 'complete', diagnostics, target: restoreTargetOf(job, points), document: () => job };
+    return { status: 'complete', diagnostics, target: restoreTargetOf(job, [backup]), document: () => job };
   }).catch((error: unknown) => {
     // A broken manifest may be the reason why the Backup or the target was not found.
     if (error instanceof MinutehandError && !error.diagnostics.some(isError))

@@ -11,7 +11,7 @@ import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { findReadyBackup, readRestorePoints } from './find-backup.ts';
+import { findReadyBackup } from './find-backup.ts';
 
 export type VerifyOptions = WriteOptions &
   Optional<{
@@ -108,7 +108,7 @@ export async function verifyBackup(
   if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
     throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
   return withSession(await load(ports, ref, options), async (session): Promise<VerifyResult> => {
-    const found = findReadyBackup(await readRestorePoints(session.store), name, session);
+    const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
     await assertCheckIsKnown(session, found);

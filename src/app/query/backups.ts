@@ -10,13 +10,14 @@ import { orphanWarning } from '#api/backups/retention.ts';
 import type { StoreRef } from '#app/load/session.ts';
 import { load, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
+import type { Ports } from '#app/ports.ts';
 import type { Notice, UseCaseResult } from '#app/result.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
-import { typeId } from '#core/model/observed.ts';
+import { type Listing, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { labelValue } from '#core/object/label-value.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ApplicationRef } from './application-ref.ts';
 import { parseApplicationRef } from './application-ref.ts';
@@ -64,6 +65,23 @@ function isWanted(candidate: Candidate, filter: BackupFilter): boolean {
   );
 }
 
+function candidateOf(object: KubeObject): Candidate {
+  return { point: restorePointOf(object), labels: object.metadata.labels ?? {} };
+}
+
+/** Also keeps one Backup of every other Plan and application, to suggest a name. */
+function pageFilter(filter: BackupFilter): (page: readonly KubeObject[]) => readonly KubeObject[] {
+  return (page) => {
+    const groups = Map.groupBy(
+      page.map(candidateOf),
+      ({ point }) => `${point.plan} ${point.application.name}`,
+    );
+    return [...groups.values()]
+      .flatMap((group) => group.filter((one, index) => index === 0 || isWanted(one, filter)))
+      .map(({ point }) => point.object);
+  };
+}
+
 function noBackupMessage(what: string, wanted: string, known: readonly string[]): string {
   return `no Backup ${what} ${wanted}${didYouMean(wanted, known)}`;
 }
@@ -99,11 +117,8 @@ function applicationsOf(candidates: readonly Candidate[], { group }: Application
 }
 
 /** Ticks do not see these Backups if there are many and their namespace has no Plan left. */
-async function orphanNotices(
-  store: OpenedStore,
-  backups: readonly RestorePoint[],
-): Promise<readonly Notice[]> {
-  const { find } = referentsOf(new Map([[typeId(PLAN), await store.list(PLAN)]]));
+function orphanNotices(plans: Listing, backups: readonly RestorePoint[]): readonly Notice[] {
+  const { find } = referentsOf(new Map([[typeId(PLAN), plans]]));
   const orphans = backups.filter(
     ({ key, plan }) => plan && find(PLAN, key.namespace, plan).state === 'missing',
   );
@@ -133,19 +148,17 @@ export async function listBackups(
 ): Promise<BackupsResult> {
   const { namespace, plan } = options;
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
+  const bounds = ref.kind === 'cluster' && namespace !== undefined ? { namespaces: [namespace] } : {};
   return withSession(
     await load(ports, ref, options),
     async ({ store, input, now, origin }): Promise<BackupsResult> => {
-      const listing = await store.list(BACKUP);
+      const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
       const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);
       if (listing.state !== 'read') {
         const reason = listing.state === 'absent' ? 'the Backup CRD is not installed' : listing.reason;
         throw new MinutehandError('Unavailable', `backups could not be read: ${reason}`, diagnostics);
       }
-      const candidates = listing.objects.map(({ object }) => ({
-        point: restorePointOf(object),
-        labels: object.metadata.labels ?? {},
-      }));
+      const candidates = listing.objects.map(({ object }) => candidateOf(object));
       const backups = candidates
         .filter((candidate) => isWanted(candidate, filter))
         .map(({ point }) => point)
@@ -157,7 +170,7 @@ export async function listBackups(
         // An unreadable Backup may be the one that the filter asks for.
         notices: [
           ...(hasGaps ? [] : unmatchedFilters(candidates, filter).map((message) => notice(message))),
-          ...(origin === 'cluster' ? await orphanNotices(store, backups) : []),
+          ...(origin === 'cluster' ? orphanNotices(await store.list(PLAN, bounds), backups) : []),
         ],
         backups,
         now,

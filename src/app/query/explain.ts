@@ -41,6 +41,7 @@ import { isFinished } from '#core/run/phase.ts';
 import { fieldOf } from '#core/text/field-of.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { scopedToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
 import { findSchedule, forecastsFor, listedObjects } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
@@ -88,6 +89,7 @@ export async function explainObject(
       (evaluation) =>
         order === undefined ? explainSchedule(evaluation, ref) : explainOrder(evaluation, ref),
       forecastsFor(loaded, ref),
+      (session) => scopedToBackupObject(session, ref),
     );
   });
 }

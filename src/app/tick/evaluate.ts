@@ -46,9 +46,10 @@ export function withEvaluation<R extends UseCaseResult>(
   loaded: Loaded,
   use: (evaluation: Evaluation) => R | Promise<R>,
   options: EvaluateOptions = {},
+  scope = async (session: Session): Promise<Session> => session,
 ): Promise<R> {
   return withSession(loaded, async (session) => {
-    const evaluation = await evaluate(session, options);
+    const evaluation = await evaluate(await scope(session), options);
     noteEmptySelection(evaluation);
     return { failedReads: evaluation.failedReads, ...(await use(evaluation)) };
   });

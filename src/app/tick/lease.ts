@@ -10,11 +10,9 @@ import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AcquiredLease, Holder, Watermark } from '#store/port.ts';
 
-export interface HeldLease {
+export interface HeldLease extends Pick<AcquiredLease, 'isLost' | 'renewIfDue'> {
   /** Undefined if earlier ticks are unknown, or if this tick covers only some schedules. */
   readonly lag: Lag | undefined;
-  /** Whether to stop before the next write. */
-  readonly isStopped: () => boolean;
 }
 
 interface LeaseRequest {
@@ -74,11 +72,10 @@ function readLag(
 export async function withLease<R extends UseCaseResult & { readonly outcome: TickOutcome }>(
   session: Session,
   { lease, shard, coversAll }: LeaseRequest,
-  use: (held: HeldLease) => Promise<R>,
+  use: (held?: HeldLease) => Promise<R>,
 ): Promise<R> {
   const { store, ports, now, notices } = session;
-  if (lease === undefined || store.watermark === undefined)
-    return use({ lag: undefined, isStopped: ports.isStopped });
+  if (lease === undefined || store.watermark === undefined) return use();
   const name = leaseName(lease, shard);
   const watermark = store.watermark({ ...name, holder: await ports.holder() });
   const held = await acquire(watermark, name);
@@ -92,12 +89,10 @@ export async function withLease<R extends UseCaseResult & { readonly outcome: Ti
     return released.ok;
   };
   const lag = coversAll ? readLag(held, watermark, session) : undefined;
-  const result = await use({ lag, isStopped: () => ports.isStopped() || held.isLost() }).catch(
-    async (error: unknown) => {
-      await release(false);
-      throw error;
-    },
-  );
+  const result = await use({ ...held, lag }).catch(async (error: unknown) => {
+    await release(false);
+    throw error;
+  });
   const isReleased = await release(coversAll && result.outcome.isWhole);
   return isReleased || result.status === 'failed' ? result : { ...result, status: 'partial' };
 }

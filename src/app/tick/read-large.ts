@@ -18,7 +18,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { NeededRuns } from '#core/read-plan/needed-runs.ts';
+import { homesOf, type NeededRuns } from '#core/read-plan/needed-runs.ts';
 import { collected, namespaceOf, type WantedList, withWanted } from '#core/read-plan/reading.ts';
 import {
   needsScan,
@@ -145,6 +145,7 @@ interface RunRead {
   readonly input: ReconcileInput;
   readonly kind: ScheduleKind;
   readonly list: WantedList;
+  readonly swept: ReadonlySet<string>;
 }
 
 /** Lists the namespaces of these schedules and keeps the runs that they need. */
@@ -173,14 +174,19 @@ async function withRecentRuns(
   before: Observed,
   schedules: readonly KubeObject[],
 ): Promise<Observed> {
-  const { store, input, kind } = read;
+  const { store, input, kind, swept } = read;
   const entries = trialEntries({ ...input, observed: before }, kind, schedules);
   if (kind.completed === undefined) return withScan(read, before, entries);
   const isListed = leftOutOf(listingOf(before, kind.run)) !== undefined;
-  const unfinished = isListed ? before : await withScan(read, before, entries, kind.completed.field);
-  const groups = Map.groupBy(trialEntries({ ...input, observed: unfinished }, kind, schedules), namespaceOf);
+  const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
+  const unfinished = isListed ? before : await withScan(read, before, unswept, kind.completed.field);
+  const groups = Map.groupBy(
+    unfinished === before ? entries : trialEntries({ ...input, observed: unfinished }, kind, schedules),
+    namespaceOf,
+  );
   const { clear = [], doubtful = [] } = Object.groupBy(groups.values(), (group) =>
-    outpacesSweep(group, input.settings) || group.some((entry) => needsScan(entry, input.now))
+    outpacesSweep(group, input.settings) ||
+    group.some((entry) => swept.has(namespaceOf(entry)) || needsScan(entry, input.now))
       ? 'doubtful'
       : 'clear',
   );
@@ -201,13 +207,24 @@ export async function withLargeList(
   needed: NeededRuns & { readonly sweeps: Sweeps },
 ): Promise<Observed> {
   const { type } = list;
-  const observed = await withSwept(store, input.observed, list, needed.sweeps);
   const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
-  if (kind === undefined) return observed;
-  const schedules = (needed.schedules.get(kind) ?? []).filter(({ metadata }) =>
-    isDeferred(listingOf(observed, type), metadata.namespace ?? ''),
+  // Only a retention policy needs every run. Other sweeps are scans.
+  const observed = await withSwept(
+    store,
+    input.observed,
+    list,
+    kind?.retention ? needed.sweeps : () => false,
   );
-  return withPart(await withRecentRuns({ store, input, kind, list }, observed, schedules), type, {
+  if (kind === undefined) return observed;
+  const isUnread = ({ metadata }: KubeObject): boolean =>
+    isDeferred(listingOf(observed, type), metadata.namespace ?? '');
+  const swept = new Set([...homesOf(kind, observed)].filter(needed.sweeps));
+  const listing = listingOf(observed, kind.resource);
+  const inSweep = (listing.state === 'read' ? listing.objects : [])
+    .map(({ object }) => object)
+    .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
+  const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);
+  return withPart(await withRecentRuns({ store, input, kind, list, swept }, observed, schedules), type, {
     schedules,
   });
 }

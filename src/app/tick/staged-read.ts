@@ -4,12 +4,11 @@ import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
 import { neededRuns } from '#core/read-plan/needed-runs.ts';
 import {
   canLookUp,
-  eventNamespaces,
   firstTypes,
   type Readers,
   referredTypes,
@@ -18,7 +17,6 @@ import {
   withWanted,
   workloadLookups,
 } from '#core/read-plan/reading.ts';
-import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { inLanes } from '#store/in-lanes.ts';
 import type { Listing, ListNarrowing, Store } from '#store/port.ts';
 import {
@@ -31,7 +29,7 @@ import {
 } from './read-large.ts';
 
 /** Up to this many objects, listing a type costs less than selecting from it. */
-const SMALL: ListNarrowing = { atMost: 1000 };
+const SMALL = { atMost: 1000 };
 
 function isTooLarge(listing: Listing): boolean {
   return listing.state === 'unreadable' && listing.tooLarge === true;
@@ -100,7 +98,11 @@ export async function observeNeeded(
   sweeps: Sweeps,
 ): Promise<Required<Pick<ReconcileInput, 'observed' | 'quiet'>>> {
   let observed = withoutLater(input.observed, input);
-  const needed = { ...neededRuns({ ...input, observed }), sweeps };
+  // With this many schedules, trying to sweep in the first pass would only waste pages.
+  const isLarge = [...observed.values()].some(
+    (one) => one.state === 'read' && one.objects.length > SMALL.atMost,
+  );
+  const needed = { ...neededRuns({ ...input, observed }, isLarge ? sweeps : undefined), sweeps };
   for (const ofOrders of [true, false]) {
     const wanted = wantedLists(observed, input, needed).filter(({ isOfOrders }) => isOfOrders === ofOrders);
     const read = await Promise.all(
@@ -117,18 +119,6 @@ export async function observeNeeded(
   }
   const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
   return { observed: await withLookups(store, observed, lookups), quiet: needed.quiet };
-}
-
-/** Read stage 3: existing events, to avoid duplicates. Returns undefined if the tick emits none. */
-export async function observeEvents(
-  store: Store,
-  observed: Observed,
-  reconciliation: Reconciliation,
-): Promise<Observed | undefined> {
-  const namespaces = eventNamespaces(reconciliation);
-  if (namespaces.size === 0) return undefined;
-  const listing = await store.list(EVENT, { namespaces: [...namespaces].sort() });
-  return new Map([...observed, [typeId(EVENT), listing]]);
 }
 
 /** Drops pod templates, and shares the fields that consecutive runs have in common. */

@@ -15,16 +15,22 @@ import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import { eventNamespaces } from '#core/read-plan/reading.ts';
 import { isSwept } from '#core/read-plan/sweep.ts';
 import { withForecastEntries } from '#core/reconcile/forecast-entries.ts';
-import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
+import {
+  type ReconcileInput,
+  type Reconciliation,
+  reconcile,
+  withoutKnownEvents,
+} from '#core/reconcile/reconcile.ts';
 import { isOfShard, type Shard, servesOrder } from '#core/reconcile/shard.ts';
 import type { Phase } from '#core/telemetry/tick-record.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { readForDrivers } from './read-for-drivers.ts';
 import { observeForecastKinds, openForecastEntries, unreadForecastKinds } from './read-forecast-kinds.ts';
 import type { Sweeps } from './read-large.ts';
-import { observeEvents, observeFirst, observeForHealth, observeNeeded, observeTypes } from './staged-read.ts';
+import { observeFirst, observeForHealth, observeNeeded, observeTypes } from './staged-read.ts';
 
 /** A tick's decision and its input. */
 export interface Tick {
@@ -85,9 +91,12 @@ function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
   return observeTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
 }
 
-/** Reads the store and decides. */
-export async function decideTick(store: OpenedStore, request: TickRequest): Promise<Tick> {
-  const { settings, kinds, drivers, selection, now, reading, shard, onPhaseEnd } = request;
+type TickInput = ReconcileInput &
+  Omit<Tick, 'reconciliation' | 'diagnostics' | 'failedReads' | 'unreachable'>;
+
+/** Reads everything that the decision needs. */
+async function readInput(store: OpenedStore, request: TickRequest): Promise<TickInput> {
+  const { settings, kinds, drivers, selection, now, reading, shard } = request;
   const all = await observe(store, request);
   const first = selectSchedules(all, kinds, selection);
   const schedules = kinds.flatMap(({ resource }) => {
@@ -111,16 +120,28 @@ export async function decideTick(store: OpenedStore, request: TickRequest): Prom
       ? await observeNeeded(store, { ...base, observed: first }, sweepsOf(request))
       : { observed: first };
   const seen = { ...base, ...needed, referents: referentsOf(needed.observed) };
-  const { besides: found = [], ...forDrivers } = await readForDrivers(store, seen);
-  const input = { ...seen, ...forDrivers };
-  onPhaseEnd?.('read');
-  const decided = reconcile(input);
-  onPhaseEnd?.('decide');
-  const withEvents = reading === 'needed' ? await observeEvents(store, input.observed, decided) : undefined;
-  onPhaseEnd?.('read');
-  const observed = withEvents ?? input.observed;
-  const reconciliation = withEvents === undefined ? decided : reconcile({ ...input, observed });
-  onPhaseEnd?.('decide');
+  return {
+    ...seen,
+    besides: [],
+    ...(await readForDrivers(store, seen)),
+    leftOut: unselected(all, kinds, selection),
+  };
+}
+
+/** Reads the store and decides. */
+export async function decideTick(store: OpenedStore, request: TickRequest): Promise<Tick> {
+  const input = await readInput(store, request);
+  request.onPhaseEnd?.('read');
+  let reconciliation = reconcile(input);
+  request.onPhaseEnd?.('decide');
+  const namespaces = request.reading === 'needed' ? [...eventNamespaces(reconciliation)].sort() : [];
+  if (namespaces.length > 0)
+    reconciliation = withoutKnownEvents(
+      reconciliation,
+      await store.list(EVENT, { namespaces, records: 'none' }),
+    );
+  request.onPhaseEnd?.('read');
+  const { observed, besides, settings, kinds, drivers, isSelected, leftOut } = input;
   const diagnostics = store.diagnostics();
   const { changeSet } = reconciliation;
   const unreadable =
@@ -131,16 +152,16 @@ export async function decideTick(store: OpenedStore, request: TickRequest): Prom
   const unreachable = [...observed.values()].every(({ state }) => state === 'unreadable');
   const tick: Tick = {
     observed,
-    besides: found,
+    besides,
     settings,
     kinds,
     drivers,
     reconciliation,
-    isSelected: base.isSelected,
+    isSelected,
     diagnostics,
     failedReads,
     unreachable,
-    leftOut: unselected(all, kinds, selection),
+    leftOut,
   };
   return unreachable && observed.size > 0 ? tick : withForecasts(tick, store, request);
 }

@@ -1,6 +1,6 @@
 import type { PlanOptions } from '#app/tick/plan.ts';
 import { plan } from '#app/tick/plan.ts';
-import type { TickResult } from '#app/tick/reconcile.ts';
+import type { TickResult } from '#app/tick/report.ts';
 import type { CommonFlags, failOnFlags, outputFlags } from '#cli/args/flags.ts';
 import { storeOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';

@@ -2,7 +2,7 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { type Observed, typeId } from '#core/model/observed.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -35,21 +35,21 @@ function identity(key: ObjectKey, uid: string): string {
 
 export function factsOf({ observed, kinds, settings, drivers = [], besides = [] }: CheckInput): Facts {
   const byType = new Map(kinds.map((kind) => [typeId(kind.resource), kind]));
-  const objects = new Map<string, KubeObject>();
-  for (const type of typesOf(kinds, drivers)) {
-    const listing = listingOf(observed, type);
-    if (listing.state !== 'read') continue;
-    for (const { object } of listing.objects) {
-      objects.set(identity(keyOf(object), object.metadata.uid ?? ''), object);
-    }
+  const types = new Map(typesOf(kinds, drivers).map((type) => [typeId(type), type]));
+  const referents = referentsOf(observed);
+  const others = new Map(besides.map((one) => [identity(keyOf(one), one.metadata.uid ?? ''), one]));
+  function find(key: ObjectKey, uid: string): KubeObject | undefined {
+    const type = types.get(typeId(key));
+    const found = type && referents.find(type, key.namespace, key.name);
+    const listed =
+      found?.state === 'found' && (found.object.metadata.uid ?? '') === uid ? found.object : undefined;
+    return others.get(identity(key, uid)) ?? listed;
   }
-  for (const object of besides) objects.set(identity(keyOf(object), object.metadata.uid ?? ''), object);
-  const find = (key: ObjectKey, uid: string): KubeObject | undefined => objects.get(identity(key, uid));
   return {
     settings,
     kinds,
     drivers,
-    referents: referentsOf(observed),
+    referents,
     kindOf: ({ type }) => byType.get(typeId(type)),
     schedule: find,
     run: find,

@@ -24,23 +24,6 @@ function eventName(owner: KubeObject, draft: EventDraft): string {
   return name + suffix;
 }
 
-/** The `namespace/name` of existing events, used to skip duplicates. `untold` disables events. */
-export type KnownEvents = ReadonlySet<string> | 'untold';
-
-const NOTHING: readonly EventChange[] = [];
-
-/** Returns the events that do not exist yet. */
-export function newEvents(
-  owner: KubeObject,
-  drafts: readonly EventDraft[],
-  known: KnownEvents,
-  now: Instant,
-): readonly EventChange[] {
-  if (known === 'untold' || drafts.length === 0) return NOTHING;
-  const changes = drafts.map((draft) => eventChange(owner, draft, now));
-  return changes.filter(({ key }) => !known.has(`${key.namespace}/${key.name}`));
-}
-
 /** Builds an events.k8s.io/v1 Event. Events for cluster-scoped objects go in the `default` namespace. */
 export function eventChange(owner: KubeObject, draft: EventDraft, now: Instant): EventChange {
   const { name, namespace, uid } = owner.metadata;

@@ -1,4 +1,4 @@
-import { type KnownEvents, newEvents } from '#core/change/event.ts';
+import { eventChange } from '#core/change/event.ts';
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { writableFields } from '#core/kind/handover.ts';
 import type { Decision, Finding, Outcomes, Schedule, ScheduleKind, Settled } from '#core/kind/kind.ts';
@@ -89,14 +89,14 @@ function finalVerdict(decision: Decision, settled: Settled): Verdict {
 }
 
 /** Computes the status write and events for these outcomes, if anything changed. */
-export function settle(entry: Entry, outcomes: Outcomes, known: KnownEvents, now: Instant): Settlement {
+export function settle(entry: Entry, outcomes: Outcomes, now: Instant): Settlement {
   const { kind, schedule, decision, runs, proved, removed } = entry;
   const input = { now, decision, outcomes, runs, removed };
   const settled = warnIfStuck(schedule.settle(proved === undefined ? input : { ...input, proved }), input);
   return {
     verdict: finalVerdict(decision, settled),
     status: statusChange(kind, schedule.object, settled.status),
-    events: newEvents(schedule.object, settled.events, known, now),
+    events: settled.events.map((draft) => eventChange(schedule.object, draft, now)),
     findings: settled.findings,
   };
 }

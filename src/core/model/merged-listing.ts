@@ -1,4 +1,4 @@
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import { compareSources } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { type Listing, NOT_IN_THIS_TICK, type Scope } from './observed.ts';
 
@@ -7,10 +7,6 @@ type Names = ReadonlySet<string>;
 
 export function except(names: Names, others: Names): Names {
   return new Set([...names].filter((one) => !others.has(one)));
-}
-
-function bySource(a: SourcedObject, b: SourcedObject): number {
-  return compareKeys(keyOf(a.object), keyOf(b.object));
 }
 
 /** Merges the incomplete namespaces. The later list wins for those that it read. */
@@ -42,7 +38,7 @@ export function mergedListing(before: Read, later: Read, asked: Names): Read {
   ];
   return {
     state: 'read',
-    objects: kept.length === 0 ? later.objects : [...kept, ...later.objects].sort(bySource),
+    objects: kept.length === 0 ? later.objects : [...kept, ...later.objects].sort(compareSources),
     ...gapsOf(before, later, read),
     ...(unreadable.length === 0 ? {} : { unreadable }),
     scope: scopeOf(before, later, asked, read),

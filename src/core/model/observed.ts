@@ -1,6 +1,6 @@
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 
 /** A partly readable object and the reason. */
 export interface UnreadableObject {
@@ -130,11 +130,4 @@ export function narrowed(listing: Listing, isWanted: (object: KubeObject) => boo
   return listing.state === 'read' ? withObjects(listing, isWanted) : listing;
 }
 
-/** Returns `namespace/name` of existing events, so that none is emitted twice. */
-export function knownEvents(observed: Observed): ReadonlySet<string> {
-  const listing = listingOf(observed, EVENT);
-  if (listing.state !== 'read') return new Set();
-  return new Set(
-    listing.objects.map(({ object }) => `${object.metadata.namespace ?? ''}/${object.metadata.name}`),
-  );
-}
+export const TOO_LARGE = { state: 'unreadable', reason: 'the list is too large', tooLarge: true } as const;

@@ -1,4 +1,4 @@
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import { compareSources } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type Listing, listingOf, type Observed, typeId } from './observed.ts';
@@ -34,10 +34,7 @@ export function withPart(observed: Observed, type: ResourceType, part: Part): Ob
   const incomplete = new Map([...(before.incomplete ?? []), ...(part.incomplete ?? [])]);
   const listing: Listing = {
     ...before,
-    objects:
-      objects.length === 0
-        ? kept
-        : [...kept, ...objects].sort((a, b) => compareKeys(keyOf(a.object), keyOf(b.object))),
+    objects: objects.length === 0 ? kept : [...kept, ...objects].sort(compareSources),
     ...(incomplete.size > 0 && { incomplete }),
     scope: {
       ...scope,

@@ -23,96 +23,72 @@ export interface Referents {
   readonly unfinished: (type: ResourceType, namespace: string) => Referred;
 }
 
-interface TypeIndex {
-  readonly byName: ReadonlyMap<string, KubeObject>;
-  readonly byNamespace: ReadonlyMap<string, readonly KubeObject[]>;
-  readonly unreadable: ReadonlyMap<string, string>;
-  readonly lookedUp: ReadonlySet<string> | undefined;
-  readonly gapIn: (namespace: string) => string | undefined;
+type Read = Extract<Listing, { readonly state: 'read' }>;
+
+interface NamespaceIndex {
+  readonly objects: KubeObject[];
+  byName?: ReadonlyMap<string, KubeObject>;
 }
 
-const NONE: readonly KubeObject[] = [];
+/** The stages of a tick share most lists, so each list is indexed once. */
+const indexes = new WeakMap<readonly SourcedObject[], ReadonlyMap<string, NamespaceIndex>>();
 
-function indexOf(listing: Listing & { readonly state: 'read' }): TypeIndex {
-  const byName = new Map<string, KubeObject>();
-  const byNamespace = new Map<string, KubeObject[]>();
-  for (const { object } of listing.objects) {
-    const { namespace = '', name } = object.metadata;
-    byName.set(nameId({ namespace, name }), object);
-    const siblings = byNamespace.get(namespace);
-    if (siblings === undefined) byNamespace.set(namespace, [object]);
-    else siblings.push(object);
+function indexOf({ objects }: Read, namespace: string): NamespaceIndex {
+  if (!indexes.has(objects)) {
+    const groups = Map.groupBy(
+      objects.map(({ object }) => object),
+      ({ metadata }) => metadata.namespace ?? '',
+    );
+    indexes.set(objects, new Map([...groups].map(([name, group]) => [name, { objects: group }])));
   }
-  const unreadable = new Map(
-    (listing.unreadable ?? []).map(({ source, reason }) => {
-      const { namespace, name } = keyOf(source.object);
-      return [nameId({ namespace, name }), reason];
-    }),
-  );
-  return {
-    byName,
-    byNamespace,
-    unreadable,
-    lookedUp: listing.scope?.names,
-    gapIn: (namespace) => gapIn(listing, namespace),
-  };
+  return indexes.get(objects)?.get(namespace) ?? { objects: [] };
 }
 
-/** A type that was never listed counts as empty. */
-const NOTHING: Listing = { state: 'read', objects: [] };
-
-/** A type that is not served may still have objects in another API version. */
-function indexOrReason({ plural }: ResourceType, listing: Listing): TypeIndex | string {
-  switch (listing.state) {
-    case 'read':
-      return indexOf(listing);
-    case 'absent':
-      return `${plural} are not served by the cluster`;
-    case 'unreadable':
-      return listing.reason;
-  }
+function findIn(listing: Read, namespace: string, name: string): Referent {
+  const id = nameId({ namespace, name });
+  const damaged = listing.unreadable?.find(({ source }) => nameId(source.object.metadata) === id);
+  if (damaged !== undefined) return { state: 'unreadable', reason: damaged.reason };
+  const index = indexOf(listing, namespace);
+  index.byName ??= new Map(index.objects.map((one) => [one.metadata.name, one]));
+  const object = index.byName.get(name);
+  if (object !== undefined) return { state: 'found', object };
+  const reason = listing.scope?.names?.has(id) ? undefined : gapIn(listing, namespace);
+  return reason === undefined ? { state: 'missing' } : { state: 'unreadable', reason };
 }
 
-/** Each type is indexed once, when it is first asked for. */
+function listIn(listing: Read, namespace: string, reason: string | undefined): Referred {
+  return reason === undefined
+    ? { state: 'read', objects: indexOf(listing, namespace).objects }
+    : { state: 'unreadable', reason };
+}
+
 export function referentsOf(observed: Observed): Referents {
-  const indexes = new Map<string, TypeIndex | string>();
-  function indexFor(type: ResourceType): TypeIndex | string {
-    const id = typeId(type);
-    const known = indexes.get(id);
-    if (known !== undefined) return known;
-    const index = indexOrReason(type, observed.get(id) ?? NOTHING);
-    indexes.set(id, index);
-    return index;
+  /** A type that was never listed counts as empty. One that is not served may have objects in another version. */
+  function withList<T>(
+    type: ResourceType,
+    use: (listing: Read) => T,
+  ): T | Extract<Referred, { state: 'unreadable' }> {
+    const listing = observed.get(typeId(type)) ?? { state: 'read', objects: [] };
+    if (listing.state === 'read') return use(listing);
+    return {
+      state: 'unreadable',
+      reason: listing.state === 'absent' ? `${type.plural} are not served by the cluster` : listing.reason,
+    };
   }
   return {
-    find: (type, namespace, name) => {
-      const index = indexFor(type);
-      if (typeof index === 'string') return { state: 'unreadable', reason: index };
-      const id = nameId({ namespace, name });
-      const spoiled = index.unreadable.get(id);
-      if (spoiled !== undefined) return { state: 'unreadable', reason: spoiled };
-      const object = index.byName.get(id);
-      if (object !== undefined) return { state: 'found', object };
-      const reason = index.lookedUp?.has(id) ? undefined : index.gapIn(namespace);
-      return reason === undefined ? { state: 'missing' } : { state: 'unreadable', reason };
-    },
-    unfinished: (type, namespace) => {
-      const listing = observed.get(typeId(type)) ?? NOTHING;
-      if (listing.state === 'absent') return { state: 'read', objects: NONE };
-      const index = indexFor(type);
-      if (typeof index === 'string') return { state: 'unreadable', reason: index };
-      const isFiltered = listing.state === 'read' && listing.scope?.without !== undefined;
-      const reason = isFiltered ? listing.incomplete?.get(namespace) : index.gapIn(namespace);
-      if (reason !== undefined) return { state: 'unreadable', reason };
-      return { state: 'read', objects: index.byNamespace.get(namespace) ?? NONE };
-    },
-    inNamespace: (type, namespace) => {
-      const index = indexFor(type);
-      if (typeof index === 'string') return { state: 'unreadable', reason: index };
-      const reason = index.gapIn(namespace);
-      if (reason !== undefined) return { state: 'unreadable', reason };
-      return { state: 'read', objects: index.byNamespace.get(namespace) ?? NONE };
-    },
+    find: (type, namespace, name) => withList(type, (listing) => findIn(listing, namespace, name)),
+    inNamespace: (type, namespace) =>
+      withList(type, (listing) => listIn(listing, namespace, gapIn(listing, namespace))),
+    unfinished: (type, namespace) =>
+      observed.get(typeId(type))?.state === 'absent'
+        ? { state: 'read', objects: [] }
+        : withList(type, (listing) =>
+            listIn(
+              listing,
+              namespace,
+              listing.scope?.without ? listing.incomplete?.get(namespace) : gapIn(listing, namespace),
+            ),
+          ),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 
 export function keyOf(object: KubeObject): ObjectKey {
@@ -33,4 +33,12 @@ export function compareKeys(a: ObjectKey, b: ObjectKey): number {
     compareText(a.group, b.group) ||
     compareText(a.kind, b.kind)
   );
+}
+
+/** Sorts objects of one type as `compareKeys` does. */
+export function compareSources(
+  { object: { metadata: a } }: SourcedObject,
+  { object: { metadata: b } }: SourcedObject,
+): number {
+  return compareText(a.namespace ?? '', b.namespace ?? '') || compareText(a.name, b.name);
 }

@@ -17,15 +17,11 @@ export interface NeededRuns {
   readonly quiet: ReadonlyMap<SourcedObject, Draft>;
 }
 
-const NOTHING_KNOWN: ReadonlySet<string> = new Set();
-
 /** Returns the completed draft if its runs do not need to be read. */
 function quietDraft(draft: Draft, now: Instant): Draft | undefined {
   if (draft.state === 'verdict') return draft.needsRuns === true ? undefined : draft;
-  const settlement = settle(draft.entry, plannedOutcomes(draft.entry), NOTHING_KNOWN, now);
-  if (!isQuiet(draft.entry, settlement)) return undefined;
-  // Existing events have not been read yet, so a result with events cannot be reused.
-  return settlement.events.length === 0 ? { ...draft, settlement } : draft;
+  const settlement = settle(draft.entry, plannedOutcomes(draft.entry), now);
+  return isQuiet(draft.entry, settlement) ? { ...draft, settlement } : undefined;
 }
 
 function kindOf(draft: Draft): ScheduleKind {
@@ -47,10 +43,13 @@ export function homesOf({ resource, retention }: ScheduleKind, observed: Observe
  * Decides each schedule as if it had no runs. If that changes nothing, its runs can wait for the next sweep.
  * @param input must mark all runs in `observed` as deferred
  */
-export function neededRuns(input: ReconcileInput): NeededRuns {
+export function neededRuns(
+  input: ReconcileInput,
+  sweeps = (namespace: string) => isSwept(namespace, input.now),
+): NeededRuns {
   const { kinds, observed, now } = input;
   const namespaces = new Map(
-    kinds.map((kind) => [kind, new Set([...homesOf(kind, observed)].filter((one) => isSwept(one, now)))]),
+    kinds.map((kind) => [kind, new Set([...homesOf(kind, observed)].filter((one) => sweeps(one)))]),
   );
   const schedules = new Map(kinds.map((kind): [ScheduleKind, KubeObject[]] => [kind, []]));
   const quiet = new Map<SourcedObject, Draft>();

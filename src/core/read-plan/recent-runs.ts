@@ -9,6 +9,9 @@ import type { Instant } from '#core/time/instant.ts';
 import { FRESH_SECONDS, namespaceOf } from './reading.ts';
 
 const SWEEP_SECONDS = 3600;
+/** A scan keeps this many runs above the history limits, and at least `MIN_SURPLUS` per schedule. */
+const MAX_SURPLUS = 2000;
+const MIN_SURPLUS = 20;
 
 /** Decides these schedules from the runs read so far. The result only guides further reads. */
 export function trialEntries(
@@ -16,6 +19,7 @@ export function trialEntries(
   kind: ScheduleKind,
   schedules: readonly KubeObject[],
 ): readonly Entry[] {
+  if (schedules.length === 0) return [];
   const own = new Set(schedules);
   const observed = withPart(input.observed, kind.run, { schedules });
   const drafts = draftSchedules({ ...input, observed, kinds: [kind], isOwn: (one) => own.has(one) });
@@ -77,7 +81,12 @@ function newest(runs: readonly Run[], field: 'slot' | 'finishedAt'): readonly Ru
 }
 
 /** Selects a schedule's completed runs that can prove a slot, change its results or be pruned. */
-function relevantRuns(entry: Entry, objects: readonly KubeObject[], now: Instant): readonly Run[] {
+function relevantRuns(
+  entry: Entry,
+  objects: readonly KubeObject[],
+  now: Instant,
+  room: number,
+): readonly Run[] {
   const { readRun, anchor, anchorFrom, recordedSuccess = -Infinity, judged } = entry.schedule;
   const runs = objects.flatMap((object) => readRun(object) ?? []);
   // A slot with several runs succeeds only as a whole, so its newest successful run is not enough.
@@ -86,7 +95,7 @@ function relevantRuns(entry: Entry, objects: readonly KubeObject[], now: Instant
     ...runs.filter(({ slot = -Infinity, removeAt = Infinity }) => slot >= since || removeAt <= now),
     ...newest(runs, 'slot'),
     ...newest(runs, 'finishedAt'),
-    ...(limitsSuccesses(entry) ? runs.filter(judged(runs)) : []),
+    ...(limitsSuccesses(entry) && room > 0 ? runs.filter(judged(runs)).slice(0, room) : []),
   ];
 }
 
@@ -102,13 +111,20 @@ export function pageReducer(
       runNames(entry).map((name) => nameId({ namespace: namespaceOf(entry), name })),
     ),
   );
+  // A run that exceeds a limit among some of the runs also exceeds it among all.
+  const surplus = Math.max(MIN_SURPLUS, Math.ceil(MAX_SURPLUS / entries.length));
+  const rooms = new Map<Entry, number>();
   return (page) => {
     const dropped = new Set(page.filter((run) => ['succeeded', 'inert'].includes(kind.phaseOf(run))));
     const keyed = [...dropped].flatMap((run) => kind.runKeys(run).map((key) => ({ key, run })));
     for (const [entry, group] of Map.groupBy(keyed, ({ key }) => owners.get(key))) {
       if (entry === undefined) continue;
       const objects = group.map(({ run }) => run);
-      for (const { object } of relevantRuns(entry, objects, now)) dropped.delete(object);
+      const room =
+        rooms.get(entry) ?? surplus + Math.max(...entry.schedule.history.map(({ limit }) => limit));
+      const kept = new Set(relevantRuns(entry, objects, now, room));
+      rooms.set(entry, room - kept.size);
+      for (const { object } of kept) dropped.delete(object);
     }
     return page.filter((run) => !dropped.has(run) || names.has(nameId(run.metadata)));
   };

@@ -1,5 +1,5 @@
 import { deletedBy, type OrderChanges, type ScheduleChanges } from '#core/change/change-set.ts';
-import { type KnownEvents, newEvents } from '#core/change/event.ts';
+import { eventChange } from '#core/change/event.ts';
 import type {
   Driver,
   DriverInput,
@@ -137,11 +137,11 @@ function changeOf(step: OrderStep, work: OrderPlan): OrderChange {
   };
 }
 
-/** Converts an order's steps and new events to changes. */
-export function orderChanges({ driver, work }: PlannedOrder, known: KnownEvents, now: Instant): OrderChanges {
+/** Converts an order's steps and events to changes. */
+export function orderChanges({ driver, work }: PlannedOrder, now: Instant): OrderChanges {
   const { object } = work.source;
   const { uid = '', resourceVersion = '' } = object.metadata;
-  const events = newEvents(object, work.events, known, now);
+  const events = work.events.map((draft) => eventChange(object, draft, now));
   return {
     type: work.type,
     key: keyOf(object),

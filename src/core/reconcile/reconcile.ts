@@ -4,7 +4,6 @@ import {
   type OrderChanges,
   type ScheduleChanges,
 } from '#core/change/change-set.ts';
-import type { KnownEvents } from '#core/change/event.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { reportPlaceholder } from '#core/checks/unfilled-field.ts';
 import {
@@ -19,13 +18,14 @@ import { type Entry, plannedOutcomes, type Settlement, settle } from '#core/deci
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
 import type { Finding, Outcomes, ScheduleKind, Settings } from '#core/kind/kind.ts';
-import type { Change, DeleteChange } from '#core/model/change.ts';
+import type { Change, DeleteChange, OrderChange } from '#core/model/change.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
-import { knownEvents, typeId } from '#core/model/observed.ts';
+import { type Listing, listingOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { EVENT } from '#core/object/resource.ts';
 import type { RunPhase } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { applyBudgets, type DeferredDelete, trimRetention } from './budget.ts';
@@ -54,6 +54,8 @@ export interface Reconciliation extends EntryList {
   readonly works: ReadonlyMap<string, PlannedOrder>;
   /** Whether Events are emitted. */
   readonly tellsEvents: boolean;
+  /** Filters the events of `settleWith`. */
+  readonly isNewEvent?: (event: Change) => boolean;
   /** Returns the phase of a freshly read run or workload that is about to be deleted. */
   readonly phaseOf: (change: DeleteChange, fresh: KubeObject) => RunPhase;
   /** Whether a freshly read run may still be deleted for the reason of the change. */
@@ -75,10 +77,9 @@ interface Concluded {
 
 /** Computes a tick's change set, verdicts and diagnostics from the observed objects and the time. */
 export function reconcile(input: ReconcileInput): Reconciliation {
-  const known = input.settings.events === 'off' ? 'untold' : knownEvents(input.observed);
   const referents = input.referents ?? referentsOf(input.observed);
   const budgeted = together(draftSchedules({ ...input, referents }), input.settings);
-  const concluded = budgeted.drafts.map((draft) => conclude(draft, known, input.now));
+  const concluded = budgeted.drafts.map((draft) => conclude(draft, input.now));
   concluded.sort((a, b) => compareKeys(a.changes.key, b.changes.key));
   const schedules = concluded.map(({ changes }) => changes);
   const decided = decideRetention({
@@ -88,7 +89,7 @@ export function reconcile(input: ReconcileInput): Reconciliation {
   const trimmed = trimRetention(decided.changes, schedules, input.settings);
   const { retention } = trimmed;
   const driven = withoutDeleted(planOrders({ ...input, referents }), [...schedules, ...retention]);
-  const works = workList(driven, known, input.now);
+  const works = workList(driven, input.now);
   const deletes = [...budgeted.droppedDeletes, ...trimmed.dropped];
   const diagnostics = [
     ...unreadLists(input.observed, input.kinds, input.drivers),
@@ -113,11 +114,11 @@ export function reconcile(input: ReconcileInput): Reconciliation {
   };
   const admit = (entry: Entry): AdmittedSchedule => ({
     entry,
-    schedule: conclude({ state: 'entry', source: entry.schedule, entry }, known, input.now).changes,
-    settle: (outcomes) => settle(entry, outcomes, known, input.now),
+    schedule: conclude({ state: 'entry', source: entry.schedule, entry }, input.now).changes,
+    settle: (outcomes) => settle(entry, outcomes, input.now),
   });
   const { wanted } = budgeted;
-  return {
+  const decision: Reconciliation = {
     changeSet,
     entries,
     waitlist: () =>
@@ -130,7 +131,7 @@ export function reconcile(input: ReconcileInput): Reconciliation {
         deletes,
         conclude: admit,
       }),
-    tellsEvents: known !== 'untold',
+    tellsEvents: input.settings.events !== 'off',
     works: new Map(driven.map((one) => [keyId(keyOf(one.work.source.object)), one])),
     phaseOf: (change, fresh) => lookUp(change)?.(fresh) ?? 'unknown',
     mayPrune: (change, fresh) =>
@@ -138,18 +139,31 @@ export function reconcile(input: ReconcileInput): Reconciliation {
       true,
     settleWith: ({ key }, outcomes) => {
       const entry = entries.get(keyId(key));
-      return entry === undefined ? undefined : settle(entry, outcomes, known, input.now);
+      return entry === undefined ? undefined : settle(entry, outcomes, input.now);
     },
   };
+  return withoutKnownEvents(decision, listingOf(input.observed, EVENT));
 }
 
-function workList(
-  driven: readonly PlannedOrder[],
-  known: KnownEvents,
-  now: Instant,
-): readonly OrderChanges[] {
+/** Drops the events that are in the listing, or all events if they are turned off. */
+export function withoutKnownEvents(decision: Reconciliation, events: Listing): Reconciliation {
+  const { changeSet, tellsEvents } = decision;
+  const known = new Set(
+    events.state === 'read' ? events.objects.map(({ object }) => keyId(keyOf(object))) : [],
+  );
+  if (tellsEvents && known.size === 0) return decision;
+  const isNew = ({ verb, key }: Change | OrderChange): boolean =>
+    verb !== 'event' || (tellsEvents && !known.has(keyId(key)));
+  const filter = <Owner extends ScheduleChanges | OrderChanges>(owner: Owner): Owner =>
+    owner.changes.every(isNew) ? owner : { ...owner, changes: owner.changes.filter(isNew) };
+  const [schedules, works] = [changeSet.schedules.map(filter), changeSet.works.map(filter)];
+  const counts = countChanges(schedules, changeSet.retention, works, changeSet.counts.works?.failedEarlier);
+  return { ...decision, isNewEvent: isNew, changeSet: { ...changeSet, schedules, works, counts } };
+}
+
+function workList(driven: readonly PlannedOrder[], now: Instant): readonly OrderChanges[] {
   const told = driven.filter(({ work }) => isReported(work));
-  return told.map((one) => orderChanges(one, known, now)).sort((a, b) => compareKeys(a.key, b.key));
+  return told.map((one) => orderChanges(one, now)).sort((a, b) => compareKeys(a.key, b.key));
 }
 
 /** Applies the rules that span schedules. Entries keep their positions, which link them to their drafts. */
@@ -180,11 +194,11 @@ function concludeVerdict(draft: Finished): Concluded {
   return { source, changes: scheduleChanges(kind, source, verdict, NO_CHANGES), findings, entry };
 }
 
-function conclude(draft: Draft, known: KnownEvents, now: Instant): Concluded {
+function conclude(draft: Draft, now: Instant): Concluded {
   if (draft.state === 'verdict') return concludeVerdict(draft);
   const { source, entry } = draft;
   const { kind, schedule, decision } = entry;
-  const settled = draft.settlement ?? settle(entry, plannedOutcomes(entry), known, now);
+  const settled = draft.settlement ?? settle(entry, plannedOutcomes(entry), now);
   if (draft.runsUnread === true && !isQuiet(entry, settled))
     return concludeVerdict(needingRuns(kind, source, schedule.findings));
   const settlement = ranged(entry, settled, now);

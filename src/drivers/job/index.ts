@@ -7,6 +7,7 @@ import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { isPartial } from '#core/model/partial-listing.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
@@ -140,11 +141,17 @@ function planBackups(input: OrderInput): readonly OrderPlan[] {
       .map((test) => [test.backup, decideTest(test, input)] as const),
   ]);
   const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
-  return objectsOf(input.observed, BACKUP).map((source) => {
-    const work = { ...planBackupRelease(source, input), ...decisions.get(source.object) };
-    const warning = warnings.get(source.object);
-    return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
-  });
+  // Nothing reports the idle Backups of a large archive.
+  const isLarge = isPartial(listingOf(input.observed, BACKUP));
+  const isActive = ({ object }: SourcedObject): boolean =>
+    !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object);
+  return objectsOf(input.observed, BACKUP)
+    .filter(isActive)
+    .map((source) => {
+      const work = { ...planBackupRelease(source, input), ...decisions.get(source.object) };
+      const warning = warnings.get(source.object);
+      return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
+    });
 }
 
 function mayDelete(object: KubeObject, order: KubeObject): boolean {

@@ -30,17 +30,13 @@ export function historyOf({
 
 /** Another driver may make its BackupJob the owner of the Backup. Pruning the BackupJob would delete both. */
 export function prunableTest(referents: Referents, namespace: string): (run: Run) => boolean {
-  const listed = referents.inNamespace(BACKUP, namespace);
-  if (listed.state !== 'read') return () => false;
-  const backups = listed.objects;
-  const owners = new Set(
-    backups.flatMap(({ metadata }) => metadata.ownerReferences ?? []).map(({ uid }) => uid),
-  );
+  const backups = backupsIn(referents, namespace);
+  if (backups === undefined) return () => false;
   return ({ phase, object: { metadata } }) => {
-    if (owners.has(metadata.uid ?? '')) return false;
+    if (backups.owners.has(metadata.uid ?? '')) return false;
     // With the Job driver off, Backups are not listed and look empty.
     return (
-      phase === 'failed' || backups.length > 0 || metadata.annotations?.[RECORD_ANNOTATION] !== undefined
+      phase === 'failed' || backups.byPlan.size > 0 || metadata.annotations?.[RECORD_ANNOTATION] !== undefined
     );
   };
 }

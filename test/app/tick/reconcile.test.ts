@@ -134,6 +134,7 @@ describe('reconcile', () => {
     const first = join(cwd, 'state/etcd-operator.cozystack.io/etcddefrag/vault-a/a-1781060400.json');
     const stopped = await reconcile(cwd, [], { isStopped: () => existsSync(first) });
     expect(stopped.code).toBe(3);
+    expect(stopped.stderr.match(/the tick stopped after \d+ s: it received a signal/g)).toHaveLength(1);
     expect(stopped.stdout).toContain(
       'skipped         create EtcdDefrag vault-a/b-1781060400: stopped before this change',
     );

@@ -1,4 +1,6 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { NO_CONFIG } from '#app/config/config.ts';
+import { NO_INPUT } from '#app/load/input.ts';
+import { runTick as runProductionTick } from '#app/tick/run-tick.ts';
 import { type Tick as DecidedTick, decideTick, type Reading } from '#app/tick/tick.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
@@ -53,18 +55,37 @@ export async function foresee(
   return tick.reconciliation;
 }
 
-/** One whole tick, as the process does it: take the store, read, decide, check, write, leave. */
+/** Runs the production tick. Throws if its self-check fails. */
 export async function runTick(
   store: Store,
   now: Instant,
   settings = SETTINGS,
   reading: Reading = 'whole',
   shard?: Shard,
+  { lease, ...overrides }: Record<string, unknown> = {},
 ): Promise<Tick> {
-  const prepared = await store.prepare();
-  if (!prepared.ok) throw new Error(prepared.diagnostic.what);
-  const reconciliation = await foresee(store, now, settings, reading, shard);
-  const report = await applyChangeSet(store, reconciliation, { reuseBudget: true });
+  const session = {
+    ports: { clock: () => 0, isStopped: () => false },
+    ref: { kind: 'cluster' },
+    store: { ...store, diagnostics: () => [] },
+    kinds: KINDS,
+    drivers: CLUSTER_DRIVERS,
+    input: NO_INPUT,
+    config: NO_CONFIG,
+    options: {},
+    selection: {},
+    notices: [],
+    settings,
+    now,
+    ...overrides,
+  };
+  const { reconciliation, outcome, diagnostics } = await runProductionTick(
+    session,
+    { reading, shard },
+    { lease },
+  );
+  const problems = diagnostics.filter(({ code }) => code === 'SelfCheckFailed');
+  if (problems.length > 0) throw new Error(problems.map(({ what }) => what).join('; '));
   await store.close();
-  return { reconciliation, changeSet: reconciliation.changeSet, report };
+  return { reconciliation, changeSet: outcome.changeSet, report: outcome.report };
 }

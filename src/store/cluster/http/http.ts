@@ -90,7 +90,7 @@ function unsendable(error: unknown): HttpReply {
 }
 
 /** Larger than most decompressed pages, to minimize concatenation. */
-const INFLATED_AT_ONCE = 1024 * 1024;
+const INFLATED_AT_ONCE = 2 * 1024 * 1024;
 
 /** Large responses are compressed, which is faster than encrypting them at full size. */
 function textOf(chunks: readonly Buffer[], { 'content-encoding': encoding }: IncomingHttpHeaders): string {

@@ -101,6 +101,10 @@ export function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLea
   return {
     recorded: recordedIn(taken),
     isLost,
+    renewIfDue: () => {
+      writing = writing.then(() => (clock() - renewed < RENEW_MS ? undefined : renew()));
+      return writing;
+    },
     release: async (completed) => {
       ended = true;
       end();

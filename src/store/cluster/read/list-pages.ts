@@ -1,4 +1,5 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
+import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
@@ -25,7 +26,7 @@ export type Pages =
 /** `unselectable`: the server does not support the field selector. */
 type Outcome = Pages | { readonly state: 'unselectable' };
 
-export interface PagesRequest {
+export interface PagesRequest extends Omit<ListNarrowing, 'without'> {
   readonly type: ResourceType;
   /** Empty means all namespaces. */
   readonly namespace: string;
@@ -33,11 +34,6 @@ export interface PagesRequest {
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /** Excludes objects with this field value, if the server supports it. */
   readonly without?: FieldValue | undefined;
-  /** The managedFields to keep. The rest are dropped from each page. */
-  readonly records?: ListNarrowing['records'] | undefined;
-  readonly compact?: ListNarrowing['compact'] | undefined;
-  readonly reduce?: ListNarrowing['reduce'] | undefined;
-  readonly name?: string | undefined;
   /** The number of objects still allowed, shared by all namespaces of a list. Negative once it is exceeded. */
   readonly allowance?: { left: number } | undefined;
   /** Called after each page except the last. */
@@ -86,18 +82,19 @@ function refused(answer: Extract<Attempted, { state: 'refused' | 'failed' }>, ty
   }
 }
 
-/** managedFields make up most of a small object. */
+/** managedFields make up most of a small object. Trimming in place keeps the compact layout of parsed JSON. */
 function trimRecords(object: KubeObject, records: PagesRequest['records']): KubeObject {
-  if (records === undefined) return object;
-  const { managedFields, ...metadata } = object.metadata;
-  if (managedFields === undefined) return object;
-  if (records === 'none') return { ...object, metadata };
-  return { ...object, metadata: { ...metadata, managedFields: managedFields.map(withoutSpec) } };
+  const { managedFields } = object.metadata;
+  if (records && managedFields)
+    Object.assign(object.metadata, {
+      managedFields: records === 'none' ? undefined : managedFields.map(statusOwner),
+    });
+  return object;
 }
 
-function withoutSpec({ fieldsV1, ...entry }: ManagedFieldsEntry): ManagedFieldsEntry {
+function statusOwner({ manager, operation, subresource, fieldsV1 }: ManagedFieldsEntry): object {
   const status = fieldsV1?.['f:status'];
-  return status === undefined ? entry : { ...entry, fieldsV1: { 'f:status': status } };
+  return { manager, operation, subresource, fieldsV1: status && { 'f:status': status } };
 }
 
 interface Page {
@@ -111,8 +108,6 @@ function pathOf(request: PagesRequest): (token: string | undefined) => string {
   const query = { limit: PAGE, fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(labels) };
   return (token) => resourcePath(type, { namespace }, { ...query, continue: token });
 }
-
-export const TOO_LARGE = { state: 'unreadable', reason: 'the list is too large', tooLarge: true } as const;
 
 /** Charges a page to the allowance. Without a selector, the server also reports how many objects remain. */
 function isExceeded(allowance: PagesRequest['allowance'], count: number, metadata: unknown): boolean {
@@ -207,6 +202,7 @@ async function readPages(reading: ListReading, request: PagesRequest): Promise<O
     if (next === undefined) return { state: 'read', objects };
     if (tokens.has(next)) return { state: 'unreadable', reason: 'the server repeated a continue token' };
     tokens.add(next);
+    if (request.isCancelled?.()) return { state: 'unreadable', reason: 'the list was cancelled' };
     request.onLargeList?.();
     const ahead = sent.ahead();
     sent = ahead?.token === next ? ahead : sendPage(reading, next);

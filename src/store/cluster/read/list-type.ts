@@ -1,6 +1,12 @@
-import { type ListFault, type Listing, NOT_IN_THIS_TICK, type Scope } from '#core/model/observed.ts';
+import {
+  type ListFault,
+  type Listing,
+  NOT_IN_THIS_TICK,
+  type Scope,
+  TOO_LARGE,
+} from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import { compareSources } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Client } from '#store/cluster/http/client.ts';
@@ -8,11 +14,10 @@ import type { Reach } from '#store/cluster/http/session.ts';
 import { inLanes } from '#store/in-lanes.ts';
 import type { ListNarrowing } from '#store/port.ts';
 import { deniedEverywhere, deniedIn, unanswered } from './list-fault.ts';
-import { listPages, type Pages, type PagesRequest, TOO_LARGE } from './list-pages.ts';
+import { listPages, type Pages, type PagesRequest } from './list-pages.ts';
 
 function readOf(objects: readonly KubeObject[], scope?: Scope): Extract<Listing, { state: 'read' }> {
-  const sorted = [...objects].sort((a, b) => compareKeys(keyOf(a), keyOf(b)));
-  const sourced = sorted.map((object) => ({ object }));
+  const sourced = objects.map((object) => ({ object })).sort(compareSources);
   return { state: 'read', objects: sourced, ...(scope === undefined ? {} : { scope }) };
 }
 
@@ -81,19 +86,8 @@ function whole(pages: Pages, { type, server }: ListRequest): Listing {
 }
 
 function pagesRequest(request: PartRequest, namespace: string): PagesRequest {
-  const { type, labels, narrowing, without, onLargeList } = request;
-  return {
-    type,
-    namespace,
-    labels,
-    without,
-    records: narrowing?.records,
-    compact: narrowing?.compact,
-    reduce: narrowing?.reduce,
-    name: narrowing?.name,
-    allowance: request.allowance,
-    onLargeList,
-  };
+  const { type, labels, narrowing, without, allowance, onLargeList } = request;
+  return { ...narrowing, type, namespace, labels, without, allowance, onLargeList };
 }
 
 /** The first list shows whether the server supports the filter, and whether the type is too large. */
