@@ -1,31 +1,13 @@
-import type { ResourceType } from '#core/object/resource.ts';
+import { resourceType } from '#core/object/resource.ts';
 
-export const JOB: ResourceType = {
-  group: 'batch',
-  version: 'v1',
-  kind: 'Job',
-  plural: 'jobs',
-  singular: 'job',
-  shortNames: [],
-  namespaced: true,
-};
+export const JOB = resourceType('batch', 'v1', 'Job', 'jobs');
 
-export const PERSISTENT_VOLUME_CLAIM: ResourceType = {
-  group: '',
-  version: 'v1',
-  kind: 'PersistentVolumeClaim',
-  plural: 'persistentvolumeclaims',
-  singular: 'persistentvolumeclaim',
-  shortNames: ['pvc'],
-  namespaced: true,
-};
+export const PERSISTENT_VOLUME_CLAIM = resourceType(
+  '',
+  'v1',
+  'PersistentVolumeClaim',
+  'persistentvolumeclaims',
+  { shortNames: ['pvc'] },
+);
 
-export const POD: ResourceType = {
-  group: '',
-  version: 'v1',
-  kind: 'Pod',
-  plural: 'pods',
-  singular: 'pod',
-  shortNames: ['po'],
-  namespaced: true,
-};
+export const POD = resourceType('', 'v1', 'Pod', 'pods', { shortNames: ['po'] });

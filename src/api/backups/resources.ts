@@ -1,57 +1,19 @@
-import type { ResourceType } from '#core/object/resource.ts';
+import { resourceType } from '#core/object/resource.ts';
 
 export const BACKUPS_GROUP = 'backups.cozystack.io';
 const VERSION = 'v1alpha1';
 
-export const BACKUP_CLASS: ResourceType = {
-  group: BACKUPS_GROUP,
-  version: VERSION,
-  kind: 'BackupClass',
-  plural: 'backupclasses',
-  singular: 'backupclass',
-  shortNames: [],
+export const BACKUP_CLASS = resourceType(BACKUPS_GROUP, VERSION, 'BackupClass', 'backupclasses', {
   namespaced: false,
-};
+});
 
-export const BACKUP_JOB: ResourceType = {
-  group: BACKUPS_GROUP,
-  version: VERSION,
-  kind: 'BackupJob',
-  plural: 'backupjobs',
-  singular: 'backupjob',
-  shortNames: [],
-  namespaced: true,
-};
+export const BACKUP_JOB = resourceType(BACKUPS_GROUP, VERSION, 'BackupJob', 'backupjobs');
 
-export const BACKUP: ResourceType = {
-  group: BACKUPS_GROUP,
-  version: VERSION,
-  kind: 'Backup',
-  plural: 'backups',
-  singular: 'backup',
-  shortNames: [],
-  namespaced: true,
-};
+export const BACKUP = resourceType(BACKUPS_GROUP, VERSION, 'Backup', 'backups');
 
-export const RESTORE_JOB: ResourceType = {
-  group: BACKUPS_GROUP,
-  version: VERSION,
-  kind: 'RestoreJob',
-  plural: 'restorejobs',
-  singular: 'restorejob',
-  shortNames: [],
-  namespaced: true,
-};
+export const RESTORE_JOB = resourceType(BACKUPS_GROUP, VERSION, 'RestoreJob', 'restorejobs');
 
-export const PLAN: ResourceType = {
-  group: BACKUPS_GROUP,
-  version: 'v1alpha1',
-  kind: 'Plan',
-  plural: 'plans',
-  singular: 'plan',
-  shortNames: [],
-  namespaced: true,
-};
+export const PLAN = resourceType(BACKUPS_GROUP, 'v1alpha1', 'Plan', 'plans');
 
 /** The API group of the Job driver's strategies, and the prefix of its labels. */
 export const JOB_DRIVER_GROUP = 'jobdriver.backups.cozystack.io';
@@ -59,15 +21,13 @@ export const BACKUP_JOB_LABEL = `${JOB_DRIVER_GROUP}/backupjob`;
 /** Prefix of parameter keys in a Backup's `driverMetadata`. */
 export const PARAMETER_PREFIX = `${JOB_DRIVER_GROUP}/parameter/`;
 
-export const JOB_BACKUP_STRATEGY: ResourceType = {
-  group: JOB_DRIVER_GROUP,
-  version: 'v1alpha1',
-  kind: 'JobBackupStrategy',
-  plural: 'jobbackupstrategies',
-  singular: 'jobbackupstrategy',
-  shortNames: [],
-  namespaced: false,
-};
+export const JOB_BACKUP_STRATEGY = resourceType(
+  JOB_DRIVER_GROUP,
+  'v1alpha1',
+  'JobBackupStrategy',
+  'jobbackupstrategies',
+  { namespaced: false },
+);
 
 /** The pod template of a JobBackupStrategy for each mode. */
 export const TEMPLATE_FIELDS = {

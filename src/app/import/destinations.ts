@@ -6,6 +6,7 @@ import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
 
@@ -76,15 +77,7 @@ async function readSecret(
   namespace: string,
   name: string,
 ): Promise<Record<string, string>> {
-  const type = {
-    group: '',
-    version: 'v1',
-    kind: 'Secret',
-    plural: 'secrets',
-    singular: 'secret',
-    shortNames: [],
-    namespaced: true,
-  };
+  const type = resourceType('', 'v1', 'Secret', 'secrets');
   const read = await store.get(type, { group: '', kind: type.kind, namespace, name });
   if (read.state !== 'found')
     throw new Error(

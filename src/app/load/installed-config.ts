@@ -5,17 +5,12 @@ import { MinutehandError, type Notice, notice, type UseCaseResult } from '#app/r
 import { isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { resourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { connectCluster, type Loaded } from './session.ts';
 
-function builtIn(group: string, kind: string): ResourceType {
-  const singular = kind.toLowerCase();
-  return { group, version: 'v1', kind, singular, plural: `${singular}s`, shortNames: [], namespaced: true };
-}
-
-const CONFIG_MAP = builtIn('', 'ConfigMap');
-const CRON_JOB = builtIn('batch', 'CronJob');
+const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
+const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 const DEFAULT_NAME = 'minutehand/minutehand';
 const FILE = 'config.yaml';

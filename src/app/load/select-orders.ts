@@ -1,4 +1,4 @@
-import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -20,14 +20,8 @@ export function orderFilter(
   const { namespaces, selector } = selection;
   if (selector === undefined) return (order) => isSelected(order, selection);
   const referents = referentsOf(observed);
-  const byUid = new Map(
-    kinds.flatMap(({ resource }) => {
-      const listing = listingOf(observed, resource);
-      return listing.state === 'read'
-        ? listing.objects.map(({ object }) => [object.metadata.uid, object] as const)
-        : [];
-    }),
-  );
+  const listed = kinds.flatMap(({ resource }) => objectsOf(observed, resource));
+  const byUid = new Map(listed.map(({ object }) => [object.metadata.uid, object]));
   function schedulesOf(order: KubeObject): readonly KubeObject[] | undefined {
     const uid = controllerOf(order)?.uid ?? order.metadata.annotations?.[OWNER_UID_ANNOTATION];
     const owner = uid === undefined ? undefined : byUid.get(uid);

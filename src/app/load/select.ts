@@ -7,7 +7,7 @@ import type { Notice } from '#app/result.ts';
 import { notice, parseOption } from '#app/result.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
-import { listingOf, narrowed, type Observed, typeId } from '#core/model/observed.ts';
+import { narrowed, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
@@ -66,11 +66,9 @@ export function unselected(
   selection: Selection,
 ): readonly ObjectKey[] {
   if (!isSelective(selection)) return [];
-  return kinds.flatMap(({ resource }) => {
-    const listing = listingOf(observed, resource);
-    const objects = listing.state === 'read' ? listing.objects : [];
-    return objects.flatMap(({ object }) => (isSelected(object, selection) ? [] : [keyOf(object)]));
-  });
+  return kinds
+    .flatMap(({ resource }) => objectsOf(observed, resource))
+    .flatMap(({ object }) => (isSelected(object, selection) ? [] : [keyOf(object)]));
 }
 
 /** Filters the schedule lists. Runs are never filtered: a hidden run could be started twice. */

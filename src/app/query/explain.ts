@@ -33,6 +33,7 @@ import {
   type VerificationDocument,
 } from '#core/kind/restore-evidence.ts';
 import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic.ts';
+import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
@@ -43,7 +44,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { scopedToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
-import { findSchedule, forecastsFor, listedObjects } from './find-schedule.ts';
+import { findSchedule, forecastsFor } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
 
@@ -165,7 +166,7 @@ function orderNotFoundMessage(
     return `cannot explain ${kinds} "${name}": its driver is off; set ${fieldOf(off.id)}: manage, or pass the configuration of the tick with \`config\``;
   }
   const foreign = types
-    .flatMap((type) => listedObjects(tick, type))
+    .flatMap((type) => objectsOf(tick.observed, type))
     .find(({ object }) => object.metadata.name === name);
   if (foreign !== undefined)
     return `${foreign.object.kind} ${name} is managed by another controller; if a schedule created it, explain the schedule`;

@@ -7,14 +7,13 @@ import type { UseCaseResult } from '#app/result.ts';
 import { didYouMean, MinutehandError } from '#app/result.ts';
 import type { EvaluateOptions, Evaluation } from '#app/tick/evaluate.ts';
 import { withEvaluation } from '#app/tick/evaluate.ts';
-import type { Tick, TickRequest } from '#app/tick/tick.ts';
+import type { TickRequest } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { diagnosticsForName, isError } from '#core/model/diagnostic.ts';
-import { listingOf, typeId } from '#core/model/observed.ts';
+import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
 import { fieldOf } from '#core/text/field-of.ts';
 import { plural } from '#core/text/plural.ts';
 import { preferContextNamespace, warnOutsideContext } from './context-namespace.ts';
@@ -68,11 +67,6 @@ export function findSchedule(evaluation: Evaluation, ref: ObjectRef): ScheduleCh
   return schedules[0];
 }
 
-export function listedObjects({ observed }: Tick, type: ResourceType): readonly SourcedObject[] {
-  const listing = listingOf(observed, type);
-  return listing.state === 'read' ? listing.objects : [];
-}
-
 /** Like `findSchedule`, and also returns the stored object. */
 export function findStoredSchedule(evaluation: Evaluation, ref: ObjectRef): FoundSchedule {
   const changes = findSchedule(evaluation, ref);
@@ -80,7 +74,7 @@ export function findStoredSchedule(evaluation: Evaluation, ref: ObjectRef): Foun
   const kind = tick.kinds.find(({ resource }) => typeId(resource) === typeId(changes.type));
   const source =
     kind &&
-    listedObjects(tick, kind.resource).find(({ object }) => keyId(keyOf(object)) === keyId(changes.key));
+    objectsOf(tick.observed, kind.resource).find(({ object }) => keyId(keyOf(object)) === keyId(changes.key));
   if (kind !== undefined && source !== undefined) return { kind, source, changes };
   throw new MinutehandError(
     'Rejected',

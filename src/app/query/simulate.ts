@@ -10,6 +10,7 @@ import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { ifDecided } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { objectsOf } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Durations } from '#core/simulation/duration.ts';
 import type { PartRule } from '#core/simulation/orders/part-ends.ts';
@@ -18,7 +19,7 @@ import { simulateStepwise } from '#core/simulation/simulate.ts';
 import type { SimulationRemarks } from '#core/simulation/simulation-document.ts';
 import { toSimulationDocument } from '#core/simulation/simulation-document.ts';
 import { instant } from '#core/time/instant.ts';
-import { findSchedules, listedObjects } from './find-schedule.ts';
+import { findSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import {
   ambiguousName,
@@ -73,7 +74,7 @@ async function runTicks(
   const played = simulatedOrders(evaluation, { rules: pods, outcome, seconds: durations.assumedSeconds });
   const problem = pods.length === 0 ? undefined : unmatchedPodRule(pods, simulatedNames(evaluation, played));
   if (problem !== undefined) throw invalidOptions(problem);
-  const extend = await loadCronExtension(kinds.flatMap(({ resource }) => listedObjects(tick, resource)));
+  const extend = await loadCronExtension(kinds.flatMap(({ resource }) => objectsOf(tick.observed, resource)));
   const steps = simulateStepwise({
     observed: tick.observed,
     kinds,

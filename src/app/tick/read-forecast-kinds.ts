@@ -5,7 +5,7 @@ import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Observed } from '#core/model/observed.ts';
-import { listingOf, typeId } from '#core/model/observed.ts';
+import { listingOf, objectsOf, typeId } from '#core/model/observed.ts';
 import type { Store } from '#store/port.ts';
 import { observeTypes } from './staged-read.ts';
 /** Lists the forecast-only kinds that `observed` does not have yet. */
@@ -42,10 +42,9 @@ export async function openForecastEntries(
   selected: Observed,
   context: OpenContext,
 ): Promise<readonly ForecastEntry[]> {
-  const objects = kinds.flatMap((kind) => {
-    const listing = listingOf(selected, kind.resource);
-    return listing.state === 'read' ? listing.objects.map((source) => ({ kind, source })) : [];
-  });
+  const objects = kinds.flatMap((kind) =>
+    objectsOf(selected, kind.resource).map((source) => ({ kind, source })),
+  );
   const extend = await loadCronExtension(
     objects.map(({ source }) => source),
     FORECAST_DEPTH,

@@ -11,6 +11,7 @@ import {
   NOT_IN_THIS_TICK,
   narrowed,
   type Observed,
+  objectsOf,
   typeId,
 } from '#core/model/observed.ts';
 import { isPartial, nameId, withPart } from '#core/model/partial-listing.ts';
@@ -127,9 +128,7 @@ export async function withArchive(
   const pending: Listing = sweeps('')
     ? await store.list(type, { records: 'status', reduce: (page) => page.filter(needsWork) })
     : { state: 'read', objects: [] };
-  const neighbours = sweptWith
-    .map((one) => listingOf(observed, one))
-    .flatMap((one) => (one.state === 'read' ? one.objects : []));
+  const neighbours = sweptWith.flatMap((one) => objectsOf(observed, one));
   const deferred = new Set(neighbours.map(({ object }) => object.metadata.namespace ?? ''));
   const listing = pending.state === 'read' ? { ...pending, scope: { ...UNREAD, deferred } } : pending;
   return withSwept(
@@ -219,8 +218,7 @@ export async function withLargeList(
   const isUnread = ({ metadata }: KubeObject): boolean =>
     isDeferred(listingOf(observed, type), metadata.namespace ?? '');
   const swept = new Set([...homesOf(kind, observed)].filter(needed.sweeps));
-  const listing = listingOf(observed, kind.resource);
-  const inSweep = (listing.state === 'read' ? listing.objects : [])
+  const inSweep = objectsOf(observed, kind.resource)
     .map(({ object }) => object)
     .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
   const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);

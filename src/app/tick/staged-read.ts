@@ -1,7 +1,7 @@
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -160,10 +160,7 @@ function runCompactor(): (run: KubeObject) => KubeObject {
 /** Reads schedules, their referents and compacted runs. A decision made from these must not be applied. */
 export async function observeForHealth(store: Store, kinds: readonly ScheduleKind[]): Promise<Observed> {
   const first = await observeFirst(store, { kinds, drivers: [], sweeps: () => false }, { retention: {} });
-  const used = kinds.filter(({ resource }) => {
-    const listing = listingOf(first, resource);
-    return listing.state === 'read' && listing.objects.length > 0;
-  });
+  const used = kinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
   const runs = await observeTypes(
     store,
     used.map(({ run }) => run),

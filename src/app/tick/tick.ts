@@ -10,7 +10,7 @@ import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { compareDiagnostics, type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
-import { listingOf, type Observed } from '#core/model/observed.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -99,10 +99,7 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
   const { settings, kinds, drivers, selection, now, reading, shard } = request;
   const all = await observe(store, request);
   const first = selectSchedules(all, kinds, selection);
-  const schedules = kinds.flatMap(({ resource }) => {
-    const listing = listingOf(first, resource);
-    return listing.state === 'read' ? listing.objects : [];
-  });
+  const schedules = kinds.flatMap(({ resource }) => objectsOf(first, resource));
   const extend = await loadCronExtension(schedules);
   const isSelected = orderFilter(all, request, selection);
   const base = {
@@ -150,19 +147,8 @@ export async function decideTick(store: OpenedStore, request: TickRequest): Prom
     changeSet.works.some(({ state }) => state === 'unreadable');
   const failedReads = unreadable || diagnostics.some(({ severity }) => severity === 'error');
   const unreachable = [...observed.values()].every(({ state }) => state === 'unreadable');
-  const tick: Tick = {
-    observed,
-    besides,
-    settings,
-    kinds,
-    drivers,
-    reconciliation,
-    isSelected,
-    diagnostics,
-    failedReads,
-    unreachable,
-    leftOut,
-  };
+  const read = { observed, besides, settings, kinds, drivers, isSelected, leftOut };
+  const tick: Tick = { ...read, reconciliation, diagnostics, failedReads, unreachable };
   return unreachable && observed.size > 0 ? tick : withForecasts(tick, store, request);
 }
 

@@ -1,4 +1,4 @@
-import { listingOf, type Observed } from '#core/model/observed.ts';
+import { listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -38,9 +38,7 @@ export function readManualRuns(
   schedule: RunReading,
   observed: Observed,
 ): readonly Run[] {
-  const listing = listingOf(observed, kind.run);
-  if (listing.state !== 'read') return NO_RUNS;
-  return listing.objects.flatMap(({ object }) => schedule.readManualRun(object) ?? []);
+  return objectsOf(observed, kind.run).flatMap(({ object }) => schedule.readManualRun(object) ?? []);
 }
 
 /** Reads other owners' runs that can hold this schedule, without an index. */

@@ -104,6 +104,12 @@ export function listingOf(observed: Observed, type: ResourceType): Listing {
   return observed.get(typeId(type)) ?? ABSENT;
 }
 
+/** The objects that were read. An empty result does not mean that none exist. */
+export function objectsOf(observed: Observed, type: ResourceType): readonly SourcedObject[] {
+  const listing = listingOf(observed, type);
+  return listing.state === 'read' ? listing.objects : [];
+}
+
 /** Restricts a listing to these namespaces. */
 export function within(listing: Listing, namespaces: readonly string[] | undefined): Listing {
   if (listing.state !== 'read' || namespaces === undefined) return listing;

@@ -10,15 +10,26 @@ export interface ResourceType {
   readonly namespaced: boolean;
 }
 
-export const EVENT: ResourceType = {
-  group: 'events.k8s.io',
-  version: 'v1',
-  kind: 'Event',
-  plural: 'events',
-  singular: 'event',
-  shortNames: ['ev'],
-  namespaced: true,
-};
+export function resourceType(
+  group: string,
+  version: string,
+  kind: string,
+  plural: string,
+  more: Partial<ResourceType> = {},
+): ResourceType {
+  return {
+    group,
+    version,
+    kind,
+    plural,
+    singular: kind.toLowerCase(),
+    shortNames: [],
+    namespaced: true,
+    ...more,
+  };
+}
+
+export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { shortNames: ['ev'] });
 
 /** `batch/v1`, or `v1` for the core group. */
 export function apiVersionOf(type: Pick<ResourceType, 'group' | 'version'>): string {

@@ -2,7 +2,7 @@ import { type Draft, draftSchedules, type ReconcileInput } from '#core/decide/dr
 import { isQuiet } from '#core/decide/quiet.ts';
 import { plannedOutcomes, settle } from '#core/decide/settle.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { listingOf, type Observed } from '#core/model/observed.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { isSwept } from './sweep.ts';
@@ -30,13 +30,11 @@ function kindOf(draft: Draft): ScheduleKind {
 
 /** Returns the namespaces of a kind's schedules and retention policies. */
 export function homesOf({ resource, retention }: ScheduleKind, observed: Observed): ReadonlySet<string> {
-  const homes = new Set<string>();
-  for (const type of [resource, ...(retention === undefined ? [] : [retention.resource])]) {
-    const listing = listingOf(observed, type);
-    if (listing.state !== 'read') continue;
-    for (const { object } of listing.objects) homes.add(object.metadata.namespace ?? '');
-  }
-  return homes;
+  const owners = [
+    ...objectsOf(observed, resource),
+    ...(retention ? objectsOf(observed, retention.resource) : []),
+  ];
+  return new Set(owners.map(({ object }) => object.metadata.namespace ?? ''));
 }
 
 /**

@@ -6,10 +6,9 @@ import { verificationOf } from '#api/backups/verification.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
-import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { isPartial } from '#core/model/partial-listing.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
 import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
 import { lookAtBackupJob } from './backup-order.ts';
@@ -32,11 +31,6 @@ import { decideTest, hintedBackup, readsOfTest, restoreTestsOf } from './restore
 import { planRunning, wantsPods } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
-
-function objectsOf(observed: Observed, type: ResourceType): readonly SourcedObject[] {
-  const listing = listingOf(observed, type);
-  return listing.state === 'read' ? listing.objects : [];
-}
 
 function looksOf(input: DriverInput): readonly Look[] {
   const { observed } = input;

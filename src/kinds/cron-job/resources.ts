@@ -1,14 +1,6 @@
-import type { ResourceType } from '#core/object/resource.ts';
+import { resourceType } from '#core/object/resource.ts';
 
-export const CRON_JOB: ResourceType = {
-  group: 'batch',
-  version: 'v1',
-  kind: 'CronJob',
-  plural: 'cronjobs',
-  singular: 'cronjob',
-  shortNames: ['cj'],
-  namespaced: true,
-};
+export const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs', { shortNames: ['cj'] });
 
 export const SCHEDULED_TIMESTAMP = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 export const INSTANTIATE = 'cronjob.kubernetes.io/instantiate';

@@ -1,48 +1,30 @@
-import type { ResourceType } from '#core/object/resource.ts';
+import { resourceType } from '#core/object/resource.ts';
 
 const GROUP = 'kopiur.home-operations.com';
-const COMMON = { group: GROUP, version: 'v1alpha1', namespaced: true } as const;
 
-export const SCHEDULE: ResourceType = {
-  ...COMMON,
-  kind: 'SnapshotSchedule',
-  plural: 'snapshotschedules',
-  singular: 'snapshotschedule',
+export const SCHEDULE = resourceType(GROUP, 'v1alpha1', 'SnapshotSchedule', 'snapshotschedules', {
   shortNames: ['kopiasched'],
-};
+});
 
-export const SNAPSHOT: ResourceType = {
-  ...COMMON,
-  kind: 'Snapshot',
-  plural: 'snapshots',
-  singular: 'snapshot',
+export const SNAPSHOT = resourceType(GROUP, 'v1alpha1', 'Snapshot', 'snapshots', {
   shortNames: ['kopiasnap'],
-};
+});
 
-export const POLICY: ResourceType = {
-  ...COMMON,
-  kind: 'SnapshotPolicy',
-  plural: 'snapshotpolicies',
-  singular: 'snapshotpolicy',
+export const POLICY = resourceType(GROUP, 'v1alpha1', 'SnapshotPolicy', 'snapshotpolicies', {
   shortNames: ['kopiasp'],
-};
+});
 
-export const REPOSITORY: ResourceType = {
-  ...COMMON,
-  kind: 'Repository',
-  plural: 'repositories',
-  singular: 'repository',
+export const REPOSITORY = resourceType(GROUP, 'v1alpha1', 'Repository', 'repositories', {
   shortNames: ['kopiarepo'],
-};
+});
 
-export const CLUSTER_REPOSITORY: ResourceType = {
-  ...COMMON,
-  kind: 'ClusterRepository',
-  plural: 'clusterrepositories',
-  singular: 'clusterrepository',
-  shortNames: [],
-  namespaced: false,
-};
+export const CLUSTER_REPOSITORY = resourceType(
+  GROUP,
+  'v1alpha1',
+  'ClusterRepository',
+  'clusterrepositories',
+  { namespaced: false },
+);
 
 export const ORIGIN_LABEL = `${GROUP}/origin`;
 export const SCHEDULE_LABEL = `${GROUP}/schedule`;
