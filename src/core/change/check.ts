@@ -45,7 +45,6 @@ function checkDoubles(set: ChangeSet): Problem[] {
     seen.set(id, owner);
   }
   for (const { key, changes } of [...set.schedules, ...set.retention, ...set.works]) {
-    if (changes.length === 0) continue;
     const owner = keyId(key);
     see(`owner ${owner}`, owner, key, 'a duplicate schedule');
     for (const change of changes) {

@@ -131,7 +131,7 @@ describe('a configuration', () => {
       'c.yaml:1:',
       'fix:    use one of manage, observe, off',
       'c.yaml:2:',
-      'fix:    use one of maxCreates, maxCreatesPerLane, maxDeletes',
+      'fix:    use one of maxCreates, maxCreatesPerLane, maxDeletes, cleanupTime',
       'c.yaml:2:',
       'fix:    use a number',
       'c.yaml:3:',
