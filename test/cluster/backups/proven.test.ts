@@ -150,10 +150,16 @@ function defineRestoreTests() {
 }
 
 function defineMistakes() {
-  test('the import does not recommend the backup of an emptied database', SLOW, async () => {
+  test('the backup of an emptied database expires no good one, and is not recommended', SLOW, async () => {
     const { name } = (await newest()).key;
     await postgres.sql('TRUNCATE item', 'shop');
-    expect(await site.nextSlot()).toEqual([]);
+    await annotate('accept-size-');
+    expect([...(await site.nextSlot()), ...(await site.sweep()), ...(await site.sweep())]).toEqual([]);
+    expect(await health()).toMatchObject({
+      reason: 'BackupWarning',
+      warnings: [expect.stringContaining(name)],
+    });
+    await annotate('accept-size=2100-01-01T00:00:00Z');
     await site.kubectl('delete backups --all');
     expect((await site.run('import backups')).stdout).toMatch(new RegExp(`may be empty.*\\n.* ${name} `));
     await site.kubectl('delete jobs --all');

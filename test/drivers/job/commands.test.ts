@@ -86,3 +86,29 @@ test('the shipped strategies are valid', async () => {
   ]);
   expect([code, JSON.parse(stdout).diagnostics]).toEqual([0, []]);
 });
+
+test.each(['restoreTemplate', 'deleteTemplate', 'verifyTemplate'])(
+  'validate finds a typo in %s',
+  async (field) => {
+    write('case.yaml', caseText('template-typo').replace('deleteTemplate', field));
+    expect(await run('validate -f case.yaml -o json')).toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining('UnknownField'),
+    });
+  },
+);
+
+test('verify requests a test in a state directory, and a dry run does not', async () => {
+  const site = await new Site().days(1);
+  write('site.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: site.store.objects() }));
+  const flags = '-f site.json --state verified --now 2026-01-02T01:00:00Z';
+  for (const [mode, works] of [
+    [' --dry-run=client', []],
+    ['', [{ reason: 'VerificationStarted' }]],
+  ]) {
+    expect(await run(`verify backup/${nameOf(site.first('Backup'))} ${flags}${mode}`)).toMatchObject({
+      code: 0,
+    });
+    expect((await json(`plan ${flags}`)).works ?? []).toMatchObject(works);
+  }
+});

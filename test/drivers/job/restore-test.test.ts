@@ -3,6 +3,8 @@ import { BACKUP } from '#api/backups/resources.ts';
 import { verificationOf } from '#api/backups/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { expositionText } from '#render/metrics/exposition.ts';
+import { tickMetrics } from '#render/metrics/tick-metrics.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { nameOf, Site } from './support/site.ts';
 
@@ -113,4 +115,13 @@ test('with many Backups, sweeps run the scheduled tests, and a manual one starts
   site.annotate(site.first('Plan'), { verify: 'each' });
   for (let minute = 0; minute < 122; minute++) await site.settle();
   expect(results(site)).toBe('PP');
+});
+
+test.each([
+  [undefined, ['passed 1', 'timestamp_seconds 1767312240', 'restore_duration_seconds 0']],
+  ['verify', ['passed 0', 'timestamp_seconds 1767312240']],
+])('the metrics show the result (failing: %s)', async (failing, expected) => {
+  const site = await new Site({ verify: 'each' }).days(1, failing);
+  const text = expositionText(tickMetrics({ exitCode: 0, durations: {}, health: [await site.health()] }, 0));
+  expect(text.replace(/\{.*\}/g, '').match(/(?<=^minutehand_health_verification_).*/gm)).toEqual(expected);
 });
