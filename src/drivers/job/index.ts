@@ -13,7 +13,7 @@ import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
 import { lookAtBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
-import { cleanupsOf, decideDeletions } from './cleanup/deletion.ts';
+import { decideDeletions, hasDeletions } from './cleanup/deletion.ts';
 import { finishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
 import { retentionWarnings } from './cleanup/warnings.ts';
@@ -78,15 +78,16 @@ function groupsIn(input: DriverInput): readonly BackupGroup[] {
 function wants(input: DriverInput): Wants {
   const looks = looksOf(input);
   const groups = groupsIn(input);
-  const cleanups = cleanupsOf(groups, input);
+  const deletes = groups.some((group) => hasDeletions(group, input));
+  const marked = groups.flatMap(({ backups }) => backups.find(isMarkedDeleting) ?? []);
   const tests = groups.flatMap((group) => restoreTestsOf(group, input));
   return {
-    templates: cleanups.length + tests.length > 0 || looks.some(({ at }) => at === 'start'),
+    templates: deletes || tests.length > 0 || looks.some(({ at }) => at === 'start'),
     objects: looks.flatMap((look) => (look.at === 'start' ? [applicationReference(look.start)] : [])),
     labelled: [
       ...tests.flatMap(readsOfTest),
-      ...(cleanups.length > 0 ? [ALL_STRATEGIES] : []),
-      ...cleanups.flatMap(({ marked }) => marked.map((one) => artifactJobsOf(one, 'delete'))),
+      ...(deletes ? [ALL_STRATEGIES] : []),
+      ...marked.map((one) => artifactJobsOf(one, 'delete')),
       ...looks.flatMap((look) =>
         look.at === 'job' && wantsPods(look.running, input) ? [podsOf(look.running.order)] : [],
       ),
@@ -129,7 +130,7 @@ function works(input: OrderInput): readonly OrderPlan[] {
 function planBackups(input: OrderInput): readonly OrderPlan[] {
   const groups = groupsIn(input);
   const decisions = new Map([
-    ...decideDeletions(cleanupsOf(groups, input), input),
+    ...decideDeletions(groups, input),
     ...groups
       .flatMap((group) => restoreTestsOf(group, input))
       .map((test) => [test.backup, decideTest(test, input)] as const),

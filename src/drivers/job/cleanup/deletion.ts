@@ -31,22 +31,8 @@ const RECENT = 2 * 3600;
 
 type Deletion = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
 
-export interface PlanCleanup {
-  readonly marked: readonly KubeObject[];
-  readonly expired: readonly KubeObject[];
-  readonly limit: number;
-  readonly settings: PlanSettings;
-}
-
-/** Selects the Backups that are expired or being deleted. */
-export function cleanupsOf(groups: readonly BackupGroup[], input: DriverInput): readonly PlanCleanup[] {
-  return groups.flatMap(({ backups, plan, settings }) => {
-    const expired = plan === undefined ? [] : expiredBackups(plan, input);
-    const marked = backups.filter(isMarkedDeleting);
-    if (expired.length + marked.length === 0) return [];
-    const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
-    return [{ marked, expired, limit: MIN_DELETIONS + recent.length, settings }];
-  });
+export function hasDeletions({ backups, plan }: BackupGroup, input: DriverInput): boolean {
+  return backups.some(isMarkedDeleting) || (plan !== undefined && expiredBackups(plan, input).length > 0);
 }
 
 function deleteEvent(type: EventDraft['type'], reason: string, note: string): EventDraft {
@@ -154,15 +140,19 @@ function startDeletions(
 
 /** Decides the next step for each Backup that is expired or being deleted. */
 export function decideDeletions(
-  cleanups: readonly PlanCleanup[],
+  groups: readonly BackupGroup[],
   input: OrderInput,
 ): ReadonlyMap<KubeObject, Deletion> {
   const deletions = new Map<KubeObject, Deletion>();
   let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
-  for (const { marked, expired, limit, settings } of cleanups) {
+  for (const { backups, plan, settings } of groups) {
+    const marked = backups.filter(isMarkedDeleting);
     for (const backup of marked) deletions.set(backup, continueDeletion(backup, settings, input));
     const active = marked.filter((one) => deletions.get(one)?.reason !== 'DeleteCompleted').length;
-    for (const [backup, deletion] of startDeletions(expired, Math.min(budget, limit - active), input)) {
+    const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
+    const room = Math.min(budget, MIN_DELETIONS + recent.length - active);
+    if (plan === undefined || room <= 0) continue;
+    for (const [backup, deletion] of startDeletions(expiredBackups(plan, input), room, input)) {
       deletions.set(backup, deletion);
       if (deletion.steps !== undefined) budget -= 1;
     }
