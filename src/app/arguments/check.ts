@@ -12,6 +12,9 @@ type Method = (...args: never[]) => Promise<{ readonly notices: readonly Notice[
 type OptionsOf<M extends Method> = Required<Parameters<M>> extends [...unknown[], infer Last] ? Last : never;
 type Signature<Options = Shape> = readonly [positional: Shape, options: Options, requiredOptions?: Shape];
 
+/** A method that writes must not ignore these. */
+const LIMITS = ['plan', 'savedPlan', 'schedule', 'name', 'application', 'object', 'target'];
+
 /** An object that rejects unknown members, because they may be misspelled optional ones. */
 export function strict<Required extends Shape>(required: Required, optional: Shape = {}) {
   const shape = { ...z.partial(z.object(optional)).shape, ...required };
@@ -29,6 +32,7 @@ function describeIssue(issue: z.core.$ZodRawIssue): string {
 
 /** Returns a copy of `value`, or throws `InvalidOptions`. The message never shows a value, which may be secret. */
 export function check<const T>(name: string, schema: z.ZodMiniType, value: T): T {
+  if (value instanceof Promise) throw invalidOptions(`\`${name}\` is a Promise; await it`);
   const { data, error } = schema.safeParse(value, { error: describeIssue });
   const issue = error?.issues[0];
   if (issue === undefined) return data as T;
@@ -52,8 +56,11 @@ export function checkMethods<Methods extends Record<string, Method>>(
       if (extra.length > 0)
         throw invalidOptions(`${name} takes ${Object.keys(positional).join(', ')} and one options object`);
       const options = check('options', strict(required, { ...allOptions, ...own }), given as Shape);
-      const result = await (methods[name] as Method)(...([...values, options] as never[]));
       const foreign = Object.keys(options).filter((key) => !(key in own) && options[key] !== undefined);
+      const limit = 'dryRun' in own && foreign.find((key) => LIMITS.includes(key));
+      if (limit)
+        throw invalidOptions(`\`${limit}\` is not an option of ${name} and would not limit its writes`);
+      const result = await (methods[name] as Method)(...([...values, options] as never[]));
       const notices = foreign.map((key) => notice(`\`${key}\` is not an option of ${name}`));
       return { ...result, notices: [...result.notices, ...notices] };
     },

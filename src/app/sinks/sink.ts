@@ -22,7 +22,9 @@ export async function sendToSinks(
 ): Promise<string[]> {
   const results = await Promise.allSettled(sinks.map(async (sink) => sink(record, ports)));
   return results.flatMap((one) =>
-    one.status === 'fulfilled' ? (one.value ?? []) : `a sink failed: ${one.reason}`,
+    one.status === 'fulfilled'
+      ? [one.value].flat().filter((note) => typeof note === 'string')
+      : `a sink failed: ${one.reason}`,
   );
 }
 

@@ -37,10 +37,13 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
     // With -o json or yaml, stdout carries only the document.
     (isDocument ? io.stderr : io.stdout).write(lineText(time, line));
   };
-  /** In the JSON log, each write becomes one line. */
+  /** Warnings, such as why a tick stopped, come last, because a pod's status has only the end of its log. */
+  const warnings: string[] = [];
+  const log = (text: string) =>
+    text.startsWith('warning: ') ? warnings.push(text) : write(messageLine(text));
   const asLogLines = (output: Output): Output => ({
     ...output,
-    write: (text) => (isJson() ? write(messageLine(text)) : output.write(text)),
+    write: (text) => (isJson() ? log(text) : output.write(text)),
   });
   const takeDiagnostics = (diagnostics: readonly Diagnostic[]): void => {
     for (const diagnostic of diagnostics) {
@@ -72,6 +75,7 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
       const dryRun = flags['dry-run'] === 'server';
       if (isJson()) {
         writeOutcome(record);
+        for (const text of warnings) write(messageLine(text));
         return write(tickLine(record, { version: VERSION, dryRun, told: reported }));
       }
       // Durations vary, so piped output omits them unless the text log was requested.

@@ -146,6 +146,14 @@ describe('reconcile', () => {
     expect((await reconcile(cwd)).stdout).toMatch(/^Nothing to do for /);
   });
 
+  test('ends its JSON log with the reason for a stop', async () => {
+    const cwd = await temporaryFolder({ 'in/a.json': list(policy('a', DUE)) });
+    const { stdout } = await reconcile(cwd, ['--log-format', 'json'], {
+      isStopped: () => existsSync(join(cwd, 'state')),
+    });
+    expect(stdout.trim().split('\n').at(-2)).toContain('it received a signal');
+  });
+
   test('releases the lock at the end', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('a', DUE)) });
     await reconcile(cwd);
