@@ -174,7 +174,7 @@ export interface AcquiredLease {
   readonly recorded: Recorded;
   /** True once another process may hold the lease. The caller must stop writing. */
   readonly isLost: () => boolean;
-  /** Catches up on a renewal that a long computation has delayed. It fails only if another process took the lease. */
+  /** Catches up on a renewal that a long computation has delayed. Check `isLost` afterwards. */
   readonly renewIfDue: () => Promise<void>;
   /** Releases the lease and records the completion time, if given. Does nothing if the lease was lost. */
   readonly release: (completed: Instant | undefined) => Promise<Released>;

@@ -1,11 +1,11 @@
 import * as z from 'zod/mini';
 import { GUARD_NAMES } from '#core/comparison/comparison.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { strict } from './check.ts';
 
 // The shapes of the library's arguments. The use cases check what the values mean.
 
 const is = <T>(what: string, test: (value: unknown) => boolean) => z.custom<T>(test, `must be ${what}`);
-const isObject = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
 /** Unlike `instanceof`, accepts objects from another realm or another copy of a package. */
 const hasMethod = (name: string) => (value: unknown) => typeof Object(value)[name] === 'function';
 

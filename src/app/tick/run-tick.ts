@@ -36,7 +36,7 @@ export async function runTick(
   const decided = await evaluate(
     session,
     saved || session.options.dryRun ? request : { ...request, postponedSweeps },
-  ).finally(() => session.ports.isStopped() && limits.isStopped());
+  ).finally(() => session.ports.isStopped() && limits.isStopped()); // Logs a signal that ended the reads.
   if (saved) assertPlanIsCurrent(saved, decided, isDirectory);
   if (request.shard === undefined) noteEmptySelection(decided);
 

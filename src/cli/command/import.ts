@@ -1,6 +1,7 @@
 import { BACKUP } from '#api/backups/resources.ts';
 import { readText } from '#app/config/parsers.ts';
 import { type ImportDocument, type ImportRow, importBackups } from '#app/import/import-backups.ts';
+import { type RestoreCandidates, restoreCandidates } from '#app/import/restore-candidates.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
 import {
@@ -18,7 +19,6 @@ import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
-import { compareText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#render/manual/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -67,11 +67,8 @@ Retention ignores imported Backups until you run the command with --own.`,
   run,
 });
 
-/** A new cluster may have backed up its empty application, so a collapse in size leaves the choice to the user. */
-function restoreCommands(newestFirst: readonly ImportRow[], flags: Flags): readonly string[] {
-  const [newest] = newestFirst;
-  const larger = newestFirst.find(({ sizeBytes }) => (sizeBytes ?? 0) > 2 * (newest?.sizeBytes ?? Infinity));
-  const commands = [larger ?? [], newest ?? []]
+function restoreCommands({ newest, larger }: RestoreCandidates, flags: Flags): readonly string[] {
+  const commands = [larger ?? [], newest]
     .flat()
     .map(
       ({ name = '', namespace, sizeBytes, takenAt }) =>
@@ -85,15 +82,12 @@ function restoreCommands(newestFirst: readonly ImportRow[], flags: Flags): reado
 }
 
 function restoreAdvice(rows: readonly ImportRow[], flags: Flags): readonly string[] {
-  const usable = rows
-    .filter(({ state, imported }) => state === 'imported' || (state === 'exists' && imported))
-    .sort((a, b) => compareText(b.takenAt ?? '', a.takenAt ?? ''));
-  if (usable.length === 0) return [];
-  const applications = Map.groupBy(usable, (row) => JSON.stringify([row.namespace, row.application]));
+  const candidates = restoreCandidates(rows);
+  if (candidates.length === 0) return [];
   return [
     ...(flags.own ? [] : ['Retention ignores the imported Backups until you run this command with --own.']),
     'To restore the newest imported Backup of each application:',
-    ...[...applications.values()].flatMap((group) => restoreCommands(group, flags)),
+    ...candidates.flatMap((one) => restoreCommands(one, flags)),
   ];
 }
 

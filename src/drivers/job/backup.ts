@@ -1,7 +1,7 @@
 import { WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
 import { type BackupArtifact, newBackup } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { BACKUP, PARAMETER_PREFIX } from '#api/backups/resources.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
@@ -13,7 +13,6 @@ import { isLeaving } from './job-state.ts';
 import type { Order } from './order.ts';
 import { failedEnd, rejectedEnd } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { PARAMETER_PREFIX } from './resources.ts';
 import { BACKUP_REJECTED, startedAt } from './status.ts';
 
 export interface BackupSource {

@@ -4,7 +4,6 @@ export {
   BACKUP_JOB_LABEL,
   JOB_BACKUP_STRATEGY,
   JOB_DRIVER_GROUP,
-  PARAMETER_PREFIX,
 } from '#api/backups/resources.ts';
 
 /** The driver's name in the configuration. */
