@@ -11,7 +11,8 @@ import type { ScheduleHealth } from '#core/health/health.ts';
 import type { HealthReport, StatusDocument } from '#core/health/status-document.ts';
 import { toStatusDocument } from '#core/health/status-document.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { keyId } from '#core/object/key.ts';
+import { objectsOf } from '#core/model/observed.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
@@ -56,12 +57,26 @@ function healthRequest(loaded: Loaded) {
 export async function healthAfterTick(
   session: Session,
   shard: Shard | undefined,
-): Promise<{ readonly health: readonly ScheduleHealth[]; readonly warnings: readonly Diagnostic[] }> {
+): Promise<{
+  readonly health: readonly ScheduleHealth[];
+  /** If false, a schedule without a row may still exist. */
+  readonly complete: boolean;
+  readonly warnings: readonly Diagnostic[];
+}> {
   // A locked state directory records every kind that it lists. On a cluster, the first shard reports these kinds.
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const tick = await decideTick(session.store, { ...session, ...healthRequest(session), shard, forecasts });
   const warnings = wholeChangeSet(tick, NO_INPUT)
     .diagnostics.filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')
     .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
-  return { health: assessHealth(tick.reconciliation), warnings };
+  const metadata = new Map(
+    [...tick.kinds, ...forecasts]
+      .flatMap(({ resource }) => objectsOf(tick.observed, resource))
+      .map(({ object }) => [keyId(keyOf(object)), object.metadata]),
+  );
+  const health = assessHealth(tick.reconciliation).map((row) => ({
+    ...row,
+    metadata: metadata.get(keyId(row.key)),
+  }));
+  return { health, complete: warnings.length === 0, warnings };
 }

@@ -1,5 +1,5 @@
 import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -42,6 +42,17 @@ export interface Diagnosis {
   readonly message: string;
   /** When the problem began, if that is known. */
   readonly since?: Instant | undefined;
+  /** What a run, its pods or an event says about the problem. It is untrusted text, masked and shortened. */
+  readonly cause?: string | undefined;
+  /** The command that prints the log behind the cause. */
+  readonly logs?: string | undefined;
+}
+
+export interface RecentRun {
+  readonly name: string;
+  readonly outcome: 'succeeded' | 'failed' | 'active';
+  readonly startedAt: Instant | undefined;
+  readonly finishedAt: Instant | undefined;
 }
 
 export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problem'>> {
@@ -57,6 +68,9 @@ export interface ScheduleHealth extends Diagnosis, RunFacts {
   readonly key: ObjectKey;
   readonly state: HealthState;
   readonly next: Instant | undefined;
+  readonly metadata?: KubeObject['metadata'] | undefined;
+  /** Oldest first. Set only if the history was requested. */
+  readonly recentRuns?: readonly RecentRun[] | undefined;
 }
 
 export interface HealthClock {
