@@ -58,6 +58,8 @@ export interface ListNarrowing {
   readonly atMost?: number;
   /** Once this is true, a store may give up and report the list as unreadable. */
   readonly isCancelled?: () => boolean;
+  /** A store may omit objects that have none of these values in the label. */
+  readonly anyOf?: { readonly label: string; readonly values: readonly string[] };
   /** A store may omit objects with other names. */
   readonly name?: string;
   /**

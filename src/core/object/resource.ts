@@ -31,6 +31,9 @@ export function resourceType(
 
 export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { shortNames: ['ev'] });
 
+/** Lists the Warning events of all reporters. `EVENT` lists only Minutehand's own events. */
+export const WARNING_EVENT: ResourceType = { ...EVENT };
+
 /** `batch/v1`, or `v1` for the core group. */
 export function apiVersionOf(type: Pick<ResourceType, 'group' | 'version'>): string {
   return type.group === '' ? type.version : `${type.group}/${type.version}`;

@@ -1,8 +1,11 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { beyondTheFake, Refused } from '#test/fakes/api-server/answer.ts';
 
-/** Comma-separated comparisons with `=`; what else a server knows is refused. */
+/** Comma-separated comparisons with `=`, or one `in`; what else a server knows is refused. */
 export function labelSelectorOf(text: string): (object: KubeObject) => boolean {
+  const [, label = '', values] = /^([\w./-]+) in \(([\w.,-]+)\)$/.exec(text) ?? [];
+  if (values !== undefined)
+    return ({ metadata }) => values.split(',').includes(metadata.labels?.[label] ?? '');
   const terms = text === '' ? [] : text.split(',').map(termOf);
   return ({ metadata: { labels = {} } }) =>
     terms.every(([name, value]) => Object.hasOwn(labels, name) && labels[name] === value);

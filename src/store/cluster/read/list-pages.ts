@@ -3,7 +3,7 @@ import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
-import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import { EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
 import type { Attempted, Client } from '#store/cluster/http/client.ts';
 import type { FailureCause } from '#store/cluster/http/http.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
@@ -44,11 +44,13 @@ export interface PagesRequest extends Omit<ListNarrowing, 'without'> {
 function selectorOf({ type, without, name }: PagesRequest): string | undefined {
   if (name !== undefined) return `metadata.name=${name}`;
   if (type === EVENT) return `reportingController=${FIELD_MANAGER}`;
+  if (type === WARNING_EVENT) return 'type=Warning';
   if (without === undefined) return undefined;
   return `${without.path.join('.')}!=${without.value.replace(/[\\,=]/g, '\\$&')}`;
 }
 
-function labelSelectorOf(labels: PagesRequest['labels']): string | undefined {
+function labelSelectorOf({ labels, anyOf }: PagesRequest): string | undefined {
+  if (anyOf !== undefined) return `${anyOf.label} in (${anyOf.values.join(',')})`;
   if (labels === undefined) return undefined;
   return Object.entries(labels)
     .map(([name, value]) => `${name}=${value}`)
@@ -104,8 +106,8 @@ interface Page {
 }
 
 function pathOf(request: PagesRequest): (token: string | undefined) => string {
-  const { type, namespace, labels } = request;
-  const query = { limit: PAGE, fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(labels) };
+  const { type, namespace } = request;
+  const query = { limit: PAGE, fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(request) };
   return (token) => resourcePath(type, { namespace }, { ...query, continue: token });
 }
 
