@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PLAN } from '#api/backups/resources.ts';
+import { isSwept } from '#core/read-plan/sweep.ts';
 import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
 import { CLUSTER } from '#test/examples/cluster-files.ts';
 import { ALL_TYPES, FIRST_TYPES, isReferred } from '#test/support/cluster-lists.ts';
@@ -65,7 +66,9 @@ let count = 0;
 
 /** A place of its own for each behaviour that is tried. */
 async function planted(behaviour: Behaviour): Promise<Place> {
-  count += 1;
+  // A sweep reads all runs and repairs what it finds, which would add requests on some dates.
+  do count += 1;
+  while (isSwept(`place-${count}`, NOW));
   const place = await placeOf(`place-${count}`);
   await behaviour.plant(place);
   return place;
