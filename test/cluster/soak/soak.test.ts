@@ -7,7 +7,7 @@ import { runSoak, type SoakOptions } from './soak.ts';
 const SEED = Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610);
 const SIZE = IS_LONG
   ? { schedules: 2000, minutely: 1, seconds: 600, minutes: 0, edits: 12, outages: 0.02 }
-  : { schedules: 60, minutely: 10, seconds: 40, minutes: 20, edits: 2, outages: 0.05 };
+  : { schedules: 60, minutely: 10, seconds: 0, minutes: 32, edits: 2, outages: 0.05 };
 /** So much more may the last quarter take than the first: what grows with time would grow by far more. */
 const FLAT = 1.25;
 
@@ -29,7 +29,10 @@ describeOnServer(
         expect(tally.faults.size).toBeGreaterThan(0);
         const [first, , , last] = quarters(tally.minutes);
         expect(last?.peak).toBeLessThan((first?.peak ?? 0) * FLAT);
-        expect(last?.reads).toBeLessThan((first?.reads ?? 0) * FLAT);
+        // A tick lists runs where slots are due, so only the quietest minutes are comparable.
+        const reads = tally.minutes.map((minute) => minute.reads);
+        const later = reads.splice(reads.length / 2);
+        expect(Math.min(...later)).toBeLessThan(Math.min(...reads) * FLAT);
         // Of a few runs nothing can be said.
         if (IS_LONG) expect(last?.writesPerRun).toBeLessThan((first?.writesPerRun ?? 0) * FLAT);
       },

@@ -164,7 +164,8 @@ export async function runSoak(
     tally,
     chances,
     audit,
-    stage: { ticker, proxy, chances, tally },
+    // Disturbances draw once per request, and a faster machine sends more requests before a kill.
+    stage: { ticker, proxy, chances: dice(options.seed + 1), tally },
     operator: newOperator(server, books, chances),
     ledger: newLedger(books),
     look: () => compareAll(server, books),
