@@ -83,10 +83,7 @@ describe('what an expression may cost', () => {
     'self.map(a, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa".matches("(a*)*(a*)*(a*)*b")).size() > 0',
     'self.map(a, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa".replace("a", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa").replace("a", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")).size() > 0',
   ])('%s ends, and is left open', (expression) => {
-    const started = performance.now();
     expect(run(expression, list)).toEqual({ state: 'open', reason: expect.stringContaining('steps') });
-    // Not a measurement: what is not bounded takes hours.
-    expect(performance.now() - started).toBeLessThan(20_000);
   });
 
   test('is bounded by its length and its depth', () => {

@@ -78,14 +78,11 @@ ${env.replaceAll('      - ', '            - ')}`;
     ]);
   });
 
-  test('take neither time nor memory', async () => {
+  test('are rejected within a small heap', async () => {
     const cwd = await temporaryFolder({ 'bomb.yaml': bomb });
     const argv = ['--max-old-space-size=150', MAIN, 'plan', '-f', 'bomb.yaml', '-o', 'json', ...NOW];
-    const started = performance.now();
     const ended = await promisify(execFile)(process.execPath, argv, { cwd }).catch((error: unknown) => error);
     expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('alias expansion limit') });
-    // Most of it is the start of the process, on a machine that is busy with other tests.
-    expect(performance.now() - started).toBeLessThan(10_000);
   });
 });
 

@@ -239,14 +239,13 @@ describe('a credential plugin that hangs', () => {
     const stopping = new AbortController();
     const folder = await temporaryFolder({ config });
     const opening = openCluster(
-      { kubeconfig: join(folder, 'config'), namespaces: [], fallback: [], dryRun: false },
+      // The timeout is longer than the test's, so only the stop can end the plugin.
+      { kubeconfig: join(folder, 'config'), namespaces: [], fallback: [], dryRun: false, timeoutMs: 600_000 },
       { env: {}, clock: Date.now, stop: stopping.signal },
     );
     const pids = await pidsIn(file);
-    const before = performance.now();
     stopping.abort();
     expect(await opening).toMatchObject({ ok: false, stopped: true });
-    expect(performance.now() - before).toBeLessThan(2000);
     await expect.poll(() => pids.filter(isRunning), GONE).toEqual([]);
   });
 });

@@ -125,7 +125,10 @@ describe('a tick that is told to end', () => {
     const script = `require('node:fs').writeFileSync(${JSON.stringify(started)}, 'x'); setInterval(() => {}, 1000)`;
     const config = join(folder, 'config');
     await writeFile(config, kubeconfigOf(plugin(script)));
-    const args = ['src/main.ts', 'reconcile', '--kubeconfig', config, '--now', NOW];
+    // The timeout is longer than the test's, so only the signal can end the plugin.
+    const settings = join(folder, 'settings.yaml');
+    await writeFile(settings, 'retries: {timeout: 5m}');
+    const args = ['src/main.ts', 'reconcile', '--kubeconfig', config, '--config', settings, '--now', NOW];
     const child = spawn(process.execPath, args, { cwd: ROOT });
     const text = { stdout: '', stderr: '' };
     child.stdout.on('data', (part) => {
@@ -136,11 +139,8 @@ describe('a tick that is told to end', () => {
     });
     const closed = once(child, 'close');
     await expect.poll(() => existsSync(started), { timeout: 30_000 }).toBe(true);
-    const before = performance.now();
     child.kill('SIGTERM');
     expect(await closed).toEqual([1, null]);
-    // Half of what a request may take: the deadline did not end it.
-    expect(performance.now() - before).toBeLessThan(5000);
     expect(text).toEqual({ stdout: '', stderr: 'Stopped before anything was written.\n' });
   });
 });
