@@ -17,7 +17,7 @@ import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { compareDiagnostics } from '#core/model/diagnostic.ts';
+import { compareDiagnostics, isError } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -211,6 +211,7 @@ function readProblems(
   // Without recorded statuses, a list is only unreadable because of a manifest.
   const needsLists = comparison.basis === 'recorded' || comparison.schedules.length > 0;
   const failedReads =
+    policyErrors.some(isError) ||
     (base.source.kind !== 'rendered' && hasFailedReads(base, head)) ||
     hasFailedReads(head, base) ||
     (needsLists && decided.some((tick) => tick.failedReads));

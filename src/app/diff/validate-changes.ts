@@ -88,9 +88,9 @@ export async function withRuleViolations(
   touched: readonly ChangedObject[],
   { ports, options, read }: DiffRequest,
 ): Promise<readonly [ComparedSide, ComparedSide, readonly Diagnostic[]]> {
-  if (touched.length === 0) return [base, head, []];
-  const { admissionCheck } = await import('#app/validate/admission-findings.ts');
   const given = await readPolicies(options.policies ?? [], ports.cwd);
+  if (touched.length === 0) return [base, head, given.diagnostics];
+  const { admissionCheck } = await import('#app/validate/admission-findings.ts');
   const types = typesOf(read.kinds, read.drivers);
   const admission = admissionCheck({ objects: head.sources, given: given.objects, types });
   const [reportedForBase, reportedForHead] = [

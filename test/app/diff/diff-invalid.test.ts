@@ -206,3 +206,13 @@ describe('what is not looked at', () => {
     expect((await diff([BESIDE], [BESIDE, one], flags)).code).toBe(want);
   });
 });
+
+test.each([
+  ['nothing changed', [BESIDE]],
+  ['a schedule changed', [labelled(BESIDE)]],
+])('a missing --policies path fails the comparison if %s', async (_name, head) => {
+  expect((await diff([BESIDE], head)).code).toBe(0);
+  const { code, stderr } = await diff([BESIDE], head, ['--policies', 'nowhere']);
+  expect(code).toBe(3);
+  expect(stderr).toContain('nowhere');
+});
