@@ -7,7 +7,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import { connectCluster, type Loaded } from './session.ts';
+import { connectCluster, type Loaded, type Session } from './session.ts';
 
 const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
@@ -62,6 +62,14 @@ async function readInstalled(
     return { config: read.config, notice: notice(`using the configuration in the ConfigMap ${found.name}`) };
   const error = read.diagnostics.find(isError)?.what;
   return { notice: notice(`${defaults} the ConfigMap ${found.name} is invalid: ${error}`, 'warning') };
+}
+
+/** The settings of the ticks that act on this store. Undefined if the installed configuration cannot be read. */
+export async function settingsOfTicks(session: Session): Promise<Session['settings'] | undefined> {
+  const { ports, ref, options, store, settings } = session;
+  if (ref.kind !== 'cluster' || options.config !== undefined) return settings;
+  const { config } = await readInstalled(session, store);
+  return config && (await readSettings(ports, options, 'cluster', config)).settings;
 }
 
 /**

@@ -1,13 +1,15 @@
 import { recoveryAdvice } from '#api/backups/backup-status.ts';
-import { BACKUP, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
+import { settingsOfTicks } from '#app/load/installed-config.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { preferContextNamespace } from '#app/query/context-namespace.ts';
 import { ambiguousName } from '#app/query/object-ref.ts';
-import { didYouMean, MinutehandError } from '#app/result.ts';
+import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { fieldOf } from '#core/text/field-of.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { ListNarrowing } from '#store/port.ts';
 
@@ -68,4 +70,14 @@ async function readRestorePoints(
   if (listing.state === 'read') return listing.objects.map(({ object }) => restorePointOf(object));
   const reason = listing.state === 'unreadable' ? `: ${listing.reason}` : '';
   throw new MinutehandError('Unavailable', `backups could not be read${reason}`);
+}
+
+/** A request for a driver that is off or only observes would wait without any error. */
+export async function warnIfDriverIsIdle(session: Session, { strategy }: RestorePoint): Promise<void> {
+  const driver = session.ports.drivers.find(({ types }) => types.includes(JOB_BACKUP_STRATEGY));
+  if (driver === undefined || strategy.group !== JOB_DRIVER_GROUP) return;
+  const settings = await settingsOfTicks(session);
+  if (settings === undefined || settings.writers[driver.id] === 'manage') return;
+  const fix = `set ${fieldOf(driver.id)}: manage in their configuration`;
+  session.notices.push(notice(`the ticks will not run this request until you ${fix}`, 'warning'));
 }

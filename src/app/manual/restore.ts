@@ -18,7 +18,7 @@ import { shortened } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { findReadyBackup } from './find-backup.ts';
+import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
 import { checkTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
@@ -94,6 +94,7 @@ export async function restore(
     const { store, now } = session;
     const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);
+    await warnIfDriverIsIdle(session, backup);
     if (backup.verification?.result === 'Failed')
       session.notices.push(
         notice(`${backupName} failed its restore test: ${backup.verification.message}`, 'warning'),

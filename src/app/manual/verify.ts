@@ -11,7 +11,7 @@ import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { findReadyBackup } from './find-backup.ts';
+import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
 
 export type VerifyOptions = WriteOptions &
   Optional<{
@@ -112,6 +112,7 @@ export async function verifyBackup(
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
     await assertCheckIsKnown(session, found);
+    await warnIfDriverIsIdle(session, found);
     const at =
       found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));
     if (dryRun !== 'client') await request(session, found, at);

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { parse } from 'yaml';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
@@ -173,6 +173,8 @@ const REDIS: ResourceType = {
   namespaced: true,
 };
 
+const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
+
 function backupOf(kind: string, name: string): KubeObject {
   return {
     apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -199,7 +201,7 @@ function redis(name: string): KubeObject {
 describe('run restorejob on a cluster', () => {
   let server: FakeApiServer;
   beforeAll(async () => {
-    server = await fakeApiServer({ kinds: [BACKUP, BACKUP_JOB, RESTORE_JOB, REDIS] });
+    server = await fakeApiServer({ kinds: [BACKUP, BACKUP_JOB, RESTORE_JOB, REDIS, CONFIG_MAP] });
   });
   beforeEach(() => {
     server.configure({ isForbidden: () => false });
@@ -229,6 +231,19 @@ describe('run restorejob on a cluster', () => {
         'To follow it: minutehand explain restorejob/undo -n shop ' +
         "--kubeconfig '/home/me/my kubeconfig' --context test\n",
     });
+  });
+
+  test.each([
+    ['{}', true],
+    ['jobDriver: observe', true],
+    ['jobDriver: "off"', true],
+    ['jobDriver: manage', false],
+  ])('with the installed configuration %s, the warning that no tick runs it is %s', async (text, warns) => {
+    const metadata = { name: 'minutehand', namespace: 'minutehand' };
+    server.put({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': text } });
+    const warning =
+      'warning: the ticks will not run this request until you set jobDriver: manage in their configuration\n';
+    expect(await restore('--backup', 'sessions-1')).toMatchObject({ code: 0, stderr: warns ? warning : '' });
   });
 
   test('shows the object that the server checked', async () => {
