@@ -16,18 +16,22 @@ const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--us
 
 /** A Secret may describe its S3 account. It may not run programs here, or use the caller's own credentials. */
 function isStorageSetting([key]: readonly [string, string]): boolean {
-  return /^RCLONE_S3_(?!ENV_AUTH|PROFILE|SHARED_CREDENTIALS)/.test(key) && !(key in process.env);
+  return /^RCLONE_S3_(?!ENV_AUTH|PROFILE|SHARED_CREDENTIALS)/.test(key);
 }
 
 /** Reads a directory with rclone. Throws an error that gives the cause. */
 export async function readStorage(
   path: string,
   secret: Readonly<Record<string, string>>,
-  cwd: string,
+  { cwd, env: own }: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<StoredFiles> {
-  const env = Object.fromEntries(Object.entries(secret).filter(isStorageSetting));
+  const env = Object.fromEntries([
+    ['PATH', process.env['PATH']],
+    ...Object.entries(secret).filter(isStorageSetting),
+    ...Object.entries(own).filter(([, value]) => value !== undefined),
+  ]);
   async function rclone(...args: readonly string[]): Promise<string> {
-    const end = await runProgram('rclone', [...FLAGS, ...args], { ...LIMITS, cwd, env });
+    const end = await runProgram('rclone', [...FLAGS, ...args], { ...LIMITS, cwd, env, extendEnv: false });
     if (end.ok) return new TextDecoder().decode(end.stdout);
     if (end.reason === 'absent')
       throw new Error('rclone is not on the PATH; install it from https://rclone.org');

@@ -3,7 +3,9 @@ import { execa, type Result } from 'execa';
 export interface ProgramOptions {
   readonly cwd?: string | undefined;
   /** Added to the environment of the process. */
-  readonly env?: Readonly<Record<string, string>> | undefined;
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+  /** If false, the program gets only `env`. */
+  readonly extendEnv?: boolean;
   /** Standard input. It is closed if this is omitted. */
   readonly input?: string | undefined;
   readonly timeoutMs: number;
@@ -27,12 +29,13 @@ export type ProgramEnd =
 export async function runProgram(
   program: string,
   args: readonly string[],
-  { cwd, env, input, timeoutMs, mostBytes }: ProgramOptions,
+  { cwd, env, extendEnv = true, input, timeoutMs, mostBytes }: ProgramOptions,
 ): Promise<ProgramEnd> {
   const result = await execa(program, args, {
     ...(cwd === undefined ? {} : { cwd }),
     ...(env === undefined ? {} : { env }),
     ...(input === undefined ? { stdin: 'ignore' } : { input }),
+    extendEnv,
     encoding: 'buffer',
     stripFinalNewline: false,
     reject: false,

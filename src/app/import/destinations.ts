@@ -94,18 +94,18 @@ async function readSecret(
 export async function readDestination(
   session: Session,
   { directory, namespace, secrets }: Destination,
-  source: string | undefined,
+  { source, env }: { readonly source?: string | undefined; readonly env: NodeJS.ProcessEnv },
 ): Promise<StoredFiles> {
   const { readStorage } = await import('#source/backup-storage.ts');
-  const { cwd } = session.ports;
+  const host = { cwd: session.ports.cwd, env };
   if (source !== undefined)
-    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), {}, cwd);
+    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), {}, host);
   if (!directory.startsWith('s3://'))
     throw new Error('it is not in S3; mount it, and pass its root with `source`');
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
   return readStorage(
     directory.replace('s3://', ':s3:').replace(/\/+/g, '/'),
     Object.assign({}, ...values),
-    cwd,
+    host,
   );
 }

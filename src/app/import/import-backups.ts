@@ -7,6 +7,7 @@ import { load, type Session, type StoreRef, withSession } from '#app/load/sessio
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
@@ -48,6 +49,7 @@ export interface ImportDocument {
   readonly artifacts: readonly ImportRow[];
 }
 
+type PlanDestination = Destination & { readonly selected: boolean };
 type Outcome = Omit<ImportRow, 'namespace' | 'uri'>;
 
 async function listAll(
@@ -91,6 +93,8 @@ interface Known {
   readonly byUri: ReadonlyMap<string | undefined, RestorePoint>;
   readonly names: Set<string>;
   readonly running: readonly string[];
+  /** The URIs of the Backups before the storage was listed. */
+  readonly before: ReadonlySet<string | undefined>;
 }
 
 async function importOne(
@@ -101,8 +105,9 @@ async function importOne(
 ): Promise<Outcome> {
   const { store } = session;
   const existing = known.byUri.get(stored.uri);
-  if (existing?.phase === 'Deleting' || known.running.some((name) => stored.uri.includes(`/${name}.`)))
-    return { state: 'in-progress' };
+  const isRunning = known.running.some((name) => stored.uri.includes(`/${name}.`));
+  const hasChanged = known.before.has(stored.uri) !== known.byUri.has(stored.uri);
+  if (existing?.phase === 'Deleting' || isRunning || hasChanged) return { state: 'in-progress' };
   const found = { ...(existing && describe(existing)), ...(stored.message && { message: stored.message }) };
   if (stored.state === 'no-artifact' || stored.state === 'damaged') return { ...found, state: stored.state };
   if (existing !== undefined) {
@@ -136,15 +141,24 @@ async function importOne(
   };
 }
 
+/** Plans share a directory. An artifact with no Backup and no usable record is matched by its name. */
+function isOfPlan(stored: StoredBackup, { byUri }: Known, { plan, directory }: Destination): boolean {
+  const point = byUri.get(stored.uri) ?? (stored.state === 'complete' && restorePointOf(stored.backup));
+  return point ? point.plan === plan : stored.uri.startsWith(`${directory}${plan}-`);
+}
+
 /** @param destinations those that share a namespace and a directory */
 async function importDirectory(
   session: Session,
-  destinations: readonly Destination[],
-  { own = false, source }: ImportOptions,
+  destinations: readonly PlanDestination[],
+  { own = false, selector, ...storage }: ImportOptions & Pick<SinkPorts, 'env'>,
 ): Promise<readonly ImportRow[]> {
-  const first = destinations[0] as Destination;
+  const selected = destinations.filter((one) => one.selected);
+  const first = selected[0] as Destination;
   const { namespace, directory } = first;
-  const files = await readDestination(session, first, source).catch((error: Error) => {
+  const listPoints = async () => (await listAll(session, BACKUP, namespace)).map(restorePointOf);
+  const before = new Set((await listPoints()).map(({ uri }) => uri));
+  const files = await readDestination(session, first, storage).catch((error: Error) => {
     session.notices.push(notice(`cannot read ${directory}: ${maskText(error.message, newMask())}`, 'error'));
   });
   if (files === undefined) return [];
@@ -152,9 +166,10 @@ async function importDirectory(
   const running = (await listAll(session, BACKUP_JOB, namespace))
     .filter(isOpenOrder)
     .map(({ metadata }) => metadata.name);
-  const points = (await listAll(session, BACKUP, namespace)).map(restorePointOf);
+  const points = await listPoints();
   const known = {
     running,
+    before,
     byUri: new Map(points.map((one) => [one.uri, one])),
     names: new Set(points.map(({ key }) => key.name)),
   };
@@ -166,12 +181,14 @@ async function importDirectory(
   const rows: ImportRow[] = [];
   for (const one of stored.values()) {
     if (session.ports.isStopped()) throw new MinutehandError('Stopped');
+    if (selector !== undefined && !selected.some((plan) => isOfPlan(one, known, plan))) continue;
     rows.push({ namespace, uri: one.uri, ...(await importOne(session, one, known, own)) });
   }
   return rows;
 }
 
-async function findDestinations(session: Session): Promise<readonly Destination[]> {
+/** Includes the Plans that the selector excludes, so that their artifacts are recognised. */
+async function findDestinations(session: Session): Promise<readonly PlanDestination[]> {
   const plans = (await listAll(session, PLAN)).filter((one) =>
     isSelected(one, { namespaces: session.selection.namespaces }),
   );
@@ -185,15 +202,19 @@ async function findDestinations(session: Session): Promise<readonly Destination[
     ?.loadTemplates?.();
   return plans.flatMap((plan) => {
     const found = templates && destinationOf(plan, referents, templates.render);
-    if (typeof found !== 'string') return found ?? [];
-    session.notices.push(notice(`Plan ${plan.metadata.namespace}/${plan.metadata.name}: ${found}`, 'error'));
+    const selected = session.options.selector === undefined || isSelected(plan, session.selection);
+    if (typeof found !== 'string') return found ? { ...found, selected } : [];
+    if (selected)
+      session.notices.push(
+        notice(`Plan ${plan.metadata.namespace}/${plan.metadata.name}: ${found}`, 'error'),
+      );
     return [];
   });
 }
 
 /** Creates a Backup for each artifact in the storage of the cluster's Plans. It never writes to the storage. */
 export async function importBackups(
-  ports: Ports,
+  ports: Ports & Pick<SinkPorts, 'env'>,
   ref: StoreRef,
   options: ImportOptions,
 ): Promise<UseCaseResult<ImportDocument>> {
@@ -201,18 +222,16 @@ export async function importBackups(
   return withSession(
     await load(ports, ref, options),
     async (session): Promise<UseCaseResult<ImportDocument>> => {
-      const groups = Map.groupBy(
-        await findDestinations(session),
-        (one) => `${one.namespace} ${one.directory}`,
-      );
-      if (groups.size === 0)
+      const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
+      const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
+      if (groups.length === 0)
         throw new MinutehandError(
           'NotFound',
-          'no usable Plan of the Job driver was found: apply your Plans, BackupClasses and strategies first',
+          `no usable Plan of the Job driver was found: ${all.size > 0 ? 'check the selector' : 'apply your Plans, BackupClasses and strategies first'}`,
         );
       const artifacts: ImportRow[] = [];
-      for (const group of groups.values())
-        artifacts.push(...(await importDirectory(session, group, options)));
+      for (const group of groups)
+        artifacts.push(...(await importDirectory(session, group, { ...options, env: ports.env })));
       const complete = !session.notices.some(({ severity }) => severity === 'error');
       const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
       return {
