@@ -13,6 +13,7 @@ import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { type RunOptions, runSchedule } from '#app/manual/run.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
 import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
+import { type TestNotificationOptions, testNotifications } from '#app/notify/send-test.ts';
 import type { CommonOptions, WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, Ports } from '#app/ports.ts';
 import { type BackupsOptions, listBackups } from '#app/query/backups.ts';
@@ -67,6 +68,7 @@ export type {
   SimulateOptions,
   StatusOptions,
   StoreRef,
+  TestNotificationOptions,
   TimelineOptions,
   ValidateOptions,
   VerifyOptions,
@@ -204,6 +206,9 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       which: Parameters<typeof adoptMany>[2],
       options: Abortable<WriteOptions> = {},
     ) => call(options, (ports) => adoptMany(ports, store, which, options)),
+    /** Sends a test message to the notification sinks of `config`. */
+    testNotifications: (options: Abortable<TestNotificationOptions> = {}) =>
+      call(options, (ports) => testNotifications(ports, options)),
   };
   return checkMethods(methods, schemas.SIGNATURES);
 }

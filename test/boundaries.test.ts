@@ -29,6 +29,7 @@ const LAYERS = {
 /** Modules that only one part of a layer may import. */
 const EXCEPTIONS = {
   '#app/sinks/': '#render/metrics/ #render/text/',
+  '#app/notify/': '#render/notify/ #render/text/',
   '#core/time/zone.ts': 'luxon',
   '#core/change/diff.ts': 'rfc6902',
   '#kinds/forecast-only/rules.ts': 'node:crypto',
@@ -40,7 +41,7 @@ const EXCEPTIONS = {
 const ORDER = {
   '#core/':
     'text time object slot model run kind checks change decide forecast reconcile read-plan manual explain ' +
-    'health telemetry capture timeline simulation comparison',
+    'health telemetry notify capture timeline simulation comparison',
   '#render/': 'text diagnostics plan explain simulation manual',
   '#store/cluster/': 'http auth read write lease',
 };

@@ -32,6 +32,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
   },
   'Other commands': {
     capture: () => import('./command/capture.ts'),
+    notify: () => import('./command/notify.ts'),
     completion: () => import('./command/completion.ts'),
     version: () => import('./command/version.ts'),
   },

@@ -15,6 +15,7 @@ export interface SingleRequest {
 export interface SingleResponse {
   readonly status: number;
   readonly contentType: string;
+  readonly retryAfter?: string | undefined;
   /** Truncated after about one megabyte. */
   readonly body: Buffer;
 }
@@ -73,6 +74,7 @@ export async function requestOnce(
   return {
     status: response.statusCode ?? 0,
     contentType: response.headers['content-type'] ?? '',
+    retryAfter: response.headers['retry-after'],
     body: Buffer.concat(chunks),
   };
 }

@@ -4,7 +4,7 @@ const REDACTED = '***';
 /** Shorter secrets are redacted only as whole words, to avoid accidental matches. */
 const SHORTEST = 4;
 /** Headers that are never secret. */
-const OPEN_HEADERS = new Set(['content-type']);
+const OPEN_HEADERS = new Set(['content-type', 'title', 'priority', 'tags']);
 /** A plain path segment such as `metrics` is not a secret. */
 const PLAIN_WORD = /^[a-z]{1,12}$/;
 const SCHEME = /^(?:basic|bearer|digest|token|apikey)$/i;

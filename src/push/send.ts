@@ -8,12 +8,17 @@ import { redact } from './redact.ts';
 const MAX_TEXT = 4096;
 
 function replyOf(response: SingleResponse, request: PushRequest): PushReply {
-  const { status, contentType, body } = response;
+  const { status, contentType, body, retryAfter = '' } = response;
   const quote = (text: string): string =>
     text.trim() === '' ? '' : `: ${redact(text.slice(0, MAX_TEXT).trim(), request)}`;
   if (status < 200 || status >= 300) {
-    const detail = contentType.startsWith('text/plain') ? quote(body.toString()) : '';
-    return { state: 'refused', reason: `the response was ${status}${detail}` };
+    // Slack answers with a bare code, such as channel_not_found.
+    const isText = contentType.startsWith('text/plain') || /^[a-z_]{1,60}$/.test(body.toString());
+    const reason = `the response was ${status}${isText ? quote(body.toString()) : ''}`;
+    const seconds = /^\d+$/.test(retryAfter)
+      ? Number(retryAfter)
+      : (Date.parse(retryAfter) - Date.now()) / 1000;
+    return { state: 'refused', reason, ...(seconds > 0 && { retryAfterSeconds: Math.ceil(seconds) }) };
   }
   const { rejected, message } = readPartialSuccess(response);
   if (rejected === 0 && message === '') return { state: 'taken' };

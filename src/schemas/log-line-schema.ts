@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { CHANGE_STATES } from '#core/change/applied.ts';
+import { HEALTH_STATES } from '#core/health/health.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
@@ -81,6 +82,15 @@ function tick() {
         retries: count(),
         throttled: count().check(z.describe('Number of 429 responses')),
       }),
+    ),
+    health: z.optional(
+      z.strictObject({
+        complete: z.boolean(),
+        states: counts(HEALTH_STATES, 'Schedules by health; empty unless health metrics are enabled'),
+      }),
+    ),
+    notifications: z.optional(
+      z.array(z.strictObject({ name: z.string(), sent: count(), pending: count(), failing: z.boolean() })),
     ),
     diagnostics: z.strictObject(exactly(SEVERITIES)),
   });

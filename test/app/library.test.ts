@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { broken, healthy, notifyWorld } from '#test/cli/notify/world.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
@@ -169,4 +170,21 @@ test('status reports a slot that no tick started as overdue', async () => {
   const { app } = await setUp();
   const { data } = await app.status(STORE, { schedule: NIGHTLY, now: new Date('2026-11-29T03:20:00Z') });
   expect(data.schedules).toMatchObject([{ health: 'overdue', since: '2026-11-29T03:00:00Z' }]);
+});
+
+test('the library notifies and sends a test message, and a capture has no sinks', async () => {
+  const { cwd, env, tick, received } = await notifyWorld();
+  await tick(0, [healthy('a')]);
+  await tick(1, [broken('a')], ['--dry-run=client']);
+  const minutehand = createMinutehand({ cwd, env });
+  const store = directoryStore(files('in'), 'state');
+  const options = { config: 'config.yaml', now: new Date('2026-06-10T04:02:00Z') };
+  await minutehand.reconcile(store, options);
+  const { data } = await minutehand.testNotifications({ config: 'config.yaml' });
+  expect(data.sinks).toEqual([{ name: 'ops', type: 'webhook', error: null }]);
+  expect(received.map(({ body }) => JSON.parse(String(body)))).toMatchObject([
+    { events: [{ name: 'a' }] },
+    { test: true },
+  ]);
+  expect(JSON.stringify((await minutehand.capture(store, options)).data)).not.toContain('HOOK');
 });

@@ -1,10 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { formatInstant } from '#core/time/instant.ts';
+import { startReceiver } from '#test/support/receiver.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { backupJobs, furnish, jobs, minutehand, moveIn, type Tenant, tick } from './backups/world.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { must } from './world/api.ts';
-import { runHere } from './world/command-line.ts';
+import { runHere, tickAt } from './world/command-line.ts';
 import { OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
 
 /** No quota controller runs here, so the test writes the status that admission reads. */
@@ -62,4 +65,25 @@ describeOnServer('a full quota', () => {
     );
     expect(await jobs(tenant)).toHaveLength(1);
   });
+
+  test.each(['quota', 'terminating'])(
+    'with --rejected-writes report, %s is reported on the Plan',
+    async (namespace) => {
+      const server = await sharedServer();
+      const tenant = await moveIn(server, namespace, 'succeeded');
+      await tick(tenant);
+      if (namespace === 'quota') await setZeroQuota(tenant, 'jobs.batch');
+      else await must(server, 'DELETE', `/api/v1/namespaces/${namespace}`);
+      const { url, received } = await startReceiver();
+      const notifications = { sinks: [{ name: 'ops', type: 'webhook', urlEnv: 'HOOK' }] };
+      const config = JSON.stringify({ jobDriver: 'manage', lease: `default/${namespace}`, notifications });
+      const args = [...tickAt(server.kubeconfig, tenant.now), '-n', namespace, '--config', 'config.yaml'];
+      const io = { cwd: await temporaryFolder({ 'config.yaml': config }), env: { HOOK: url } };
+      expect((await runMinutehand([...args, '--rejected-writes', 'report'], io)).code).toBe(0);
+      expect(JSON.parse(String(received[0]?.body)).events).toMatchObject([
+        { kind: 'Plan', namespace, cause: expect.stringMatching(/exceeded quota|being terminated/) },
+      ]);
+      expect((await runMinutehand(args, io)).code).toBe(3);
+    },
+  );
 });

@@ -2,6 +2,7 @@ import { configJsonSchema } from '#app/config/config-schema.ts';
 import { changeSetJsonSchema } from '#schemas/change-set-schema.ts';
 import { comparisonJsonSchema } from '#schemas/comparison-schema.ts';
 import { logLineJsonSchema } from '#schemas/log-line-schema.ts';
+import { notificationJsonSchema } from '#schemas/notification-schema.ts';
 import { statusJsonSchema } from '#schemas/status-schema.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import type { Generated } from './generated.ts';
@@ -16,5 +17,6 @@ export const SCHEMAS: readonly Generated[] = [
   schemaFile('examples/comparison.schema.json', comparisonJsonSchema),
   schemaFile('examples/config.schema.json', () => configJsonSchema(REGISTRY)),
   schemaFile('examples/log-line.schema.json', logLineJsonSchema),
+  schemaFile('examples/notification.schema.json', notificationJsonSchema),
   schemaFile('examples/status.schema.json', statusJsonSchema),
 ];

@@ -14,6 +14,7 @@ export interface Received {
 /** The text may be made of what came in. */
 export interface Answer {
   readonly status: number;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly text?: string | ((asked: Received) => string);
 }
 
@@ -23,6 +24,8 @@ export type Manner = 'take' | 'hang' | 'drip' | 'reset' | Answer;
 export interface Receiver {
   readonly url: string;
   readonly received: readonly Received[];
+  /** Changes how later requests are answered. */
+  readonly behave: (manner: Manner) => void;
 }
 
 async function bodyOf(asked: IncomingMessage): Promise<Buffer> {
@@ -62,13 +65,14 @@ async function answer(
       return;
     default:
       reply
-        .writeHead(manner.status, { 'Content-Type': 'text/plain; charset=utf-8' })
+        .writeHead(manner.status, { 'Content-Type': 'text/plain; charset=utf-8', ...manner.headers })
         .end(textOf(manner, received));
   }
 }
 
 /** Somebody on loopback who is pushed to, until the test ends. */
-export async function startReceiver(manner: Manner = 'take'): Promise<Receiver> {
+export async function startReceiver(first: Manner = 'take'): Promise<Receiver> {
+  let manner = first;
   const received: Received[] = [];
   const server = createServer(async (asked, reply) => {
     const body = await bodyOf(asked);
@@ -77,7 +81,10 @@ export async function startReceiver(manner: Manner = 'take'): Promise<Receiver> 
     received.push(one);
     await answer(manner, asked, one, reply);
   });
-  return { url: `http://${await onLoopback(server)}`, received };
+  const behave = (next: Manner): void => {
+    manner = next;
+  };
+  return { url: `http://${await onLoopback(server)}`, received, behave };
 }
 
 /** An address where nobody listens. */

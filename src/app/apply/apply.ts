@@ -1,5 +1,6 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
 import type { OrderChanges, ScheduleChanges } from '#core/change/change-set.ts';
+import { isOnlyRejected, isRejection } from '#core/change/rejections.ts';
 import { stillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
@@ -31,6 +32,8 @@ export interface ApplyOptions {
   readonly onSchedule?: (done: number, total: number) => void;
   /** Gives the budget of rejected writes to deferred ones. Leave it off to apply nothing but the change set. */
   readonly reuseBudget?: boolean;
+  /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
+  readonly toleratesRejections?: boolean;
 }
 
 const SHORT_TTL_SECONDS = 3600;
@@ -102,13 +105,31 @@ export async function applyChangeSet(
     applyOne({ ...progressOf(order), stopReason: cleanupStop }),
   );
   works.sort((a, b) => compareKeys(a.work.key, b.work.key));
-  const partial = [...schedules, ...retention, ...works].some(({ applied }) =>
-    applied.some(
-      ({ change, state, message }) =>
-        change.verb !== 'event' && message !== OUT_OF_TIME && (state === 'failed' || state === 'skipped'),
-    ),
+  const owners = [...schedules, ...retention, ...works];
+  const isTolerant = options.toleratesRejections === true && halt.reason === undefined;
+  const tolerated = new Set(isTolerant ? owners.filter(({ applied }) => isOnlyRejected(applied)) : []);
+  const partial = owners
+    .filter((owner) => !tolerated.has(owner))
+    .some(({ applied }) =>
+      applied.some(
+        ({ change, state, message }) =>
+          change.verb !== 'event' && message !== OUT_OF_TIME && (state === 'failed' || state === 'skipped'),
+      ),
+    );
+  return { schedules, retention, works, diagnostics: asWarnings(diagnostics, [...tolerated]), partial };
+}
+
+/** Lowers the severity of the errors about these owners' failed writes. */
+function asWarnings(
+  diagnostics: readonly Diagnostic[],
+  owners: readonly Pick<AppliedSchedule, 'applied'>[],
+): readonly Diagnostic[] {
+  const ids = new Set(
+    owners.flatMap(({ applied }) => applied.filter(isRejection).map(({ change }) => keyId(change.key))),
   );
-  return { schedules, retention, works, diagnostics, partial };
+  return diagnostics.map((one) =>
+    one.object && ids.has(keyId(one.object)) ? { ...one, severity: 'warning' } : one,
+  );
 }
 
 /** A restore's claim changes its Backup's version. It follows the Backup's own writes, and wins over its deletion. */

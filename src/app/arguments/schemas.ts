@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { REJECTED_WRITES } from '#app/config/notifications.ts';
 import { GUARD_NAMES } from '#core/comparison/comparison.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { strict } from './check.ts';
@@ -110,6 +111,7 @@ const reconcile = {
   ...plan,
   dryRun: z.literal('server', 'must be "server"; use plan for a client dry run'),
   lease: z.object({ namespace: string, name: string }),
+  rejectedWrites: z.enum(REJECTED_WRITES),
   sinks: z.array(callback),
   onProgress: callback,
 };
@@ -157,4 +159,5 @@ export const SIGNATURES = {
   resume: [named, write],
   adopt: [named, write],
   adoptMany: [{ store, names }, write],
+  testNotifications: [{}, { config: common.config, signal: common.signal, sink: string }],
 } as const;

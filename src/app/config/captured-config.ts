@@ -33,6 +33,7 @@ export async function capturedConfig(options: CommonOptions, ports: Ports): Prom
     retries: _retries,
     // Telemetry does not affect decisions, and its URLs may be secret.
     telemetry: _telemetry,
+    notifications: _notifications,
     ...rest
   } = isObject(value) ? value : {};
   return {

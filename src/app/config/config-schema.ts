@@ -7,12 +7,15 @@ import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { fieldOf } from '#core/text/field-of.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { NAMESPACE_FIX, readDuration, readLease, readSelector } from './parsers.ts';
+import { REJECTED_WRITES, SINK_TYPES } from './notifications.ts';
+import { NAMESPACE_FIX, readDuration, readLease, readReminder, readSelector } from './parsers.ts';
 import { LOG_FORMATS, urlProblem } from './telemetry.ts';
 
 /** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
 const MODES = ['manage', 'observe', 'off'] as const;
 const MAX_COUNT = 1_000_000;
+/** The sinks share one stored object. */
+const MAX_SINKS = 20;
 /** Longer waits make no sense for a tick that runs every minute. */
 const MAX_WAIT_SECONDS = 3600;
 
@@ -70,11 +73,11 @@ function namespaceProblem(name: string): TextProblem | undefined {
   return { what: ` is ${quoted(name)}, which is not a valid namespace`, fix: NAMESPACE_FIX };
 }
 
-function namespaces() {
+function namespaces(description: string) {
   const name = text(namespaceProblem, { pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', maxLength: 63 });
   return z.array(name).check(
     z.meta({
-      description: 'Namespaces to read and act on (default: all)',
+      description,
       minItems: 1,
     }),
     z.check(({ value, issues }) => {
@@ -148,6 +151,10 @@ function sectionFields() {
         'Time into a tick at which sweeps, history limits and retention stop (default: none)',
         readWait(1),
       ),
+      healthTime: duration(
+        'Time into a tick at which reading health and sending notifications stop (default: none)',
+        readWait(1),
+      ),
     },
     retries: {
       budget: duration('Total time per tick for retries (default: 20s)', readWait(0)),
@@ -204,6 +211,53 @@ function telemetryFields() {
   };
 }
 
+/** The error message leaves out the value, which may be a misplaced URL. */
+function matching(pattern: RegExp, description: string, example: string) {
+  const problem = { what: ' is not valid', fix: `use a value such as ${example}` };
+  const hints = { description, pattern: pattern.source, examples: [example] };
+  return text((value) => (pattern.test(value) ? undefined : problem), hints);
+}
+
+function rule<T>(isBroken: (value: T) => boolean, params: TextProblem) {
+  return z.refine<T>((value) => !isBroken(value), { params });
+}
+
+function notificationFields() {
+  const remindAfter = (description: string) =>
+    z.optional(text(problemOf(readReminder), { description, examples: ['24h', '7d', 'never'] }));
+  const selector = { description: 'Send only schedules with these labels', examples: ['team=shop'] };
+  const sink = z.strictObject({
+    name: matching(/^[a-z0-9][-a-z0-9]{0,62}$/, 'Name of the sink in logs and metrics', 'ops'),
+    type: z.enum(SINK_TYPES),
+    urlEnv: z.optional(matching(/^[A-Za-z_]\w*$/, 'Environment variable that holds the URL', 'SLACK_URL')),
+    urlFile: z.optional(matching(/^([A-Za-z]:)?[^:]+$/, 'File that holds the URL', '/notifications/url')),
+    namespaces: z.optional(namespaces('Send only schedules in these namespaces')),
+    selector: z.optional(text(problemOf(readSelector), selector)),
+    remindAfter: remindAfter('Overrides notifications.remindAfter'),
+  });
+  type Sink = z.infer<typeof sink>;
+  const hasNoSource = rule<Sink>(
+    ({ urlEnv, urlFile }) => (urlEnv === undefined) === (urlFile === undefined),
+    {
+      what: ' needs exactly one source for its URL',
+      fix: 'set urlEnv or urlFile, and fill it from a Secret',
+    },
+  );
+  const hasDuplicate = rule<Sink[]>((sinks) => new Set(sinks.map(({ name }) => name)).size < sinks.length, {
+    what: ' has two sinks with the same name',
+    fix: 'rename one of them',
+  });
+  return {
+    cluster: z.optional(matching(/^\w[-\w.]{0,62}$/, 'Name of the cluster in notifications', 'prod-eu')),
+    remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
+    sinks: z.optional(
+      z
+        .array(sink.check(hasNoSource))
+        .check(z.maxLength(MAX_SINKS), hasDuplicate, z.describe('Destinations for changes in health')),
+    ),
+  };
+}
+
 /** The schema of the configuration file. */
 export function configSchema(registry: Registry) {
   const { kinds, drivers } = registry;
@@ -224,7 +278,7 @@ export function configSchema(registry: Registry) {
     ...Object.fromEntries(modes),
     ...Object.fromEntries(retention),
     ...Object.fromEntries(deadlines),
-    namespaces: z.optional(namespaces()),
+    namespaces: z.optional(namespaces('Namespaces to read and act on (default: all)')),
     selector: z.optional(
       text(problemOf(readSelector), {
         description: 'Label selector for schedules, as in kubectl -l',
@@ -253,6 +307,16 @@ export function configSchema(registry: Registry) {
       }),
     ),
     telemetry: z.optional(z.strictObject(telemetryFields())),
+    notifications: z.optional(z.strictObject(notificationFields())),
+    rejectedWrites: z.optional(
+      z
+        .enum(REJECTED_WRITES)
+        .check(
+          z.describe(
+            'Whether a write that a quota or admission rejects fails the tick, or is only reported (default: fail)',
+          ),
+        ),
+    ),
     forecastKinds: z.optional(forecastKinds(registry)),
   });
 }

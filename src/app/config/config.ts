@@ -11,6 +11,7 @@ import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';
 import { type ConfigFinding, configFindings } from './config-findings.ts';
 import { configSchema } from './config-schema.ts';
+import type { NotificationSettings, RejectedWrites } from './notifications.ts';
 import { type LeaseName, readLease, readSelector, type Selector } from './parsers.ts';
 import type { TelemetryOptions } from './telemetry.ts';
 
@@ -41,6 +42,9 @@ export interface Config {
   readonly maxCreatesPerLane?: number | undefined;
   readonly maxDeletes?: number | undefined;
   readonly cleanupTimeMs?: number | undefined;
+  readonly healthTimeMs?: number | undefined;
+  readonly rejectedWrites?: RejectedWrites | undefined;
+  readonly notifications?: NotificationSettings | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly requestTimeoutMs?: number | undefined;
   readonly repository?: Optional<Record<'entries' | 'urls' | 'revisions', readonly string[]>> | undefined;
@@ -122,7 +126,7 @@ function configOf(
   value: JsonObject,
   { namespaces, selector, lease, ...file }: File,
 ): Config {
-  const { defaults = {}, budgets: { cleanupTime, ...budgets } = {}, retries = {} } = file;
+  const { defaults = {}, budgets: { cleanupTime, healthTime, ...budgets } = {}, retries = {} } = file;
   return {
     modes: modesOf(registry, value),
     retention: retentionOf(registry, value),
@@ -138,6 +142,9 @@ function configOf(
     dst: defaults.dst,
     ...budgets,
     cleanupTimeMs: millisecondsOf(cleanupTime),
+    healthTimeMs: millisecondsOf(healthTime),
+    rejectedWrites: file.rejectedWrites,
+    notifications: file.notifications,
     retryBudgetMs: millisecondsOf(retries.budget),
     requestTimeoutMs: millisecondsOf(retries.timeout),
     telemetry: file.telemetry,

@@ -134,3 +134,8 @@ export function readText(text: string): string {
   if (text === '') throw new Error('must not be empty');
   return text;
 }
+
+/** Parses the interval of reminders into seconds. `never` is infinite. */
+export function readReminder(text: string): number {
+  return text === 'never' ? Number.POSITIVE_INFINITY : readSpan(text);
+}

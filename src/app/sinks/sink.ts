@@ -1,7 +1,7 @@
+import type { TelemetryOptions } from '#app/config/telemetry.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
-import type { TickObserver } from '#app/tick/reconcile.ts';
 import type { PushReply, PushRequest } from '#core/telemetry/push.ts';
-import type { TickRecord } from '#core/telemetry/tick-record.ts';
+import type { Phase, TickRecord } from '#core/telemetry/tick-record.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -26,6 +26,14 @@ export async function sendToSinks(
       ? [one.value].flat().filter((note) => typeof note === 'string')
       : `a sink failed: ${one.reason}`,
   );
+}
+
+/** Receives telemetry as it becomes known, so that a failed tick can be reported too. */
+export interface TickObserver {
+  readonly onConfig: (telemetry: TelemetryOptions | undefined) => void;
+  readonly onStore: (store: OpenedStore) => void;
+  readonly onPhaseEnd: (phase: Phase) => void;
+  readonly onFacts: (facts: Omit<TickRecord, 'exitCode' | 'durations' | 'requests'>) => void;
 }
 
 /** Builds a tick's record from its reports. A clock that moves backwards counts as zero. */

@@ -1,14 +1,13 @@
 import { NO_CONFIG } from '#app/config/config.ts';
+import type { RejectedWrites } from '#app/config/notifications.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
-import type { TelemetryOptions } from '#app/config/telemetry.ts';
 import { isSelective, selectionOf } from '#app/load/select.ts';
-import type { StoreRef } from '#app/load/session.ts';
+import type { Loaded, StoreRef } from '#app/load/session.ts';
 import { load, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
-import { healthAfterTick } from '#app/query/status.ts';
+import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
-import type { Phase, TickRecord } from '#core/telemetry/tick-record.ts';
+import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
 import { withLease } from './lease.ts';
 import type { PlanOptions } from './plan.ts';
 import { evaluateOptionsOf, pruningOf } from './plan.ts';
@@ -22,20 +21,28 @@ export type ReconcileOptions = PlanOptions &
     dryRun: 'server';
     /** The Lease that prevents concurrent ticks on a cluster. */
     lease: LeaseName;
+    /** With `report`, a write that a quota or admission rejects leaves the tick complete. Default: `fail`. */
+    rejectedWrites: RejectedWrites;
     onProgress: (appliedSchedules: number, total: number) => void;
   }>;
 
-/** Receives telemetry as it becomes known, so that a failed tick can be reported too. */
-export interface TickObserver {
-  readonly onConfig: (telemetry: TelemetryOptions | undefined) => void;
-  readonly onStore: (store: OpenedStore) => void;
-  readonly onPhaseEnd: (phase: Phase) => void;
-  readonly onFacts: (facts: Pick<TickRecord, 'now' | 'outcome' | 'lag' | 'shard' | 'health'>) => void;
+/** Names the notification state in a state directory, which has its own lock. */
+const DIRECTORY_LEASE = { namespace: 'minutehand', name: 'minutehand' };
+
+/** The Lease after which the notification state is named. Undefined if the tick sends no notifications. */
+function notificationLease({ config, ref }: Loaded, { dryRun, lease = config.lease }: ReconcileOptions) {
+  if (!config.notifications?.sinks?.length || dryRun !== undefined) return undefined;
+  if (ref.kind !== 'cluster') return DIRECTORY_LEASE;
+  if (lease !== undefined) return lease;
+  throw new MinutehandError(
+    'InvalidConfig',
+    'notifications need a Lease, because their state is stored next to it: set lease: NAMESPACE/NAME in the configuration',
+  );
 }
 
 /** Opens the store, takes the Lease and runs one tick. */
 export async function reconcileStore(
-  ports: Ports,
+  ports: Ports & SinkPorts,
   ref: StoreRef,
   options: ReconcileOptions & { readonly health?: boolean },
   observer?: TickObserver,
@@ -52,6 +59,8 @@ export async function reconcileStore(
   if (ports.isStopped()) throw new MinutehandError('Stopped');
 
   const lease = dryRun === undefined ? (options.lease ?? loaded.config.lease) : undefined;
+  const notifying = notificationLease(loaded, options);
+  const toleratesRejections = (options.rejectedWrites ?? loaded.config.rejectedWrites) === 'report';
   const coversAll = saved === undefined && !isSelective(selectionOf(options, NO_CONFIG));
   // A tick that loses its cluster-wide permissions must fail, not shrink to one namespace.
   return withSession({ ...loaded, prune, now, contextFallback: false }, async (session) => {
@@ -60,14 +69,26 @@ export async function reconcileStore(
       observer?.onFacts({ lag: held?.lag });
       const { onProgress } = options;
       const request = { ...evaluateOptionsOf(loaded, options), onPhaseEnd: observer?.onPhaseEnd };
-      const result = await runTick(session, request, { lease: held, saved, startedMs, onProgress });
+      const result = await runTick(session, request, {
+        lease: held,
+        saved,
+        startedMs,
+        onProgress,
+        toleratesRejections,
+      });
       observer?.onFacts({ outcome: result.outcome });
       return result;
     });
-    const wantsHealth = options.health || loaded.config.telemetry?.health;
-    if (observer === undefined || !wantsHealth || dryRun || ports.isStopped()) return applied;
-    const { health, warnings } = await healthAfterTick(session, shard);
-    observer.onFacts({ health });
-    return { ...applied, diagnostics: [...applied.diagnostics, ...warnings] };
+    const wantsMetrics = observer !== undefined && (options.health || loaded.config.telemetry?.health);
+    if (!(wantsMetrics || notifying) || dryRun || ports.isStopped()) return applied;
+    const { afterTick } = await import('./after-tick.ts');
+    const elapsedMs = (): number => ports.clock() - startedMs;
+    const { result, facts } = await afterTick(
+      { session, ports, shard, lease: notifying, elapsedMs },
+      applied,
+    );
+    const { health: _rows, ...summary } = facts;
+    observer?.onFacts(wantsMetrics ? facts : summary);
+    return result;
   });
 }

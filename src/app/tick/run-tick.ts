@@ -15,6 +15,7 @@ type RunOptions = Optional<{
   saved: PlanFile;
   /** The time from which the budget for cleanup counts. */
   startedMs: number;
+  toleratesRejections: boolean;
   onProgress: (done: number, total: number) => void;
 }>;
 
@@ -24,7 +25,7 @@ export async function runTick(
   request: EvaluateOptions,
   options: RunOptions,
 ): Promise<TickResult> {
-  const { saved, lease } = options;
+  const { saved, lease, toleratesRejections } = options;
   const limits = limitsOf(session, options);
   const isDirectory = session.ref.kind === 'directory';
   // Preparing a state directory assigns UIDs and resource versions, so compare those first.
@@ -49,7 +50,9 @@ export async function runTick(
   let sweep: Pass | MinutehandError | undefined;
   if (postponedSweeps.size > 0 && !limits.isStopped() && !limits.isOutOfTime()) {
     sweep = await evaluate(sweepSession(session, postponedSweeps, slots, limits.isOutOfTime), request)
-      .then((swept) => (limits.isOutOfTime() ? undefined : apply(check(swept), limits, { lease })))
+      .then((swept) =>
+        limits.isOutOfTime() ? undefined : apply(check(swept), limits, { lease, toleratesRejections }),
+      )
       .catch((error: unknown) => (error instanceof MinutehandError ? error : Promise.reject(error)));
     request.onPhaseEnd?.('apply');
   }
@@ -96,11 +99,12 @@ function check(evaluation: Evaluation, saved?: PlanFile): Omit<Pass, 'report'> {
 async function apply(
   checked: Omit<Pass, 'report'>,
   limits: Limits,
-  { lease, saved, onProgress }: RunOptions,
+  { lease, saved, onProgress, toleratesRejections = false }: RunOptions,
 ): Promise<Pass> {
   await lease?.renewIfDue();
   const options = {
     ...limits,
+    toleratesRejections,
     reuseBudget: !saved && checked.isSound,
     ...(onProgress && { onSchedule: onProgress }),
   };

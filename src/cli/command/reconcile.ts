@@ -1,8 +1,9 @@
+import { REJECTED_WRITES } from '#app/config/notifications.ts';
 import { readDuration, readLease, readText } from '#app/config/parsers.ts';
 import { LOG_FORMATS } from '#app/config/telemetry.ts';
 import { isSelective, selectionOf } from '#app/load/select.ts';
 import { invalidOptions } from '#app/result.ts';
-import type { TickObserver } from '#app/tick/reconcile.ts';
+import type { TickObserver } from '#app/sinks/sink.ts';
 import { reconcileStore } from '#app/tick/reconcile.ts';
 import {
   budgetFlags,
@@ -30,6 +31,7 @@ import type { TelemetryFlags } from '#cli/telemetry/options.ts';
 import { telemetryProblem } from '#cli/telemetry/options.ts';
 import { withTelemetry } from '#cli/telemetry/with-telemetry.ts';
 import { reconcileCode } from '#cli/tick-exit-code.ts';
+import { withoutAdvice } from '#core/telemetry/advice.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.
 const telemetryFlags = {
@@ -49,6 +51,12 @@ const FLAGS = {
   ...tickFlags,
   ...budgetFlags,
   ...failOnFlags,
+  'rejected-writes': {
+    kind: 'enum',
+    values: REJECTED_WRITES,
+    optional: true,
+    brief: 'Exit with 3 if a quota or admission rejects a write, or only report it (default: fail)',
+  },
   ...readingFlags,
   ...shardFlags,
   ...outputFlags,
@@ -94,6 +102,9 @@ schedules, and each has its own Lease.
 With --plan, the decision is recomputed for the time of the saved plan. It is applied only if the
 objects, versions, verdicts and writes match. Pass the same flags as to plan, including --state. The
 saved plan has masked secrets, so it is only compared and never written.
+
+If the configuration has notification sinks, the tick then reads the health of all schedules and
+reports changes. A sink that has failed for ten minutes makes the tick exit with 3.
 
 Metrics and pings are sent after the tick, with a total timeout of two seconds. A failure to send them
 does not change the exit code. A dry run sends nothing.`,
@@ -141,7 +152,13 @@ async function runTick(
   const result = await reconcileStore(
     io,
     store,
-    { ...options, dryRun, health: flags.health, onProgress: progress.update },
+    {
+      ...options,
+      dryRun,
+      health: flags.health,
+      rejectedWrites: flags['rejected-writes'],
+      onProgress: progress.update,
+    },
     observer,
   );
   progress.clear();
@@ -150,6 +167,10 @@ async function runTick(
     await printResult(io, flags, result, (style) =>
       reconcileText(result, { ...style, shard, dryRun: dryRun === 'server' }),
     );
-  await printProblems(io, { ...flags, rewritten: flags.state?.replace(/(?<=.)\/+$/, '') }, result);
+  const problems =
+    isJson() || io.env['KUBERNETES_SERVICE_HOST']
+      ? { ...result, diagnostics: withoutAdvice(result.diagnostics, result.outcome) }
+      : result;
+  await printProblems(io, { ...flags, rewritten: flags.state?.replace(/(?<=.)\/+$/, '') }, problems);
   return reconcileCode(result.status, result.outcome.changeSet, result.outcome.report.works, flags);
 }

@@ -26,6 +26,10 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, readonly Example[]>> = {
     },
     { about: 'Apply a reviewed plan', line: 'reconcile --plan plan.json' },
   ],
+  notify: [
+    { about: 'Send a test message to every sink', line: 'notify test --config config.yaml' },
+    { about: 'Test one sink', line: 'notify test --config config.yaml --sink ops' },
+  ],
   plan: [
     { about: 'Preview a tick on the current cluster', line: 'plan' },
     { about: 'Preview a tick for manifests at a given time', line: `plan ${DEFRAG} ${AT_NIGHT}` },

@@ -15,6 +15,7 @@ const GROUPS: readonly { readonly title: string; readonly flags: readonly string
       'max-creates-per-lane',
       'max-deletes',
       'fail-on',
+      'rejected-writes',
       'acknowledge',
       'strict',
       'detailed-exitcode',

@@ -1,5 +1,5 @@
+import type { TickObserver } from '#app/sinks/sink.ts';
 import { recordTick, sendToSinks } from '#app/sinks/sink.ts';
-import type { TickObserver } from '#app/tick/reconcile.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import type { Log } from './log.ts';

@@ -1,5 +1,6 @@
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { isKnownAnnotation, KNOWN_ANNOTATIONS, KNOWN_LABELS } from '#core/object/known-keys.ts';
+import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Finding } from './kind.ts';
@@ -53,6 +54,14 @@ function keyProblem(
   return { what: `${key} does not belong in metadata.${field}`, fix: `did you mean metadata.${home}?` };
 }
 
+const INVALID_MUTE: Finding = {
+  code: 'InvalidField',
+  severity: 'warning',
+  path: ['metadata', 'annotations', MUTE_ANNOTATION],
+  what: `the value of ${MUTE_ANNOTATION} is not valid, so the schedule is not muted`,
+  fix: 'use "true", "false", or a time such as 2026-11-29T03:00:00Z',
+};
+
 /**
  * Warns about unknown and misplaced `minutehand.dev/` keys in an object's metadata.
  * @param reported other findings about the object, whose keys are not reported again
@@ -71,5 +80,9 @@ export function keyFindings(
         continue;
       findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });
     }
+  // A finding under `allowed` stops a Plan's deletions, which a mistyped mute must not.
+  const skipsMute = allowed !== undefined || reported.some(({ path }) => path[2] === MUTE_ANNOTATION);
+  if (!skipsMute && mutedUntil(metadata.annotations?.[MUTE_ANNOTATION]) === undefined)
+    findings.push(INVALID_MUTE);
   return findings;
 }

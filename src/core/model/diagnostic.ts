@@ -82,6 +82,7 @@ export type DiagnosticCode =
   | 'WriteFailed'
   | 'ChangedMeanwhile'
   | 'SelfCheckFailed'
+  | 'NotificationFailed'
   // the state directory
   | 'StateUnusable'
   | 'StateLocked'

@@ -4,6 +4,7 @@
 export const PLAN_ANNOTATIONS: readonly string[] = [
   'retention',
   'suspend',
+  'mute',
   'verify',
   'verify-check',
   'last-manual-verify',
@@ -44,6 +45,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'backoff',
   // The Lease, state files and repository builds
   'last-completed',
+  'notifications',
   'origin',
   'annotated-over',
   'build',

@@ -56,3 +56,5 @@ export function groupOf(apiVersion: string): string {
 export function versionOf(apiVersion: string): string {
   return apiVersion.slice(apiVersion.indexOf('/') + 1);
 }
+
+export const LEASE = resourceType('coordination.k8s.io', 'v1', 'Lease', 'leases');

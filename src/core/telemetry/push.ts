@@ -16,4 +16,8 @@ export interface PushRequest {
  */
 export type PushReply =
   | { readonly state: 'taken' }
-  | { readonly state: 'refused' | 'late' | 'partial'; readonly reason: string };
+  | {
+      readonly state: 'refused' | 'late' | 'partial';
+      readonly reason: string;
+      readonly retryAfterSeconds?: number;
+    };

@@ -26,6 +26,14 @@ export interface TickOutcome {
   readonly orderKinds: readonly string[];
 }
 
+/** The result of one notification sink. `sent` and `pending` count alerts. */
+export interface SinkReport {
+  readonly name: string;
+  readonly sent: number;
+  readonly pending: number;
+  readonly failing: boolean;
+}
+
 export interface TickRecord {
   readonly exitCode: number;
   /** Unset if the tick failed before reading the clock. */
@@ -37,6 +45,9 @@ export interface TickRecord {
   readonly requests?: Requests;
   /** Set if health metrics are enabled. */
   readonly health?: readonly ScheduleHealth[];
+  /** Set if the tick read health. If false, some schedules may be missing. */
+  readonly healthComplete?: boolean;
+  readonly notifications?: readonly SinkReport[];
   readonly lag?: Lag | undefined;
   readonly shard?: Shard | undefined;
 }

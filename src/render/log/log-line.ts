@@ -2,7 +2,7 @@ import type { AppliedChangeDocument } from '#core/change/applied-document.ts';
 import type { ObjectDocument } from '#core/change/change-document.ts';
 import type { DiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import type { Phase } from '#core/telemetry/tick-record.ts';
+import type { Phase, SinkReport } from '#core/telemetry/tick-record.ts';
 import { escapeJson } from '#render/text/json.ts';
 
 export const LEVELS = ['info', 'warn', 'error'] as const;
@@ -49,6 +49,9 @@ export interface TickLine {
     /** Number of HTTP 429 responses. */
     readonly throttled: number;
   };
+  /** The schedules by health. `states` is empty unless health metrics are enabled. */
+  readonly health?: { readonly complete: boolean; readonly states: Counts };
+  readonly notifications?: readonly SinkReport[];
   readonly diagnostics: { readonly error: number; readonly warning: number; readonly note: number };
 }
 

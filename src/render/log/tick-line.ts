@@ -105,7 +105,18 @@ function sentence(
 }
 
 export function tickLine(record: TickRecord, { version, dryRun, told }: TickLineOptions): LogLine<TickLine> {
-  const { exitCode, now, outcome, durations, requests, lag, shard } = record;
+  const {
+    exitCode,
+    now,
+    outcome,
+    durations,
+    requests,
+    lag,
+    shard,
+    health = [],
+    healthComplete,
+    notifications,
+  } = record;
   const verdicts = outcome === undefined ? [] : finalVerdicts(outcome).map(({ verdict }) => verdict);
   const part = outcome === undefined ? {} : outcomePart(outcome, verdicts);
   return {
@@ -122,6 +133,10 @@ export function tickLine(record: TickRecord, { version, dryRun, told }: TickLine
     durationMs: durations,
     ...part,
     ...(requests === undefined ? {} : requestPart(requests)),
+    ...(healthComplete !== undefined && {
+      health: { complete: healthComplete, states: tally(health.map(({ state }) => state)) },
+    }),
+    ...(notifications && { notifications }),
     diagnostics: told,
   };
 }

@@ -104,4 +104,7 @@ export const HEALTH_METRICS = {
     SCHEDULE_LABELS,
     'Duration of the restore in the last restore test.',
   ),
+  complete: metric('health.complete', '{read}', [], '1 if the tick could read all health, 0 if not.'),
+  sinkUp: metric('notification.sink_up', '{sink}', ['sink'], '0 if the sink failed in this tick, 1 if not.'),
+  pending: metric('notification.pending', '{alert}', ['sink'], 'Alerts that the sink has yet to accept.'),
 } as const;

@@ -8,6 +8,7 @@ import {
   type Durations,
   isCompleted,
   PHASES,
+  type SinkReport,
   type TickOutcome,
   type TickRecord,
 } from '#core/telemetry/tick-record.ts';
@@ -109,6 +110,18 @@ function healthFamilies(rows: readonly ScheduleHealth[]): readonly MetricFamily[
   ];
 }
 
+function notificationFamilies({ healthComplete, notifications = [] }: TickRecord): readonly MetricFamily[] {
+  const family = (definition: MetricDefinition, read: (sink: SinkReport) => number): MetricFamily => ({
+    definition,
+    samples: notifications.map((sink) => ({ labels: [sink.name], value: read(sink) })),
+  });
+  return [
+    ...(healthComplete === undefined ? [] : [single(HEALTH_METRICS.complete, Number(healthComplete))]),
+    family(HEALTH_METRICS.sinkUp, ({ failing }) => Number(!failing)),
+    family(HEALTH_METRICS.pending, ({ pending }) => pending),
+  ];
+}
+
 function requestFamilies(requests: Requests): readonly MetricFamily[] {
   const { sent, retries } = requests;
   return [
@@ -137,6 +150,7 @@ export function tickMetrics(record: TickRecord, at: number): readonly MetricFami
     ...(outcome === undefined ? [] : outcomeFamilies(outcome)),
     ...(requests === undefined ? [] : requestFamilies(requests)),
     ...healthFamilies(record.health ?? []),
+    ...notificationFamilies(record),
   ];
   return families.filter(({ samples }) => samples.length > 0);
 }

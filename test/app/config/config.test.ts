@@ -109,7 +109,7 @@ describe('a configuration', () => {
     expect((await plan('cronjob: manage\n')).stderr).toContain('fix:    did you mean "cronJob"?\n');
     expect((await plan('defaults: {grace: 90}\n')).stderr).toContain('fix:    use a string such as "90s"\n');
     expect((await plan('snapshots: manage\n')).stderr.replaceAll(/\n {8,}/g, ' ')).toContain(
-      'fix:    use one of etcdDefragPolicy, cronJob, snapshotSchedule, backupPlan, jobDriver, managedJobs, snapshotPolicy, plan, namespaces, selector, events, lease, defaults, budgets, retries, repository, telemetry, forecastKinds\n',
+      'fix:    use one of etcdDefragPolicy, cronJob, snapshotSchedule, backupPlan, jobDriver, managedJobs, snapshotPolicy, plan, namespaces, selector, events, lease, defaults, budgets, retries, repository, telemetry, notifications, rejectedWrites, forecastKinds\n',
     );
     expect((await plan('retries: {buget: 1s}\n')).stderr).toContain('fix:    did you mean "budget"?\n');
   });
@@ -131,7 +131,7 @@ describe('a configuration', () => {
       'c.yaml:1:',
       'fix:    use one of manage, observe, off',
       'c.yaml:2:',
-      'fix:    use one of maxCreates, maxCreatesPerLane, maxDeletes, cleanupTime',
+      'fix:    use one of maxCreates, maxCreatesPerLane, maxDeletes, cleanupTime, healthTime',
       'c.yaml:2:',
       'fix:    use a number',
       'c.yaml:3:',

@@ -48,6 +48,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--ping URL',
     '--ping-fail URL',
     '--health',
+    '--rejected-writes fail|report',
     '--prune',
     ...HELP,
   ],

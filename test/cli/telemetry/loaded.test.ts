@@ -25,6 +25,14 @@ test.each([[[]], [['--log-format', 'json']]])('a tick with %j loads nothing that
   );
 });
 
+test('a tick without sinks loads nothing that notifies', async () => {
+  const cwd = await world();
+  const args = ['reconcile', '-f', join(cwd, 'in'), '--state', join(cwd, 'state'), '--health', ...WHEN];
+  const urls = await loadedBy(args, {});
+  expect(urls).toContain('src/app/tick/after-tick.ts');
+  expect(urls).not.toContain('/notify/notify.ts');
+});
+
 test('a tick that is asked to push loads it', async () => {
   const { url, received } = await startReceiver();
   expect(await pushersIn(['--ping', url])).toEqual(PUSHERS);

@@ -1,12 +1,12 @@
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
-import { apiVersionOf, resourceType } from '#core/object/resource.ts';
+import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import { holderText } from '#core/text/holder-text.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 import type { Holder, Recorded } from '#store/port.ts';
 
-export const LEASE = resourceType('coordination.k8s.io', 'v1', 'Lease', 'leases');
+export { LEASE };
 
 /** Long enough for a brief API outage, and short enough to expire before the tick after a crash. */
 export const LEASE_SECONDS = 15;

@@ -1,0 +1,176 @@
+import type { SinkSettings } from '#app/config/notifications.ts';
+import { type LeaseName, readReminder, readSelector } from '#app/config/parsers.ts';
+import type { Session } from '#app/load/session.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
+import type { ScheduleHealth } from '#core/health/health.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { View } from '#core/notify/alerts.ts';
+import { observe, rejectedWrites } from '#core/notify/observation.ts';
+import { type Outbox, planOutbox, type SinkState } from '#core/notify/outbox.ts';
+import type { Shard } from '#core/reconcile/shard.ts';
+import type { SinkReport, TickOutcome } from '#core/telemetry/tick-record.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import type { WriteFailure } from '#store/port.ts';
+import { type DeliveryFailure, deliver, SEND_MS } from './deliver.ts';
+import { ALERTS_BYTES, openState, type StateFile } from './state.ts';
+
+export interface NotifyRequest {
+  readonly session: Session;
+  readonly ports: SinkPorts;
+  readonly lease: LeaseName;
+  readonly shard: Shard | undefined;
+  readonly outcome: TickOutcome;
+  readonly readHealth: () => Promise<{
+    readonly health: readonly ScheduleHealth[];
+    readonly complete: boolean;
+  }>;
+  readonly elapsedMs: () => number;
+  readonly leftMs: () => number;
+}
+
+/** An error among the diagnostics fails the tick. */
+export interface NotifyResult {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly sinks: readonly SinkReport[];
+}
+
+/** A failing sink or an incomplete read is a warning for this long, and then an error. */
+const PATIENCE_SECONDS = 600;
+/** Longer than a delivery, and shorter than the time between a killed tick and the next. */
+const CLAIM_SECONDS = 8;
+const MAX_RETRY_SECONDS = 3600;
+
+function problem(what: string, isError: boolean, fix?: string): Diagnostic {
+  return { code: 'NotificationFailed', severity: isError ? 'error' : 'warning', what, ...(fix && { fix }) };
+}
+
+function stateProblem({ description }: StateFile, { message }: WriteFailure): Diagnostic {
+  const fix = `allow this account to get, create and patch the ${description}; the Helm chart does that`;
+  return problem(
+    `the notification state cannot be used: ${message}`,
+    true,
+    /forbidden/.test(message) ? fix : undefined,
+  );
+}
+
+function routeOf({ namespaces, selector }: SinkSettings): View['isRouted'] {
+  const matches = selector === undefined ? undefined : readSelector(selector);
+  return ({ key, labels }) => namespaces?.includes(key.namespace) !== false && matches?.(labels) !== false;
+}
+
+async function planSinks({ session, outcome, readHealth }: NotifyRequest, { state }: StateFile) {
+  const { now, options, config } = session;
+  const { sinks = [], remindAfter = '24h' } = config.notifications ?? {};
+  const { health, complete } = await readHealth();
+  const isListed = complete && options.selector === undefined;
+  const view = {
+    now,
+    observations: observe(health, rejectedWrites(outcome), now),
+    covers: ({ namespace }: { namespace: string }) =>
+      isListed && (options.namespace ?? namespace) === namespace,
+    bytes: ALERTS_BYTES / sinks.length,
+  };
+  const planned = sinks.map((sink) => {
+    const policy = {
+      repeats: sink.type === 'alertmanager',
+      remindSeconds: readReminder(sink.remindAfter ?? remindAfter),
+    };
+    const before = state.sinks.get(sink.name) ?? { alerts: [] };
+    const isWhole = isListed && options.namespace === undefined;
+    return { sink, ...policy, ...planOutbox(before, { ...view, isRouted: routeOf(sink) }, policy, isWhole) };
+  });
+  return { planned, incompleteSince: complete ? undefined : (state.incompleteSince ?? now) };
+}
+
+async function send(
+  { session: { now, config }, ports, shard, leftMs }: NotifyRequest,
+  { sink, unsent, message, sent }: Outbox & { readonly sink: SinkSettings },
+): Promise<{ name: string; state: SinkState; failure?: DeliveryFailure | undefined; events: number }> {
+  const { retryAt = now, failingSince = now } = unsent;
+  const result = { name: sink.name, events: message?.events.length ?? 0 };
+  if (message !== undefined && now < retryAt && retryAt <= now + MAX_RETRY_SECONDS)
+    return {
+      ...result,
+      state: unsent,
+      failure: { reason: `it asked to wait until ${formatInstant(retryAt)}` },
+    };
+  const notification = message && { ...message, now, shard, cluster: config.notifications?.cluster };
+  // The rest of the time is for recording the result.
+  const failure = await deliver(
+    ports,
+    sink,
+    notification,
+    Math.ceil(Math.max(1, Math.min(SEND_MS, leftMs() * 0.8))),
+  );
+  if (failure === undefined)
+    return { ...result, state: { ...sent, failingSince: undefined, retryAt: undefined } };
+  const wait = failure.retryAfterSeconds;
+  const next = wait === undefined ? undefined : instant(now + Math.min(wait, MAX_RETRY_SECONDS));
+  return { ...result, state: { ...unsent, failingSince, retryAt: next }, failure };
+}
+
+function isRace(failure: WriteFailure | undefined): boolean {
+  return failure?.kind === 'conflict' || failure?.kind === 'exists';
+}
+
+const OVERLAP: NotifyResult = {
+  diagnostics: [{ ...problem('another tick is sending the notifications', false), severity: 'note' }],
+  sinks: [],
+};
+
+/**
+ * Stores the alerts, sends them, and then records what the sinks accepted, so a crash can repeat a message but not
+ * lose it. The state is read before the health, so a tick with older health cannot overwrite a newer decision.
+ */
+export async function notify(request: NotifyRequest): Promise<NotifyResult> {
+  const { session, lease, shard, elapsedMs } = request;
+  const { now } = session;
+  const current = (): Instant => instant(now + elapsedMs() / 1000);
+  const name = `${lease.name}-notifications${shard === undefined ? '' : `-${shard.index}`}`;
+  const file = await openState(session.store, { ...lease, name });
+  const claimed = (file.state.sendingUntil ?? 0) - current();
+  const { planned, incompleteSince } = await planSinks(request, file);
+  // A claim far in the future comes from a wrong clock.
+  if (claimed > 0 && claimed <= 2 * CLAIM_SECONDS) return OVERLAP;
+
+  const isSending = planned.some(({ message, repeats }) => message !== undefined && !repeats);
+  const unstored = await file.save({
+    sinks: new Map(planned.map(({ sink, unsent }) => [sink.name, unsent])),
+    incompleteSince,
+    sendingUntil: isSending ? instant(current() + CLAIM_SECONDS) : undefined,
+  });
+  if (isRace(unstored)) return OVERLAP;
+  // Without a stored state, every tick would repeat its messages. Only Alertmanager expects that.
+  const results = await Promise.all(
+    planned.filter(({ repeats }) => repeats || unstored === undefined).map((one) => send(request, one)),
+  );
+  const sinks = new Map(results.map(({ name, state }) => [name, state]));
+  const failure = unstored ?? (await file.save({ sinks, incompleteSince }));
+
+  const isLasting = (since = now): boolean => now - since >= PATIENCE_SECONDS;
+  const diagnostics = results.flatMap(({ name, failure, state: { failingSince = now } }) =>
+    failure === undefined
+      ? []
+      : problem(
+          `the sink ${name} has been failing since ${formatInstant(failingSince)}: ${failure.reason}`,
+          isLasting(failingSince),
+          'check it with minutehand notify test; later ticks send its pending notifications',
+        ),
+  );
+  if (failure !== undefined && !isRace(failure)) diagnostics.push(stateProblem(file, failure));
+  if (file.isDamaged)
+    diagnostics.push(
+      problem(`the state in the ${file.description} was invalid, so open alerts are sent again`, false),
+    );
+  if (incompleteSince !== undefined && isLasting(incompleteSince))
+    diagnostics.push(problem(`health has been incomplete since ${formatInstant(incompleteSince)}`, true));
+  return {
+    diagnostics,
+    sinks: results.map(({ name, events, failure }) => ({
+      name,
+      sent: failure === undefined ? events : 0,
+      pending: failure === undefined ? 0 : events,
+      failing: failure !== undefined,
+    })),
+  };
+}

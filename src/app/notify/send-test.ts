@@ -1,0 +1,46 @@
+import { readSettings } from '#app/config/settings.ts';
+import type { CommonOptions, Optional } from '#app/options.ts';
+import type { Ports } from '#app/ports.ts';
+import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
+import { instant } from '#core/time/instant.ts';
+import { deliver } from './deliver.ts';
+
+export type TestNotificationOptions = Pick<CommonOptions, 'config'> &
+  Optional<{
+    /** The name of one sink. Default: all sinks. */
+    sink: string;
+  }>;
+
+export interface TestNotificationDocument {
+  readonly formatVersion: 1;
+  readonly sinks: readonly { readonly name: string; readonly type: string; readonly error: string | null }[];
+}
+
+/** Sends a test message to the configured sinks. It needs no cluster, and changes no state. */
+export async function testNotifications(
+  ports: Ports & SinkPorts,
+  options: TestNotificationOptions,
+): Promise<UseCaseResult<TestNotificationDocument>> {
+  const { config, configWarnings } = await readSettings(ports, options, 'cluster');
+  const { sinks: all = [], cluster } = config.notifications ?? {};
+  if (all.length === 0) throw invalidOptions('no sink is configured: pass `config` with notifications.sinks');
+  const chosen = all.filter(({ name }) => name === (options.sink ?? name));
+  if (chosen.length === 0)
+    throw invalidOptions(`no sink has this name: use one of ${all.map(({ name }) => name).join(', ')}`);
+  const now = instant(ports.clock() / 1000);
+  const notification = { now, cluster, isTest: true, events: [], untracked: 0, wasTruncated: false };
+  const sinks = await Promise.all(
+    chosen.map(async (sink) => ({
+      name: sink.name,
+      type: sink.type,
+      error: (await deliver(ports, sink, notification))?.reason ?? null,
+    })),
+  );
+  const failed = sinks.filter(({ error }) => error !== null).length;
+  return {
+    status: failed === 0 ? 'complete' : failed < sinks.length ? 'partial' : 'failed',
+    diagnostics: configWarnings,
+    document: () => ({ formatVersion: 1, sinks }),
+  };
+}

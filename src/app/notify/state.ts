@@ -1,0 +1,121 @@
+import * as z from 'zod/mini';
+import type { LeaseName } from '#app/config/parsers.ts';
+import { HEALTH_STATES } from '#core/health/health.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { type Alert, ENDINGS, PROGRESS } from '#core/notify/alerts.ts';
+import type { SinkState } from '#core/notify/outbox.ts';
+import { keyText } from '#core/object/key.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { apiVersionOf, LEASE } from '#core/object/resource.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { Store, WriteFailure } from '#store/port.ts';
+
+export interface NotificationState {
+  /** By sink name. */
+  readonly sinks: ReadonlyMap<string, SinkState>;
+  /** A tick is sending, and other ticks must not until this time. */
+  readonly sendingUntil?: Instant | undefined;
+  /** The first of the consecutive ticks that could not read all health. */
+  readonly incompleteSince?: Instant | undefined;
+}
+
+export interface StateFile {
+  readonly description: string;
+  readonly state: NotificationState;
+  readonly isDamaged: boolean;
+  /** Writes only a changed state, and only if no other tick has written since. Fails if the read failed. */
+  readonly save: (state: NotificationState) => Promise<WriteFailure | undefined>;
+}
+
+const ANNOTATION = 'minutehand.dev/notifications';
+/** The space for all alerts. An object's annotations are limited to 256 KiB. */
+export const ALERTS_BYTES = 240 * 1024;
+const EMPTY: NotificationState = { sinks: new Map() };
+
+function pack({ id, health, reason, since, progress, flapping, ending, at, note }: Alert): unknown {
+  return [id, health, reason, since, progress, flapping, ending, at, note];
+}
+
+function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): string {
+  const used = [...sinks].filter(
+    ([, { alerts, failingSince, overflow }]) => alerts[0] ?? failingSince ?? overflow,
+  );
+  const packed = used.map(([name, { alerts, remindedAt, overflow, failingSince, retryAt }]) => ({
+    name,
+    remindedAt,
+    overflow,
+    failingSince,
+    retryAt,
+    alerts: alerts.map(pack),
+  }));
+  return JSON.stringify({ formatVersion: 1, sendingUntil, incompleteSince, sinks: packed });
+}
+
+function decode(text: string): NotificationState | undefined {
+  const time = z.custom<Instant>((value) => Number.isInteger(value) && Math.abs(Number(value)) < 1e11);
+  const maybe = z.optional(time);
+  const alert = z.tuple([
+    z.string(),
+    z.enum(HEALTH_STATES),
+    z.string(),
+    time,
+    z.enum(PROGRESS),
+    z.boolean(),
+    z.nullable(z.enum(ENDINGS)),
+    z.nullable(time),
+    z.nullable(z.string()),
+  ]);
+  const sink = z.object({
+    name: z.string(),
+    remindedAt: maybe,
+    overflow: z.optional(z.object({ count: z.int(), at: time })),
+    failingSince: maybe,
+    retryAt: maybe,
+    alerts: z.array(alert),
+  });
+  const { data } = z
+    .object({
+      formatVersion: z.literal(1),
+      sendingUntil: maybe,
+      incompleteSince: maybe,
+      sinks: z.array(sink),
+    })
+    .safeParse(parseJson(text));
+  const unpack = ([id, health, reason, since, progress, flapping, ending, at, note]: z.infer<
+    typeof alert
+  >) => ({
+    ...{ id, health, reason, since, progress, flapping },
+    ...{ ending: ending ?? undefined, at: at ?? undefined, note: note ?? undefined },
+  });
+  const sinks = data?.sinks.map(
+    ({ name, ...one }) => [name, { ...one, alerts: one.alerts.map(unpack) }] as const,
+  );
+  return data && { ...data, sinks: new Map(sinks) };
+}
+
+/** Reads the state from an annotation of a Lease that is used for nothing else. A tick may already create Leases. */
+export async function openState(store: Store, { namespace, name }: LeaseName): Promise<StateFile> {
+  const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
+  const description = keyText(key);
+  const read = await store.get(LEASE, key);
+  if (read.state === 'failed') {
+    const failure = { kind: 'transient', message: read.message } as const;
+    return { description, state: EMPTY, isDamaged: false, save: async () => failure };
+  }
+  let lease = read.state === 'found' ? read.object : undefined;
+  const stored = () => lease?.metadata.annotations?.[ANNOTATION] ?? encode(EMPTY);
+  const state = stored() === encode(EMPTY) ? EMPTY : decode(stored());
+  const save: StateFile['save'] = async (next) => {
+    const annotations = { [ANNOTATION]: encode(next) };
+    if (annotations[ANNOTATION] === stored()) return undefined;
+    const labels = { 'app.kubernetes.io/managed-by': 'minutehand' };
+    const metadata = { namespace, name, labels, annotations };
+    const result = await (lease === undefined
+      ? store.create(LEASE, { apiVersion: apiVersionOf(LEASE), kind: LEASE.kind, metadata })
+      : store.annotate(LEASE, key, preconditionOf(lease), annotations));
+    if (!result.ok) return result.failure;
+    lease = result.object;
+    return undefined;
+  };
+  return { description, state: state ?? EMPTY, isDamaged: state === undefined, save };
+}

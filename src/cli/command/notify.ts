@@ -1,0 +1,50 @@
+import { readText } from '#app/config/parsers.ts';
+import { testNotifications } from '#app/notify/send-test.ts';
+import { invalidOptions } from '#app/result.ts';
+import { decisionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import type { ExitCode } from '#cli/exit-code.ts';
+import type { Io } from '#cli/io.ts';
+import { printResult } from '#cli/output/present.ts';
+import { printProblems } from '#cli/output/stderr.ts';
+
+const FLAGS = {
+  sink: optionalFlag(readText, 'NAME', 'Send only to this sink'),
+  config: decisionFlags.config,
+  ...outputFlags,
+} as const;
+
+export const command = defineCommand({
+  brief: 'Send a test message to the notification sinks',
+  description: `Sends one message to each sink under notifications.sinks in the configuration, and reports
+which sinks accepted it. It needs the sinks' variables or files, and no cluster. It exits with 3 if
+some sinks fail, and with 1 if all do. For a Helm release, run helm test instead.`,
+  flags: FLAGS,
+  positional: {
+    kind: 'array',
+    minimum: 1,
+    maximum: 1,
+    parameter: {
+      parse: readText,
+      proposeCompletions: () => ['test'],
+      placeholder: 'test',
+      brief: 'The only action',
+    },
+  },
+  run,
+});
+
+async function run(flags: FlagValues<typeof FLAGS>, io: Io, [action]: readonly string[]): Promise<ExitCode> {
+  if (action !== 'test') throw invalidOptions('unknown action: use minutehand notify test');
+  const result = await testNotifications(io, { config: flags.config, sink: flags.sink });
+  const code = await printResult(io, flags, result, () =>
+    result
+      .document()
+      .sinks.map(
+        ({ name, type, error }) => `${name} (${type}): ${error === null ? 'sent' : `failed: ${error}`}\n`,
+      )
+      .join(''),
+  );
+  await printProblems(io, flags, result);
+  return code;
+}

@@ -1,0 +1,9 @@
+import { parseInstant } from '#core/time/instant.ts';
+
+export const MUTE_ANNOTATION = 'minutehand.dev/mute';
+
+/** Returns the time until which the annotation's value mutes a schedule, or undefined if it is invalid. */
+export function mutedUntil(value = 'false'): number | undefined {
+  if (value === 'true') return Number.POSITIVE_INFINITY;
+  return value === 'false' ? Number.NEGATIVE_INFINITY : parseInstant(value);
+}

@@ -1,0 +1,18 @@
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { keyId } from '#core/object/key.ts';
+import type { TickOutcome } from './tick-record.ts';
+
+/** Drops the advice that a log would repeat every minute: about absent kinds, and schedules that the tick does not run. */
+export function withoutAdvice(
+  diagnostics: readonly Diagnostic[],
+  { changeSet }: TickOutcome,
+): readonly Diagnostic[] {
+  const observed = new Set(
+    changeSet.schedules.flatMap(({ key, verdict }) => (verdict.code === 'observed' ? keyId(key) : [])),
+  );
+  return diagnostics.filter((one) => {
+    // With an invalid handover, no controller may be running the schedule.
+    if (isError(one) || one.code === 'InvalidHandover') return true;
+    return one.code !== 'KindAbsent' && !(one.object && observed.has(keyId(one.object)));
+  });
+}

@@ -1,0 +1,59 @@
+import type { AlertEvent } from '#core/notify/outbox.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import {
+  eventDocument,
+  jsonRequest,
+  type Notification,
+  type SinkRequest,
+  subjectOf,
+  summaryOf,
+  untrackedText,
+} from './notification.ts';
+
+const PATH = '/api/v2/alerts';
+/** Every tick extends a firing alert by this much, so a gap between ticks does not look like a recovery. */
+const FIRING_SECONDS = 3600;
+const TEST_SECONDS = 300;
+
+/** Labels identify an alert, so the health and the reason are annotations. */
+export function alertmanagerRequest(notification: Notification, base: string, clockMs: number): SinkRequest {
+  const { events, untracked, wasTruncated, cluster, shard, isTest } = notification;
+  // Alertmanager compares these times with its own clock, whatever time the tick was given.
+  const clock = Math.floor(clockMs / 1000);
+  const time = (seconds: number): string => formatInstant(instant(seconds));
+  const source = { severity: 'warning', cluster, shard: shard && String(shard.index) };
+  const scheduleAlert = (event: AlertEvent) => {
+    const document = eventDocument(event);
+    const { status, group, kind, namespace, name, health, reason, message, cause, logs } = document;
+    const startsAt = Math.min(event.since, clock);
+    const { endedAt } = event;
+    const isResolved = endedAt !== undefined && !event.missed;
+    return {
+      labels: { alertname: 'MinutehandScheduleUnhealthy', ...source, group, kind, namespace, name },
+      annotations: {
+        summary: `${subjectOf(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
+        description: [message, cause].filter(Boolean).join(': ') || reason,
+        health,
+        reason,
+        logs: logs ?? undefined,
+        ended: endedAt === undefined ? undefined : status,
+      },
+      startsAt: time(startsAt),
+      endsAt: time(isResolved ? Math.max(startsAt, Math.min(endedAt, clock)) : clock + FIRING_SECONDS),
+    };
+  };
+  const ownAlert = (alertname: string, summary: string, seconds: number) => ({
+    labels: { alertname, ...source },
+    annotations: { summary },
+    startsAt: time(clock),
+    endsAt: time(clock + seconds),
+  });
+  const alerts: object[] = events.map(scheduleAlert);
+  if (isTest) alerts.push(ownAlert('MinutehandTest', summaryOf(notification), TEST_SECONDS));
+  if (untracked > 0 || wasTruncated)
+    alerts.push(ownAlert('MinutehandAlertsTruncated', untrackedText(untracked), untracked && FIRING_SECONDS));
+  const url = new URL(base);
+  const path = url.pathname.replace(/\/+$/, '');
+  url.pathname = path.endsWith(PATH) ? path : path + PATH;
+  return jsonRequest(url.href, alerts);
+}

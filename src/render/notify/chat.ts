@@ -1,0 +1,87 @@
+import type { Ending } from '#core/notify/alerts.ts';
+import { EVENT_STATUSES } from '#core/notify/outbox.ts';
+import { grouped } from '#core/text/plural.ts';
+import {
+  type EventDocument,
+  eventDocument,
+  jsonRequest,
+  type Notification,
+  type SinkRequest,
+  subjectOf,
+  summaryOf,
+  untrackedText,
+} from './notification.ts';
+
+/** Leaves room for the summary and the last lines. ntfy turns a message over 4,096 bytes into an attachment. */
+const EVENTS_BYTES = 3200;
+
+const ENDINGS: Readonly<Record<Ending, string>> = {
+  recovered: 'recovered',
+  suspended: 'was suspended',
+  muted: 'was muted',
+  deleted: 'was deleted, or is no longer watched',
+  unrouted: 'is no longer routed here',
+  unknown: 'shows no problem now, but its kind records no outcomes',
+};
+
+type Quote = (text: string) => string;
+
+function headline({ status, health, reason, since, endedAt, missed }: EventDocument): string {
+  if (status === 'firing') return `is ${health}`;
+  if (status === 'reminder') return `has been ${health} since ${since}`;
+  const delay = missed ? '; this could not be sent earlier' : '';
+  return `${ENDINGS[status]}; it was ${health} (${reason}) from ${since} to ${endedAt}${delay}`;
+}
+
+function eventText(event: EventDocument, quote: Quote): string {
+  const { message, cause, logs, flapping, endedAt } = event;
+  return [
+    `${quote(subjectOf(event))} ${headline(event)}${message ? `: ${quote(message)}` : ''}`,
+    cause && `    Cause: ${quote(cause)}`,
+    logs && `    Log: ${quote(logs)}`,
+    flapping && endedAt === null && '    It is flapping, and recovers once it has been healthy for an hour.',
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function bodyLines({ events, untracked, isTest }: Notification, quote: Quote): readonly string[] {
+  if (isTest) return ['Notifications reach this destination. No action is needed.'];
+  const lines: string[] = [];
+  let left = EVENTS_BYTES;
+  // Reminders come last, because the sink has already received them.
+  const rank = (status: EventDocument['status']) =>
+    status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
+  for (const event of events.toSorted((a, b) => rank(a.status) - rank(b.status))) {
+    const text = eventText(eventDocument(event), quote);
+    left -= new TextEncoder().encode(text).length + 1;
+    if (left < 0) break;
+    lines.push(text);
+  }
+  const omitted = events.length - lines.length;
+  if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
+  if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
+  if (omitted + untracked > 0) lines.push(`For the full list, run ${quote('minutehand status -A')}.`);
+  return lines;
+}
+
+/** Slack requires these three entities. A code span also disables formatting and Markdown links. */
+function slackQuote(text: string): string {
+  return `\`${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('`', "'")}\``;
+}
+
+export function slackRequest(notification: Notification, url: string): SinkRequest {
+  const text = [`*${summaryOf(notification)}*`, ...bodyLines(notification, slackQuote)].join('\n');
+  return jsonRequest(url, { text, unfurl_links: false, unfurl_media: false });
+}
+
+export function ntfyRequest(notification: Notification, url: string): SinkRequest {
+  const { events, untracked } = notification;
+  const isBad = untracked > 0 || events.some(({ endedAt }) => endedAt === undefined);
+  const headers = {
+    'Content-Type': 'text/plain; charset=utf-8',
+    Title: summaryOf(notification),
+    ...(isBad && { Priority: 'high', Tags: 'warning' }),
+  };
+  return { url, headers, body: bodyLines(notification, (text) => text).join('\n') || headers.Title };
+}

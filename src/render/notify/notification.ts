@@ -1,0 +1,94 @@
+import type { AlertEvent, Message } from '#core/notify/outbox.ts';
+import type { Shard } from '#core/reconcile/shard.ts';
+import type { PushRequest } from '#core/telemetry/push.ts';
+import { grouped, plural } from '#core/text/plural.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import { cut } from '#render/text/wrap.ts';
+
+export interface Notification extends Message {
+  readonly now: Instant;
+  readonly cluster?: string | undefined;
+  readonly shard?: Shard | undefined;
+  readonly isTest?: boolean;
+}
+
+export type SinkRequest = Required<Pick<PushRequest, 'url' | 'headers' | 'body'>>;
+
+export function jsonRequest(url: string, body: unknown): SinkRequest {
+  return { url, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+}
+
+/** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
+function inert(escaped: string): string {
+  return cut(escaped, 300).replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
+}
+
+/** An event with masked, shortened and escaped texts. Every format is built from it. */
+export function eventDocument(event: AlertEvent) {
+  const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
+  // Masking would mistake generated names for secrets.
+  const name = (text: string): string => inert(escapeText(text));
+  return {
+    status,
+    group: name(key.group),
+    kind: name(key.kind),
+    namespace: name(key.namespace),
+    name: name(key.name),
+    health,
+    reason: name(reason),
+    message: message === undefined ? null : inert(maskedText(message)),
+    cause: cause === undefined ? null : inert(maskedText(cause)),
+    logs: logs === undefined ? null : name(logs),
+    since: formatInstant(since),
+    endedAt: endedAt === undefined ? null : formatInstant(endedAt),
+    flapping,
+    missed,
+  };
+}
+
+export type EventDocument = ReturnType<typeof eventDocument>;
+
+export function subjectOf({ kind, namespace, name }: EventDocument): string {
+  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
+}
+
+export function untrackedText(count: number): string {
+  return `${plural(count, 'unhealthy schedule is', 'unhealthy schedules are')} not tracked, because the notification state is full`;
+}
+
+/** One line of ASCII, which contains no text from watched objects. */
+export function summaryOf({ events, untracked, cluster, isTest }: Notification): string {
+  const count = (...statuses: readonly string[]) =>
+    events.filter(({ status }) => statuses.includes(status)).length;
+  const [firing, reminded, recovered] = [count('firing'), count('reminder'), count('recovered')];
+  const counts = [
+    [firing, 'unhealthy'],
+    [reminded, 'still unhealthy'],
+    [untracked, 'unhealthy and not tracked'],
+    [recovered, 'recovered'],
+    [events.length - firing - reminded - recovered, 'no longer reported'],
+  ] as const;
+  const parts = counts
+    .filter(([number]) => number > 0)
+    .map(
+      ([number, words], index) => `${index === 0 ? plural(number, 'schedule') : grouped(number)} ${words}`,
+    );
+  const text = isTest ? 'test message' : parts.join(', ') || 'all unhealthy schedules are tracked again';
+  return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${text}`;
+}
+
+export function webhookRequest(notification: Notification, url: string): SinkRequest {
+  const { now, cluster = null, shard = null, isTest = false, events, untracked } = notification;
+  return jsonRequest(url, {
+    formatVersion: 1,
+    time: formatInstant(now),
+    cluster,
+    shard,
+    test: isTest,
+    summary: summaryOf(notification),
+    untracked,
+    events: events.map(eventDocument),
+  });
+}

@@ -1,0 +1,49 @@
+import * as z from 'zod/mini';
+import { HEALTH_STATES } from '#core/health/health.ts';
+import { EVENT_STATUSES } from '#core/notify/outbox.ts';
+import { count, time } from './schema-parts.ts';
+
+function described<T extends z.ZodMiniType>(schema: T, description: string): T {
+  return schema.check(z.describe(description));
+}
+
+/** The body that a sink of the type `webhook` receives. */
+export function notificationJsonSchema(): object {
+  const text = () => z.nullable(z.string());
+  const event = z.strictObject({
+    status: described(z.enum(EVENT_STATUSES), 'Every status except firing and reminder ends the alert'),
+    group: z.string(),
+    kind: z.string(),
+    namespace: z.string(),
+    name: z.string(),
+    health: described(z.enum(HEALTH_STATES), 'The last unhealthy state'),
+    reason: described(z.string(), 'The reason code for that state'),
+    message: text(),
+    cause: described(text(), 'Masked and shortened text from a run, pod or event'),
+    logs: described(text(), 'The command that prints the log'),
+    since: described(
+      time(),
+      'When a tick first found the problem. With the object, it identifies the alert.',
+    ),
+    endedAt: z.nullable(time()),
+    flapping: described(z.boolean(), 'The schedule broke within an hour of a recovery'),
+    missed: described(z.boolean(), 'The alert ended before its start could be sent'),
+  });
+  const document = z.strictObject({
+    formatVersion: z.literal(1),
+    time: time(),
+    cluster: text(),
+    shard: z.nullable(z.strictObject({ index: count(), count: count() })),
+    test: z.boolean(),
+    summary: z.string(),
+    untracked: described(count(), 'Unhealthy schedules that have no alert, because the state is full'),
+    events: z.array(event),
+  });
+  const { $schema, ...schema } = z.toJSONSchema(document, { target: 'draft-2020-12' });
+  return {
+    $schema,
+    $id: 'https://minutehand.dev/schemas/notification-v1.json',
+    title: 'Minutehand notification, format 1',
+    ...schema,
+  };
+}

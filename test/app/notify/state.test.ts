@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { ALERTS_BYTES, openState } from '#app/notify/state.ts';
+import { advanceAlerts } from '#core/notify/alerts.ts';
+import type { Observation } from '#core/notify/observation.ts';
+import { keyId } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { instant } from '#core/time/instant.ts';
+import type { Store } from '#store/port.ts';
+
+const NOW = instant(1_800_000_000);
+const LEASE = { namespace: 'minutehand', name: 'state' };
+
+function brokenSchedules(nameLength: number): ReadonlyMap<string, Observation> {
+  const health = { health: 'overdue', reason: 'SlotNotStarted', message: '"語'.repeat(200) } as const;
+  return new Map(
+    Array.from({ length: 10_000 }, (_, index) => {
+      const name = String(index).padEnd(nameLength, 'n');
+      const key = { group: 'batch', kind: 'CronJob', namespace: name, name };
+      return [keyId(key), { key, ...health, labels: {}, isMuted: false }];
+    }),
+  );
+}
+
+test.each([
+  [1, 1],
+  [1, 63],
+  [20, 1],
+])(
+  'the largest state of %i sinks, with names of %i letters, fits into an annotation',
+  async (count, length) => {
+    const view = { now: NOW, isRouted: () => true, covers: () => true, bytes: ALERTS_BYTES / count };
+    const opened = advanceAlerts([], { ...view, observations: brokenSchedules(length) }).alerts;
+    const alerts = opened.map((alert) => ({ ...alert, ending: 'recovered' as const, at: NOW }));
+    const sink = {
+      alerts,
+      remindedAt: NOW,
+      overflow: { count: 10_000, at: NOW },
+      failingSince: NOW,
+      retryAt: NOW,
+    };
+    const sinks = new Map(Array.from({ length: count }, (_, index) => [String(index).padEnd(63, 's'), sink]));
+    let stored: KubeObject | undefined;
+    const store: Pick<Store, 'get' | 'create'> = {
+      get: async () => (stored ? { state: 'found', object: stored } : { state: 'missing' }),
+      create: async (_, object) => {
+        stored = object;
+        return { ok: true, object };
+      },
+    };
+    await (await openState(store as Store, LEASE)).save({ sinks });
+    const size = Buffer.byteLength(Object.entries(stored?.metadata.annotations ?? {}).join());
+    expect(size).toBeGreaterThan(200 * 1024);
+    expect(size).toBeLessThan(256 * 1024);
+    expect((await openState(store as Store, LEASE)).state.sinks).toMatchObject(sinks);
+  },
+);

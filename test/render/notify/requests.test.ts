@@ -1,0 +1,119 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { fromJSONSchema } from 'zod';
+import { ENDINGS } from '#core/notify/alerts.ts';
+import type { AlertEvent } from '#core/notify/outbox.ts';
+import { instant } from '#core/time/instant.ts';
+import { alertmanagerRequest } from '#render/notify/alertmanager.ts';
+import { ntfyRequest, slackRequest } from '#render/notify/chat.ts';
+import { type Notification, webhookRequest } from '#render/notify/notification.ts';
+
+const NOW = instant(Date.parse('2026-11-29T03:10:00Z') / 1000);
+const URL = 'http://sink.example/path';
+const FIRING: AlertEvent = {
+  status: 'firing',
+  key: { group: 'batch', kind: 'CronJob', namespace: 'shop', name: 'dump' },
+  health: 'failing',
+  reason: 'RunFailed',
+  message: 'the last run failed',
+  cause: 'container main exited with 1',
+  logs: 'kubectl logs -n shop dump-29932020-x7k2p',
+  since: instant(NOW - 600),
+  flapping: false,
+  missed: false,
+};
+const ended = (status: AlertEvent['status'], missed = false): AlertEvent => ({
+  ...FIRING,
+  ...{ status, missed, endedAt: NOW, message: undefined, cause: undefined, logs: undefined },
+});
+const of = (events: readonly AlertEvent[], more = {}): Notification => ({
+  ...{ now: NOW, cluster: 'prod', events, untracked: 0, wasTruncated: false },
+  ...more,
+});
+const slackText = (notification: Notification) =>
+  JSON.parse(String(slackRequest(notification, URL).body)).text;
+const alerts = (notification: Notification) =>
+  JSON.parse(String(alertmanagerRequest(notification, URL, NOW * 1000).body));
+
+test('the Slack message is the one in the manual', () => {
+  const text = slackText(of([{ ...ended('recovered'), key: { ...FIRING.key, name: 'report' } }, FIRING]));
+  expect(readFileSync('docs/notifications.md', 'utf8')).toContain(`\`\`\`text\n${text}\n\`\`\``);
+});
+
+test.each(ENDINGS)('only a recovery is called recovered: %s', (status) => {
+  expect(slackText(of([ended(status)])).includes('recovered')).toBe(status === 'recovered');
+});
+
+test('500 long events fit into one message, which counts them all', () => {
+  const events = Array(500).fill({ ...FIRING, cause: '語<'.repeat(500) });
+  const notification = of(events, { untracked: 9500 });
+  const { body, headers } = ntfyRequest(notification, URL);
+  expect(Buffer.byteLength(body)).toBeLessThan(4096);
+  expect(body).toMatch(/49\d more are not shown/);
+  expect(headers).toMatchObject({
+    Title: 'Minutehand (prod): 500 schedules unhealthy, 9,500 unhealthy and not tracked',
+    Priority: 'high',
+  });
+  expect(slackText(notification).length).toBeLessThan(4000);
+});
+
+test.each([slackRequest, ntfyRequest, webhookRequest, alertmanagerRequest])(
+  '%o masks text and mentions no one',
+  (request) => {
+    const cause =
+      '@channel <!here> <@U1> <https://a.example|b> postgres://app:hunter2secret@db \x1b[31m\nnext';
+    const body = String(request(of([{ ...FIRING, cause, message: cause }]), URL, 0).body);
+    expect(body).toContain('channel');
+    expect(body).not.toMatch(/@channel|<[!@h]|hunter2|\\u001b/);
+    expect(body).not.toContain('\x1b');
+  },
+);
+
+test('text cannot leave its code span in Slack', () => {
+  expect(slackText(of([{ ...FIRING, cause: '` *a* & <b>' }]))).toContain("Cause: `' *a* &amp; &lt;b&gt;`\n");
+});
+
+test('the webhook body follows its schema', () => {
+  const schema = fromJSONSchema(JSON.parse(readFileSync('examples/notification.schema.json', 'utf8')));
+  const bodies = [
+    of([FIRING, ...ENDINGS.map((one) => ended(one))], { shard: { index: 0, count: 2 } }),
+    of([], { isTest: true }),
+  ];
+  for (const one of bodies)
+    expect(schema.safeParse(JSON.parse(String(webhookRequest(one, URL).body))).error).toBeUndefined();
+});
+
+describe('Alertmanager', () => {
+  test.each([
+    ['http://am:9093', 'http://am:9093/api/v2/alerts'],
+    ['http://u:p@am/prefix/?a=b', 'http://u:p@am/prefix/api/v2/alerts?a=b'],
+    ['http://am/api/v2/alerts/', 'http://am/api/v2/alerts'],
+  ])('%s is posted to at %s', (base, url) => expect(alertmanagerRequest(of([]), base, 0).url).toBe(url));
+
+  test('gets the same labels for every reason, and an end only for an alert that it knows', () => {
+    const sent = alerts(
+      of([
+        FIRING,
+        { ...FIRING, health: 'stuck', reason: 'RunPending' },
+        ended('muted', true),
+        ended('muted'),
+      ]),
+    );
+    expect(new Set(sent.map(({ labels }: { labels: object }) => JSON.stringify(labels))).size).toBe(1);
+    expect(sent.map(({ endsAt }: { endsAt: string }) => endsAt.slice(11, 16))).toEqual([
+      '04:10',
+      '04:10',
+      '04:10',
+      '03:10',
+    ]);
+  });
+
+  test.each([
+    [{ untracked: 5 }, '2026-11-29T04:10:00Z'],
+    [{ wasTruncated: true }, '2026-11-29T03:10:00Z'],
+  ])('gets one alert for the untracked schedules: %j', (more, endsAt) => {
+    expect(alerts(of([], more))).toMatchObject([
+      { labels: { alertname: 'MinutehandAlertsTruncated' }, endsAt },
+    ]);
+  });
+});
