@@ -27,6 +27,21 @@ config:
 # Observed kinds that need write permissions for handed-over schedules, such as [cronJob].
 handover: []
 
+# Reads the health of every schedule after each tick, and grants the list permissions for that.
+# A write that one tenant's quota rejects then no longer fails the tick. Notifications switch this on.
+health:
+  enabled: false
+
+# Reports schedules that break and recover (docs/notifications.md). Set url or existingSecret.
+# For several sinks, routing and reminders, see config.notifications.
+notifications:
+  # slack, ntfy, alertmanager or webhook.
+  type: slack
+  # The chart stores it in the Secret minutehand-notifications.
+  url: ""
+  # A Secret in the release's namespace, with the URL in the key url. It is mounted at /notifications.
+  existingSecret: ""
+
 # Number of pods that share each tick.
 shards: 1
 suspend: false

@@ -1,4 +1,5 @@
-# List-only access for plan, diff, status, next, timeline, simulate, explain and get.
+# List-only access for plan, diff, status, next, timeline, simulate, explain and get, and for a tick that
+# reads health.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -20,26 +21,29 @@ rules:
     resources: [cronjobs, jobs]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims]
+    resources: [persistentvolumeclaims, pods]
     verbs: [list]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [list]
-  # Forecast-only kinds. Without these rules, commands warn and omit them.
+  # Forecast-only kinds and their runs. Without these rules, commands warn and omit them.
   - apiGroups: [argoproj.io]
-    resources: [cronworkflows]
+    resources: [cronworkflows, workflows]
     verbs: [list]
-  - apiGroups: [k8up.io, velero.io]
-    resources: [schedules]
+  - apiGroups: [k8up.io]
+    resources: [archives, backups, checks, prunes, restores, schedules]
+    verbs: [list]
+  - apiGroups: [velero.io]
+    resources: [backups, schedules]
     verbs: [list]
   - apiGroups: [kopiur.home-operations.com]
     resources: [maintenances, repositoryreplications, snapshotreplications]
     verbs: [list]
   - apiGroups: [longhorn.io]
-    resources: [recurringjobs]
+    resources: [backups, recurringjobs, snapshots, systembackups, volumes]
     verbs: [list]
   - apiGroups: [postgresql.cnpg.io]
-    resources: [scheduledbackups]
+    resources: [backups, scheduledbackups]
     verbs: [list]
   - apiGroups: [volsync.backube]
     resources: [replicationsources]

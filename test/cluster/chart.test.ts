@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { MODE_SETTINGS } from '#test/gen/chart/rbac.ts';
 import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
+import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { areServed, mustKubectl } from './support/install-policies.ts';
 import { until } from './support/until.ts';
@@ -23,14 +24,20 @@ async function install(values: string): Promise<void> {
 }
 
 /** Runs the installed CronJob's command with its token and configuration, one day later each time. */
-async function tick(): Promise<void> {
+async function tick(exitCode = 0, readsAll = true): Promise<string> {
   const server = await sharedServer();
   const [cronJob, configMap] = JSON.parse(
     await kubectl('get -n ops cronjob,configmap minutehand -o json'),
   ).items;
   const { completions = 1, template } = cronJob.spec.jobTemplate.spec;
   const [{ args, env = [] }] = template.spec.containers;
-  await writeFile(join(server.folder, 'config.yaml'), configMap.data['config.yaml']);
+  const config = configMap.data['config.yaml'].replace('/notifications/', `${server.folder}/`);
+  await writeFile(join(server.folder, 'config.yaml'), config);
+  for (const { secret } of template.spec.volumes.filter(({ secret }: { secret?: object }) => secret)) {
+    const { data } = JSON.parse(await kubectl(`get -n ops secret ${secret.secretName} -o json`));
+    await writeFile(join(server.folder, 'url'), atob(data.url));
+  }
+  let log = '';
   const kubeconfig = await server.kubeconfigFor(
     await server.tokenFor('ops', template.spec.serviceAccountName),
   );
@@ -41,12 +48,14 @@ async function tick(): Promise<void> {
     const { code, stdout, stderr } = await runMinutehand(
       [...argv, '--kubeconfig', kubeconfig, '--now', now],
       {
-        env: { ...variables, JOB_COMPLETION_INDEX: String(index) },
+        env: { ...variables, KUBERNETES_SERVICE_HOST: 'unused', JOB_COMPLETION_INDEX: String(index) },
       },
     );
-    expect(code, stdout + stderr).toBe(0);
-    expect(stdout + stderr).not.toMatch(/is forbidden/);
+    log += stdout + stderr;
+    expect(code, log).toBe(exitCode);
   }
+  if (readsAll) expect(log).not.toMatch(/is forbidden/);
+  return log;
 }
 
 const CREATES: Readonly<Record<string, string>> = {
@@ -63,6 +72,30 @@ function define(): void {
     await install('');
     expect(await names('crd')).toEqual([]);
     await tick();
+  });
+
+  test('an idle tick logs no advice about absent kinds or observed CronJobs', async () => {
+    await kubectl('create cronjob odd -n default --image=example --schedule=0\t3\t1\t*\t1');
+    const { kubeconfig } = await sharedServer();
+    const { stderr } = await runMinutehand(['reconcile', '--kubeconfig', kubeconfig]);
+    expect(stderr).toMatch(/does not serve/);
+    expect(stderr).toMatch(/CronJob default\/odd/);
+    days -= 1;
+    expect((await tick()).trimEnd().split('\n')).toEqual([expect.stringContaining('"type":"tick"')]);
+  });
+
+  test('one URL is enough to report a broken CronJob', async () => {
+    const { url, received } = await startReceiver();
+    await install(`notifications: {url: "${url}/s3cret"}`);
+    // No controller starts its Jobs, so the CronJob is overdue after a week.
+    days += 8;
+    const log = await tick();
+    expect(received.map(({ body }) => JSON.parse(String(body)).text)).toEqual([
+      expect.stringMatching(/`CronJob default\/odd` is overdue/),
+    ]);
+    expect(log).toContain('"health":{"complete":true');
+    expect(log + (await kubectl('get -n ops configmaps,leases,cronjobs -o json'))).not.toContain('s3cret');
+    await kubectl('delete cronjob odd -n default');
   });
 
   test('an upgrade adds CRDs, policies and monitoring, and observing creates nothing', async () => {
@@ -94,6 +127,31 @@ monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, names
     expect(await names('jobs')).toContainEqual(expect.stringContaining('/mailing-'));
     expect(await names('leases')).toContain('lease.coordination.k8s.io/minutehand-1');
     await expect(kubectl(`get cronjobs -n vault --as=${USER}`)).rejects.toThrow('forbidden');
+  });
+
+  test("a tenant's full quota is reported on its schedule, and lost permissions fail the tick", async () => {
+    const [sink, heartbeat] = [await startReceiver(), await startReceiver()];
+    const telemetry = `{ping: "${heartbeat.url}/ok", pingFail: "${heartbeat.url}/fail"}`;
+    await install(`{handover: [cronJob], notifications: {url: "${sink.url}", type: webhook},
+      config: {namespaces: [shop], telemetry: ${telemetry}}}`);
+    // No quota controller runs here, so the test writes the status that admission reads.
+    await kubectl('create quota zero -n shop --hard=count/jobs.batch=0');
+    const status = JSON.stringify({
+      status: { hard: { 'count/jobs.batch': '0' }, used: { 'count/jobs.batch': '0' } },
+    });
+    await kubectl(`patch quota zero -n shop --subresource=status -p ${status}`);
+    await kubectl('patch cronjob mailing -n shop -p {"spec":{"concurrencyPolicy":"Allow"}}');
+    expect(await tick(0, false)).toMatch(/"level":"warn".*exceeded quota/);
+    expect(JSON.parse(String(sink.received[0]?.body)).events).toContainEqual(
+      expect.objectContaining({ name: 'mailing', cause: expect.stringContaining('exceeded quota') }),
+    );
+    await kubectl('delete quota zero -n shop');
+
+    // Without handover, the account may not create Jobs.
+    await install(`{health: {enabled: true}, config: {namespaces: [shop], telemetry: ${telemetry}}}`);
+    expect(await tick(3, false)).toContain('cannot create resource');
+    expect(heartbeat.received.map(({ path }) => path)).toEqual(['/ok', '/fail']);
+    await install('{handover: [cronJob], config: {namespaces: [shop]}}');
   });
 
   test.each([

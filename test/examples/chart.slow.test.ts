@@ -30,6 +30,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['config: {jobDriver: manage}', ['reconcile', 'job-driver', 'applications']],
     ['config: {managedJobs: manage}', ['reconcile', 'managed-jobs']],
     ['{config: {cronJob: manage}, handover: [cronJob]}', ['reconcile', 'cron-jobs']],
+    ['health: {enabled: true}', ['reconcile', 'read']],
+    ['notifications: {existingSecret: hooks}', ['reconcile', 'read']],
     [modeValues('off'), []],
   ])('%j grants the roles %j', async (values, names) => {
     const files = policyFiles('rbac').filter(({ path }) =>
@@ -49,6 +51,9 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['shard: 2', /shard/],
     ['serviceAccount: {name: minutehand-job-driver}', /serviceAccount/],
     ['shards: 0', /shards/],
+    ['notifications: {url: "https://a.example", existingSecret: b}', /keep one/],
+    ['notifications: {url: a.example/hook}', /notifications.url is not valid/],
+    ['notifications: {type: mail}', /type/],
     ['config: {cronJob: on}', /cronJob/],
     ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
     ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
@@ -82,6 +87,74 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
         containers: [{ image: `registry.example/minutehand@${digest}`, env, resources, args }],
       },
     });
+  });
+
+  const configOf = async (values: string) =>
+    parse((await render(values, 'ConfigMap'))[0].data['config.yaml']);
+
+  test('keeps the URL in a Secret, which the tick and the test pod mount', async () => {
+    const url = 'https://chat.example/hooks/s3cret';
+    const values = `notifications: {url: "${url}", type: ntfy}`;
+    expect(await helmChart(['template'], values)).not.toContain('s3cret');
+    const [secret] = await render(values, 'Secret');
+    expect(atob(secret.data.url)).toBe(url);
+    const [[cronJob], [pod]] = [await render(values, 'CronJob'), await render(values, 'Pod')];
+    for (const { volumes } of [cronJob.spec.jobTemplate.spec.template.spec, pod.spec])
+      expect(volumes[1].secret).toEqual({ secretName: secret.metadata.name, optional: true });
+    expect(pod.metadata.annotations).toEqual({ 'helm.sh/hook': 'test' });
+    expect(pod.spec.containers[0].args).toEqual(['notify', 'test', '--config', '/config/config.yaml']);
+    expect((await configOf(values)).notifications.sinks).toEqual([
+      { name: 'default', type: 'ntfy', urlFile: '/notifications/url' },
+    ]);
+  });
+
+  test('matches the kustomize overlay for notifications', async () => {
+    const overlay = parse(readFileSync('examples/cluster/notifications/config.yaml', 'utf8'));
+    expect(await configOf('notifications: {existingSecret: a}')).toMatchObject({
+      ...overlay,
+      lease: 'ops/minutehand',
+    });
+  });
+
+  test('prefers the given settings to the defaults for health', async () => {
+    const config = {
+      rejectedWrites: 'fail',
+      telemetry: { health: false },
+      budgets: { maxDeletes: 0, healthTime: '30s' },
+      notifications: { sinks: [{ name: 'a', type: 'webhook', urlFile: '/notifications/a' }] },
+    };
+    expect(await configOf(stringify({ config, notifications: { existingSecret: 'a' } }))).toMatchObject(
+      config,
+    );
+  });
+
+  test('lets each shard store its notifications', async () => {
+    const [role] = await render('{shards: 2, notifications: {existingSecret: a}}', 'Role');
+    expect(role.rules[0].resourceNames).toEqual(
+      ['0', '1', 'notifications-0', 'notifications-1'].map((suffix) => `minutehand-${suffix}`),
+    );
+  });
+
+  test('grants list on the added forecast-only kinds and their runs', async () => {
+    const runs = (plural: string, more = {}) => [{ kind: 'Run', plural, ...more }];
+    const expressions = [{ cron: 'spec.schedule', runs: runs('checks', { group: 'b.example' }) }];
+    const kind = { group: 'a.example', version: 'v1', expressions };
+    const forecastKinds = [
+      { ...kind, kind: 'Dump', plural: 'dumps', runs: runs('dumpruns') },
+      { ...kind, kind: 'Off', plural: 'offs', enabled: false },
+      { group: 'velero.io', kind: 'Schedule', timeZone: 'Europe/Berlin' },
+    ];
+    const granted = async (enabled: boolean) => {
+      const values = stringify({ health: { enabled }, config: { forecastKinds } });
+      const roles = documentsOf(await helmChart(['template', '--skip-schema-validation'], values));
+      return permissions(roles).filter((one) => one.endsWith('.example'));
+    };
+    expect(await granted(true)).toEqual([
+      'list checks b.example',
+      'list dumpruns a.example',
+      'list dumps a.example',
+    ]);
+    expect(await granted(false)).toEqual([]);
   });
 
   test('keeps the templates in the alert rules', async () => {

@@ -145,6 +145,7 @@ describe('kustomizations', () => {
       'base',
       'empty-cluster',
       'lease',
+      'notifications',
       'one-namespace',
       'plan-only',
       'run-once',
@@ -183,7 +184,7 @@ describe('configurations', () => {
     expect(join(dirname(path), schema)).toBe('examples/config.schema.json');
   });
 
-  test('are two', () => expect(CONFIGS).toHaveLength(2));
+  test('are three', () => expect(CONFIGS).toHaveLength(3));
 
   test('leave CronJobs to the controller of the cluster', () => {
     for (const path of CONFIGS) {
@@ -198,6 +199,7 @@ describe('configurations', () => {
       return read.ok ? read.config.lease : undefined;
     });
     expect(leases).toEqual([
+      { namespace: 'minutehand', name: 'minutehand' },
       { namespace: 'minutehand', name: 'minutehand' },
       { namespace: 'team-a', name: 'minutehand' },
     ]);

@@ -108,6 +108,21 @@ describeOnServer('examples/cluster on a real API server', () => {
     await apply('whole-cluster');
   });
 
+  test('notifications adds the reads for health, the state and the Secret volume', async () => {
+    const account = 'minutehand:minutehand-reconcile';
+    const allowed = async () => [
+      await mayI(account, 'list', 'pods'),
+      await mayI(account, 'patch', 'leases.coordination.k8s.io/minutehand-notifications', 'minutehand'),
+      await mayI(account, 'get', 'secrets', 'minutehand'),
+    ];
+    expect(await allowed()).toEqual(['no', 'no', 'no']);
+    await apply('notifications');
+    expect(await allowed()).toEqual(['yes', 'yes', 'no']);
+    const stored = await done(['get', 'cronjob,configmap', 'minutehand', '-n', 'minutehand', '-o', 'json']);
+    expect(stored).toContain('"mountPath": "/notifications"');
+    expect(stored).toContain('urlFile: /notifications/url');
+  });
+
   test('the account of plan-only reads and writes nothing', async () => {
     await apply('plan-only');
     const account = 'minutehand:minutehand-read';

@@ -85,9 +85,16 @@ describe('the roles', () => {
     }
   });
 
-  test('read lists everything that a tick lists, and the forecast-only kinds', () => {
+  test('read lists everything that a tick lists, the forecast-only kinds, and what health needs', () => {
     const forecasts = FORECAST_RECORDS.map((record) => right('list', resourceOf(record)));
-    expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts]));
+    const runs = Object.entries({
+      'argoproj.io': ['workflows'],
+      'k8up.io': ['archives', 'backups', 'checks', 'prunes', 'restores'],
+      'longhorn.io': ['backups', 'snapshots', 'systembackups', 'volumes'],
+      'postgresql.cnpg.io': ['backups'],
+      'velero.io': ['backups'],
+    }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
+    expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts, ...runs, right('list', POD)]));
   });
 
   test('reconcile has what a tick asks for, and nothing else', () => {

@@ -239,6 +239,357 @@ rules:
     resources:
       - etcddefragpolicies
     verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - etcd-operator.cozystack.io
+    resources:
+      - etcddefrags
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - clusterrepositories
+    verbs:
+      - list
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - repositories
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - snapshotpolicies
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - snapshots
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - snapshotschedules
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - backups.cozystack.io
+    resources:
+      - backupclasses
+    verbs:
+      - list
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - backups.cozystack.io
+    resources:
+      - backupjobs
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - backups.cozystack.io
+    resources:
+      - backups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - backups.cozystack.io
+    resources:
+      - plans
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - backups.cozystack.io
+    resources:
+      - restorejobs
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - jobdriver.backups.cozystack.io
+    resources:
+      - jobbackupstrategies
+    verbs:
+      - list
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - batch
+    resources:
+      - cronjobs
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - batch
+    resources:
+      - jobs
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - persistentvolumeclaims
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - events.k8s.io
+    resources:
+      - events
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - argoproj.io
+    resources:
+      - cronworkflows
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - argoproj.io
+    resources:
+      - workflows
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - archives
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - backups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - checks
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - prunes
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - restores
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - k8up.io
+    resources:
+      - schedules
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - velero.io
+    resources:
+      - backups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - velero.io
+    resources:
+      - schedules
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - maintenances
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - repositoryreplications
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - kopiur.home-operations.com
+    resources:
+      - snapshotreplications
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - backups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - recurringjobs
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - snapshots
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - systembackups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - volumes
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - postgresql.cnpg.io
+    resources:
+      - backups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - postgresql.cnpg.io
+    resources:
+      - scheduledbackups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - volsync.backube
+    resources:
+      - replicationsources
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - etcd-operator.cozystack.io
+    resources:
+      - etcddefragpolicies
+    verbs:
       - get
       - list
     scope: Namespaced

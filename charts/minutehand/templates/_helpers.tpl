@@ -20,6 +20,19 @@ metadata:
   labels: {{- merge (include "minutehand.labels" .root | fromYaml) (.labels | default dict) | toYaml | nindent 4 }}
 {{- end }}
 
+{{/* The name of the Secret with the URLs, or nothing. */}}
+{{- define "minutehand.secret" -}}
+{{- with .Values.notifications }}
+{{- if and .url .existingSecret }}{{ fail "notifications.url and notifications.existingSecret are both set; keep one" }}{{ end }}
+{{- if .url }}minutehand-notifications{{ else }}{{ .existingSecret | default "" }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Not empty if the tick reads health. */}}
+{{- define "minutehand.health" -}}
+{{- if or (.Values.health).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
+{{- end }}
+
 {{- define "minutehand.config" -}}
 {{- $config := deepCopy .Values.config }}
 {{- /* Helm reads an unquoted on or off as a boolean. */}}
@@ -27,6 +40,15 @@ metadata:
 {{- if kindIs "bool" $value }}{{ $_ := set $config $key (ternary "on" "off" $value) }}{{ end }}
 {{- end }}
 {{- if not $config.namespaces }}{{ $_ := unset $config "namespaces" }}{{ end }}
+{{- $sinks := ($config.notifications).sinks | default list }}
+{{- if or (.Values.notifications).url (and (include "minutehand.secret" .) (not $sinks)) }}
+{{- $sink := dict "name" "default" "type" (.Values.notifications.type | default "slack") "urlFile" "/notifications/url" }}
+{{- $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" (prepend $sinks $sink)) }}
+{{- end }}
+{{- if include "minutehand.health" . }}
+{{- /* healthTime leaves two seconds for metrics and pings before the pod's deadline of 50s. */}}
+{{- $config = mergeOverwrite (dict "rejectedWrites" "report" "telemetry" (dict "health" true) "budgets" (dict "healthTime" "46s")) $config }}
+{{- end }}
 {{- set $config "lease" (printf "%s/minutehand" .Release.Namespace) | toYaml }}
 {{- end }}
 

@@ -3,7 +3,7 @@
 {{- $prefix := include "minutehand.prefix" . }}
 {{- $source := .Files.Get "files/rbac.yaml" | fromYaml }}
 
-{{- $modes := list (printf "retention=%s" (dig "snapshotPolicy" "retention" "observe" $config)) }}
+{{- $modes := list (printf "retention=%s" (dig "snapshotPolicy" "retention" "observe" $config)) (printf "health=%s" (include "minutehand.health" .)) }}
 {{- range $source.settings }}
 {{- $mode := get $config . }}
 {{- if has . $.Values.handover }}
@@ -19,8 +19,22 @@
 {{- range .when }}{{ $needed = or $needed (has . $modes) }}{{ end }}
 {{- if $needed }}{{ $_ := set $rules .scope (append (get $rules .scope) (omit . "when" "scope")) }}{{ end }}
 {{- end }}
-{{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" $rules.Namespaced "namespaces" $config.namespaces) }}
-{{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" $rules.Cluster) }}
+{{- if include "minutehand.health" . }}
+{{- /* An entry that overrides a built-in kind may have no plural. */}}
+{{- range $kind := $config.forecastKinds }}
+{{- $types := concat (list $kind) ($kind.runs | default list) }}
+{{- range $kind.expressions }}{{ $types = concat $types (.runs | default list) }}{{ end }}
+{{- range $types }}
+{{- if and .plural (dig "enabled" true $kind) }}
+{{- $scope := dig "namespaced" (dig "namespaced" true $kind) . | ternary "Namespaced" "Cluster" }}
+{{- $rule := dict "apiGroups" (list (dig "group" $kind.group .)) "resources" (list .plural) "verbs" (list "list") }}
+{{- $_ := set $rules $scope (append (get $rules $scope) $rule) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" (uniq $rules.Namespaced) "namespaces" $config.namespaces) }}
+{{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" (uniq $rules.Cluster)) }}
 
 {{- if eq $config.jobDriver "manage" }}
 {{- $role := dict "root" $ "name" (print $prefix ".applications") "namespaces" $config.namespaces }}
@@ -33,11 +47,13 @@ aggregationRule: {{- toYaml $source.applications | nindent 2 }}
 {{- end }}
 
 {{- $leaseRules := (.Files.Get "files/lease-role.yaml" | fromYaml).rules }}
-{{- if gt (int .Values.shards) 1 }}
 {{- $names := list }}
-{{- range until (int .Values.shards) }}{{ $names = append $names (printf "minutehand-%d" .) }}{{ end }}
-{{- range $leaseRules }}{{ if .resourceNames }}{{ $_ := set . "resourceNames" $names }}{{ end }}{{ end }}
+{{- range $name := empty ($config.notifications).sinks | ternary (list "minutehand") (list "minutehand" "minutehand-notifications") }}
+{{- range until (int $.Values.shards | max 1 | int) }}
+{{- $names = append $names (gt (int $.Values.shards) 1 | ternary (printf "%s-%d" $name .) $name) }}
 {{- end }}
+{{- end }}
+{{- range $leaseRules }}{{ if .resourceNames }}{{ $_ := set . "resourceNames" $names }}{{ end }}{{ end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

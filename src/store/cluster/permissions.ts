@@ -44,8 +44,8 @@ export function permissionFix(message: string): string | undefined {
   if (role === undefined) return `bind ${customRole(verb, group, resource)} to this account`;
   const bind = `bind ${role} from policies/rbac to this account`;
   const roles = GRANTS[`${verb} ${group}/${resource}`] ?? [];
-  // No chart value grants the permissions that only the read role has.
-  if (roles.every((name) => name === READ)) return bind;
+  if (roles.every((name) => name === READ))
+    return `${bind}; with the Helm chart, set \`health.enabled: true\``;
   const values = roles.includes('minutehand-handover')
     ? 'handed-over CronJobs need the value `handover: [cronJob]`'
     : 'the values `config` and `handover` grant the permissions';

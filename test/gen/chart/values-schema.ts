@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { SINK_TYPES } from '#app/config/notifications.ts';
 import { CUSTOM_RESOURCES } from '#test/gen/crd/files.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';
 
@@ -46,6 +47,13 @@ export function valuesSchema(): object {
         imagePullSecrets: list(fields({ name }, ['name'])),
         config: configSchema(),
         handover: list({ enum: KIND_SETTINGS }),
+        health: fields({ enabled: boolean }),
+        notifications: fields({
+          type: { enum: SINK_TYPES },
+          // A pattern would make Helm print a mistyped URL.
+          url: string,
+          existingSecret: { ...string, pattern: '^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$' },
+        }),
         shards: { type: 'integer', minimum: 1 },
         suspend: boolean,
         extraArgs: list(string),

@@ -1,0 +1,41 @@
+{{/* Applies the values to the spec of the CronJob that the kustomize base also uses. */}}
+{{- define "minutehand.cronJobSpec" }}
+{{- $spec := (.Files.Get "files/cron-job.yaml" | fromYaml).spec }}
+{{- $job := $spec.jobTemplate.spec }}
+{{- $pod := $job.template }}
+{{- $tick := first $pod.spec.containers }}
+{{- $_ := set $spec "suspend" .Values.suspend }}
+
+{{- with .Values.image }}
+{{- $repository := required "image.repository is not set; build and push the image, then pass --set image.repository=REGISTRY/minutehand" .repository }}
+{{- $version := empty .digest | ternary (print ":" (.tag | default $.Chart.AppVersion)) (print "@" .digest) }}
+{{- $_ = set $tick "image" (print $repository $version) }}
+{{- $_ = set $tick "imagePullPolicy" .pullPolicy }}
+{{- end }}
+{{- $_ = set $tick "args" (concat $tick.args (.Values.extraArgs | default list)) }}
+{{- $_ = set $tick "resources" (.Values.resources | default dict) }}
+
+{{- $env := .Values.env | default list }}
+{{- $shards := int .Values.shards }}
+{{- if gt $shards 1 }}
+{{- $env = append $env (dict "name" "MINUTEHAND_SHARDS" "value" (toString $shards)) }}
+{{- $_ = merge $job (dict "completionMode" "Indexed" "completions" $shards "parallelism" $shards "maxFailedIndexes" $shards) }}
+{{- /* Unlike backoffLimit, this lets the other shards finish if one fails. */}}
+{{- $_ = set (unset $job "backoffLimit") "backoffLimitPerIndex" 0 }}
+{{- end }}
+{{- with $env }}{{ $_ = set $tick "env" . }}{{ end }}
+
+{{- $_ = set $pod.spec "serviceAccountName" .Values.serviceAccount.name }}
+{{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+{{- if $value }}{{ $_ = set $pod.spec $key $value }}{{ end }}
+{{- end }}
+{{- with .Values.podLabels }}{{ $_ = merge $pod.metadata.labels . }}{{ end }}
+{{- with .Values.podAnnotations }}{{ $_ = set $pod.metadata "annotations" . }}{{ end }}
+
+{{- with include "minutehand.secret" . }}
+{{- /* A missing Secret must not keep the tick from starting runs. */}}
+{{- $_ = set $pod.spec "volumes" (append $pod.spec.volumes (dict "name" "notifications" "secret" (dict "secretName" . "optional" true))) }}
+{{- $_ = set $tick "volumeMounts" (append $tick.volumeMounts (dict "name" "notifications" "mountPath" "/notifications" "readOnly" true)) }}
+{{- end }}
+{{- toYaml $spec }}
+{{- end }}
