@@ -10,6 +10,8 @@ export function statusJsonSchema(): object {
     reason: z.string(),
     message: z.string(),
     since: z.nullable(time()),
+    cause: z.optional(z.string()),
+    logs: z.optional(z.string()),
     lastSuccess: z.nullable(time()),
     lastSuccessAgeSeconds: z.nullable(z.int()),
     consecutiveFailures: z.nullable(count()),

@@ -50,8 +50,8 @@ export interface ListNarrowing {
    * scope, and no namespace then counts as fully read.
    */
   readonly without?: FieldValue;
-  /** Which managedFields the caller needs (default: all). A store may drop the rest. */
-  readonly records?: 'none' | 'status';
+  /** Which managedFields the caller needs (default: all). `edits` adds the times of edits to `status`. A store may drop the rest. */
+  readonly records?: 'none' | 'status' | 'edits';
   /** The type is often not installed. A store reports it as absent, not as unreadable, if it can tell. */
   readonly optional?: boolean;
   /** A store may give up on a longer list and report it as `tooLarge`. */

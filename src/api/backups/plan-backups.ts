@@ -54,7 +54,7 @@ export function readyBackups(backups: readonly KubeObject[], now: Instant): read
     .sort((a, b) => b.takenAt - a.takenAt || compareText(b.key.name, a.key.name));
 }
 
-function isOfSameApplication(a: KubeObject, b: KubeObject): boolean {
+export function isOfSameApplication(a: KubeObject, b: KubeObject): boolean {
   const [first, second] = [a, b].map(({ spec }) =>
     applicationOf(looseReference(isObject(spec) ? spec.applicationRef : undefined)),
   );

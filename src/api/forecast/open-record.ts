@@ -1,47 +1,26 @@
-import type { ForecastKind, ForecastSchedule, RunRecord, Trigger } from '#core/kind/forecast-kind.ts';
+import type {
+  ForecastKind,
+  ForecastSchedule,
+  RunRecord,
+  RunSource,
+  Trigger,
+} from '#core/kind/forecast-kind.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { parseGoDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { latestOf } from '#core/time/instant.ts';
 import { TRANSLATORS } from './dialects.ts';
-import type { ForecastRecord, RecordSettings } from './record.ts';
+import { openRunSource, podSelector } from './open-runs.ts';
+import { anyHolds, type Field, fieldsAt, matchMessage, readPath, timeAt } from './paths.ts';
+import type { ForecastRecord, RecordSettings, RunSettings } from './record.ts';
 
+type OpenRecord = ForecastRecord & { readonly sources: readonly (readonly [RunSettings, RunSource])[] };
 type Expression = ForecastRecord['expressions'][number];
-
-interface Field {
-  readonly path: FieldPath;
-  readonly value: Json;
-}
-
-/** Finds the fields at a dotted path, in which `[]` walks a list. Null and the empty string count as unset. */
-function fieldsAt(object: KubeObject, dotted: string | undefined): readonly Field[] {
-  if (dotted === undefined) return [];
-  const descend = (fields: readonly Field[], step: string): readonly Field[] =>
-    fields.flatMap(({ path, value: parent }) => {
-      const keys = step === '[]' && Array.isArray(parent) ? [...parent.keys()] : [step];
-      return keys.flatMap((key) => {
-        const value = memberAt(parent, key) ?? '';
-        return value === '' ? [] : [{ path: [...path, key], value }];
-      });
-    });
-  return dotted.split(/\.|(?=\[)/).reduce(descend, [{ path: [], value: object as unknown as Json }]);
-}
-
-export function readPath(object: KubeObject, dotted: string | undefined): Json | undefined {
-  return fieldsAt(object, dotted)[0]?.value;
-}
-
-/** A test without `is` holds if the field is set and not false. */
-function anyHolds(object: KubeObject, tests: ForecastRecord['suspend'] = []): boolean {
-  return tests.some(({ path, is }) =>
-    fieldsAt(object, path).some(({ value }) => (is === undefined ? value !== false : value === is)),
-  );
-}
 
 /** Returns how many seconds late the rule lets a run start, or 0 if it does not apply. */
 function allowance(object: KubeObject, rule: ForecastRecord['onEdit'] = false): number {
@@ -53,13 +32,17 @@ function allowance(object: KubeObject, rule: ForecastRecord['onEdit'] = false): 
 
 function readProgress(object: KubeObject, status: NonNullable<Expression['status']>): RunRecord {
   const { handled = [], started, succeeded, active } = status;
-  const timeAt = (path: string | undefined) => timeOf(readTimeValue(readPath(object, path)));
+  const countAt = (path: string | undefined): number => Number(readPath(object, path) ?? 0);
   return {
-    anchor: latestOf([...handled, started, succeeded].map(timeAt)),
+    anchor: latestOf([...handled, started, succeeded].map((path) => timeAt(object, path))),
     recordsStarts: (started ?? active) !== undefined,
     recordsSuccess: succeeded !== undefined,
-    lastSuccess: timeAt(succeeded),
-    active: readPath(object, active) ? { since: timeAt(active) } : undefined,
+    lastSuccess: timeAt(object, succeeded),
+    started: timeAt(object, started),
+    lastSeconds: parseGoDuration(String(readPath(object, status.duration))),
+    totals: { succeeded: countAt(status.successes), failed: countAt(status.failures) },
+    pods: podSelector(status.pods, object),
+    active: readPath(object, active) ? { since: timeAt(object, active) } : undefined,
   };
 }
 
@@ -69,13 +52,18 @@ function asText({ value }: Field): string {
 }
 
 function readTriggers(
-  record: ForecastRecord,
+  record: OpenRecord,
   expression: Expression,
   object: KubeObject,
   now: Instant,
 ): Trigger[] {
   const [zone] = (expression.zone ?? []).flatMap((path) => fieldsAt(object, path));
   const progress = expression.status && readProgress(object, expression.status);
+  const [, runs] =
+    record.sources.find(
+      ([{ expression: name, when }]) =>
+        (name ?? expression.name) === expression.name && (when === undefined || anyHolds(object, when)),
+    ) ?? [];
   const { uid, creationTimestamp } = object.metadata;
   return fieldsAt(object, expression.cron).map((field) => {
     const written = asText(field);
@@ -95,6 +83,7 @@ function readTriggers(
       seconds,
       shiftsGap,
       progress,
+      runs,
     };
   });
 }
@@ -111,7 +100,7 @@ function missingExpression({ expressions }: ForecastRecord): Finding {
   };
 }
 
-function openRecord(record: ForecastRecord, stored: KubeObject, context: OpenContext): ForecastSchedule {
+function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext): ForecastSchedule {
   const object = record.withDefaults?.(stored) ?? stored;
   const triggers = record.expressions.flatMap((one) => readTriggers(record, one, object, context.now));
   const schedule: ForecastSchedule = {
@@ -121,7 +110,9 @@ function openRecord(record: ForecastRecord, stored: KubeObject, context: OpenCon
     findings: record.required && triggers.length === 0 ? [missingExpression(record)] : [],
     runsOnCreate: allowance(object, record.onCreate) > 0,
     catchUp: { edit: allowance(object, record.onEdit), resume: allowance(object, record.onResume) },
-    lastRunFailed: anyHolds(object, record.failed),
+    failure: matchMessage(object, record.failed, record.message),
+    warning: matchMessage(object, record.warnings, record.message),
+    error: matchMessage(object, record.errors, record.message),
   };
   return record.refine?.(schedule, context) ?? schedule;
 }
@@ -147,6 +138,10 @@ export function forecastKindsOf(
     records.set(typeId(entry), { ...records.get(typeId(entry)), ...entry } as ForecastRecord);
   return [...records.values()]
     .filter(({ enabled }) => enabled !== false)
+    .map((record) => ({
+      ...record,
+      sources: (record.runs ?? []).map((one) => [one, openRunSource(record, one)] as const),
+    }))
     .map((record) => ({
       id: `${record.plural}.${record.group}`,
       resource: resourceOf(record),

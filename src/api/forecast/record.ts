@@ -16,15 +16,71 @@ function matching(pattern: RegExp, example: string) {
   );
 }
 
+function fieldSchemas() {
+  const path = matching(
+    /^(?:metadata\.(?:labels|annotations)\.[\w./-]+|(?:spec|status|metadata)(?:\.[\w-]+(?:\[\])?)+)$/,
+    'spec.schedule',
+  );
+  const value = z.union([z.string(), z.boolean(), z.array(z.string())]);
+  const members = z.exactOptional(z.record(z.string(), value));
+  const tests = z.array(
+    z.strictObject({
+      path,
+      is: z.exactOptional(value),
+      contains: z.exactOptional(z.string()),
+      has: members,
+      not: members,
+    }),
+  );
+  const group = matching(/^[a-z0-9][a-z0-9-]*(\.[a-z0-9-]+)+$/, 'example.com');
+  const kind = matching(/^[A-Z][A-Za-z0-9]*$/, 'BackupSchedule');
+  const version = matching(/^[a-z][a-z0-9]*$/, 'v1');
+  const plural = matching(/^[a-z][a-z0-9-]*$/, 'backupschedules');
+  const pods = z.strictObject({
+    label: described(
+      matching(/^[\w./-]+$/, 'example.com/run'),
+      'Label of the pods (default: batch.kubernetes.io/job-name)',
+    ),
+    values: z.array(z.string()).check(z.describe("Its values, in which {name} is the object's name")),
+  });
+  const runs = z.strictObject({
+    group: described(group, "API group of the runs (default: the schedule's)"),
+    version: described(version, "API version of the runs (default: the schedule's)"),
+    kind,
+    plural,
+    expression: described(z.string(), 'Name of the expression that starts these runs (default: any)'),
+    when: described(tests, 'A schedule has these runs if any test holds (default: always)'),
+    schedule: described(z.array(path), "Paths of the schedule's name in a run (default: its owner)"),
+    succeeded: tests.check(z.describe('The run succeeded if any test holds, unless it failed')),
+    failed: tests.check(z.describe('The run failed if any test holds')),
+    ignored: described(tests, 'The run does not count if any test holds'),
+    started: described(path, 'Path of the start time'),
+    finished: described(z.array(path), 'Paths of the end time; the first that is set applies'),
+    message: described(z.array(path), 'Paths of the error; the first that is set applies'),
+    pods: described(pods, 'The pods of a run'),
+    fansOut: described(z.boolean(), 'Whether a slot has several runs that must all succeed (default: false)'),
+    expires: described(z.boolean(), 'Whether even the newest successful run may be deleted (default: false)'),
+  });
+  return { path, tests, group, kind, version, plural, pods, runs };
+}
+
+type FieldSchemas = ReturnType<typeof fieldSchemas>;
+export type FieldTest = z.infer<FieldSchemas['tests']>[number];
+export type PodSettings = z.infer<FieldSchemas['pods']>;
+export type RunSettings = z.infer<FieldSchemas['runs']>;
+
 /** The schema of one entry of `forecastKinds` in the configuration. */
 export function recordSchema(timeZone: z.ZodMiniType<string>) {
-  const path = matching(/^(spec|status|metadata)(\.[\w-]+(\[\])?)+$/, 'spec.schedule');
-  const tests = z.array(z.strictObject({ path, is: z.exactOptional(z.union([z.string(), z.boolean()])) }));
+  const { path, tests, group, kind, version, plural, pods, runs } = fieldSchemas();
   const status = z.strictObject({
     handled: described(z.array(path), 'Paths of times up to which the operator has handled slots'),
     started: described(path, 'Path of the time of the last start'),
     succeeded: described(path, 'Path of the time of the last success'),
     active: described(path, 'Path that is set while a run is active'),
+    duration: described(path, 'Path of the duration of the last success, such as 1m30s'),
+    successes: described(path, 'Path of the number of all successful runs'),
+    failures: described(path, 'Path of the number of all failed runs'),
+    pods: described(pods, 'The pods of the active run, if it has no object of its own'),
   });
   const expression = z.strictObject({
     cron: path.check(z.describe('Path of the cron expression; [] walks a list')),
@@ -35,10 +91,10 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
   const rule = z.union([z.boolean(), z.partial(z.strictObject({ if: path, unless: path, within: path }))]);
   const dialects = Object.keys(TRANSLATORS) as (keyof typeof TRANSLATORS)[];
   return z.strictObject({
-    group: matching(/^[a-z0-9][a-z0-9-]*(\.[a-z0-9-]+)+$/, 'example.com'),
-    kind: matching(/^[A-Z][A-Za-z0-9]*$/, 'BackupSchedule'),
-    version: described(matching(/^[a-z][a-z0-9]*$/, 'v1'), 'API version to read from a cluster'),
-    plural: described(matching(/^[a-z][a-z0-9-]*$/, 'backupschedules'), 'Resource name'),
+    group,
+    kind,
+    version: described(version, 'API version to read from a cluster'),
+    plural: described(plural, 'Resource name'),
     namespaced: described(z.boolean(), 'Whether the kind is namespaced (default: true)'),
     enabled: described(z.boolean(), 'Whether to read the kind (default: true)'),
     operator: described(z.string(), 'Name of the operator, for messages'),
@@ -48,6 +104,16 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
     required: described(z.boolean(), 'Whether an object without an expression is invalid (default: false)'),
     suspend: described(tests, 'The schedule is suspended if any test holds'),
     failed: described(tests, 'The last run failed if any test holds'),
+    warnings: described(tests, 'A success is doubtful if any test holds'),
+    errors: described(tests, 'The operator cannot run the schedule if any test holds'),
+    message: described(
+      z.array(path),
+      'Paths of the text for failed, errors and warnings; the first that is set applies',
+    ),
+    runs: described(
+      z.array(runs),
+      'The objects that the operator creates for its runs; the first match applies',
+    ),
     onCreate: described(rule, 'Whether a new object runs at once'),
     onEdit: described(rule, 'Whether a changed expression catches up on a missed slot'),
     onResume: described(rule, 'Whether a resumed schedule catches up on a missed slot'),

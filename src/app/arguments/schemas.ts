@@ -140,7 +140,7 @@ export const SIGNATURES = {
     { ...validate, ...diff },
   ],
   validate: [{ manifests }, validate],
-  status: [{ store }, { ...common, schedule: string }],
+  status: [{ store }, { ...common, schedule: string, history: z.boolean() }],
   next: [{ store }, { ...common, schedule: string, count: number, windowSeconds: number }],
   timeline: [
     { store },

@@ -27,16 +27,14 @@ import type { ExternalDocument } from '#core/explain/external-document.ts';
 import { toExternalDocument } from '#core/explain/external-document.ts';
 import { toOrderDocument } from '#core/explain/order-document.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import {
-  type RestoreEvidence,
-  toVerificationDocument,
-  type VerificationDocument,
-} from '#core/kind/restore-evidence.ts';
+import type { ScheduleHealth } from '#core/health/health.ts';
+import { type HealthDocument, toHealthDocument } from '#core/health/status-document.ts';
+import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
 import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic.ts';
-import { objectsOf } from '#core/model/observed.ts';
+import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import { apiVersionOf, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { fieldOf } from '#core/text/field-of.ts';
@@ -44,9 +42,10 @@ import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { scopedToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
-import { findSchedule, forecastsFor } from './find-schedule.ts';
+import { findSchedule, kindsFor } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
+import { readHealth } from './read-health.ts';
 
 const MAX_ORDERS = 5;
 
@@ -55,12 +54,14 @@ type OrderJson = ReturnType<typeof toOrderDocument>;
 export type ExplainDocument =
   | OrderJson
   | (ReturnType<typeof toExplanationDocument> & {
+      readonly health?: HealthDocument;
       readonly orders?: readonly OrderJson[];
       readonly verification?: VerificationDocument;
       readonly warnings?: readonly string[];
     })
   | (ObjectDocument &
       Partial<ExternalDocument> & {
+        readonly health?: HealthDocument;
         readonly verdict: VerdictDocument;
         readonly diagnostics: readonly DiagnosticDocument[];
       });
@@ -72,7 +73,7 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
   /** Set in place of `explanation` for a forecast-only schedule. */
   readonly external?: { readonly schedule: ForecastEntry; readonly now: Instant };
   readonly orders: readonly PlannedOrder[];
-  readonly evidence?: RestoreEvidence | undefined;
+  readonly health?: ScheduleHealth | undefined;
 }
 
 /** Explains the decision for a schedule, or the state of an order. `name` is `KIND/NAME`. */
@@ -89,7 +90,7 @@ export async function explainObject(
       loaded,
       (evaluation) =>
         order === undefined ? explainSchedule(evaluation, ref) : explainOrder(evaluation, ref),
-      forecastsFor(loaded, ref),
+      kindsFor(loaded, ref),
       (session) => scopedToBackupObject(session, ref),
     );
   });
@@ -108,12 +109,15 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
   return chosen.map(({ work }) => work);
 }
 
-function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult {
+async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
   const { changeSet, tick, now } = evaluation;
   const schedule = findSchedule(evaluation, ref);
   const { type, key, verdict } = schedule;
   const entry = tick.reconciliation.entries.get(keyId(key));
-  const diagnostics = diagnosticsForObject(evaluation.diagnostics, key);
+  const reading = await readHealth(evaluation, tick, { ...changeSet, schedules: [schedule] });
+  const [health] = reading.rows;
+  const assessed = health && { health: toHealthDocument(health) };
+  const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
   const status = readStatus(evaluation);
   if (entry?.decision === undefined) {
     const document = {
@@ -121,12 +125,14 @@ function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult 
       ...toObjectDocument(apiVersionOf(type), key),
       now: formatInstant(now),
       verdict: toVerdictDocument(verdict),
+      ...assessed,
       diagnostics: diagnostics.map(toDiagnosticDocument),
     };
     if (entry !== undefined && verdict.code === 'observed')
       return {
         status,
         diagnostics,
+        health,
         external: { schedule: entry, now },
         orders: [],
         document: () => ({ ...document, ...toExternalDocument(entry, now) }),
@@ -140,16 +146,20 @@ function explainSchedule(evaluation: Evaluation, ref: ObjectRef): ExplainResult 
   let explanation = explain(entry, verdict, now, tick.settings.graceSeconds);
   explanation = withRetention(explanation, entry, { ...tick, changes: changeSet.retention });
   explanation = withManualRuns(explanation, entry, tick.observed);
-  explanation = withEvents(explanation, entry.schedule.object, tick.observed);
+  const warnings = await evaluation.store.list(WARNING_EVENT, {
+    namespaces: [key.namespace],
+    optional: true,
+  });
+  explanation = withEvents(explanation, entry.schedule.object, [listingOf(tick.observed, EVENT), warnings]);
   const orders = ordersOf(entry, tick.reconciliation.works);
-  const evidence = entry.schedule.restoreEvidence?.();
   const document = (): ExplainDocument => ({
     ...toExplanationDocument(explanation),
-    ...(evidence?.verification && { verification: toVerificationDocument(evidence.verification) }),
-    ...(evidence?.warnings.length ? { warnings: evidence.warnings } : {}),
+    ...assessed,
+    ...(health?.verification && { verification: toVerificationDocument(health.verification) }),
+    ...(health?.warnings?.length ? { warnings: health.warnings } : {}),
     ...(orders.length === 0 ? {} : { orders: orders.map((order) => toOrderDocument(order, now)) }),
   });
-  return { status, diagnostics, explanation, orders, evidence, document };
+  return { status, diagnostics, explanation, orders, health, document };
 }
 
 function orderNotFoundMessage(

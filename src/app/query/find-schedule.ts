@@ -1,3 +1,4 @@
+import { JOB } from '#api/resources.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
 import type { Loaded, StoreRef } from '#app/load/session.ts';
 import { load } from '#app/load/session.ts';
@@ -88,7 +89,7 @@ export async function withAllSchedules<R extends UseCaseResult>(
   ports: Ports,
   store: StoreRef,
   { schedule, ...options }: CommonOptions & { readonly schedule?: string | undefined },
-  use: (evaluation: Evaluation, ref: ObjectRef | undefined) => R,
+  use: (evaluation: Evaluation, ref: ObjectRef | undefined) => R | Promise<R>,
   {
     overrides,
     installedConfig,
@@ -98,7 +99,7 @@ export async function withAllSchedules<R extends UseCaseResult>(
     const { forecastKinds } = loaded;
     const ref = schedule === undefined ? undefined : parseScheduleRef({ ...ports, forecastKinds }, schedule);
     return withEvaluation(loaded, (evaluation) => use(evaluation, ref), {
-      ...forecastsFor(loaded, ref),
+      ...kindsFor(loaded, ref),
       ...overrides?.(loaded),
     });
   };
@@ -106,8 +107,17 @@ export async function withAllSchedules<R extends UseCaseResult>(
   return installedConfig ? withInstalledConfig(given, evaluate) : evaluate(given);
 }
 
-export function forecastsFor({ forecastKinds }: Loaded, ref: ObjectRef | undefined): EvaluateOptions {
-  return { forecasts: forecastKinds.filter(({ resource }) => ref?.types.includes(resource) !== false) };
+/** On a cluster, a named schedule needs only the lists of its own kind, so that others need not be readable. */
+export function kindsFor(loaded: Loaded, ref: ObjectRef | undefined): EvaluateOptions {
+  const forecasts = loaded.forecastKinds.filter(({ resource }) => ref?.types.includes(resource) !== false);
+  // An operator may run its schedule through a CronJob, or inherit from the referents of its other kinds.
+  const isRelated = ({ resource, run }: ScheduleKind): boolean =>
+    ref?.types.includes(resource) === true ||
+    forecasts.some((one) => run === JOB || one.resource.group === resource.group);
+  const kinds = loaded.kinds.filter(isRelated);
+  if (ref === undefined || loaded.ref.kind !== 'cluster' || kinds.length === 0) return { forecasts };
+  const drivers = loaded.drivers.filter(({ orders }) => kinds.some(({ run }) => orders.includes(run)));
+  return { forecasts, kinds, drivers };
 }
 
 /** Slots and health depend on schedules and runs alone, not on drivers, events, retention or budgets. */

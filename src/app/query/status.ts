@@ -6,7 +6,6 @@ import type { UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { readStatus } from '#app/tick/evaluate.ts';
 import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
-import { assessHealth } from '#core/health/assess.ts';
 import type { ScheduleHealth } from '#core/health/health.ts';
 import type { HealthReport, StatusDocument } from '#core/health/status-document.ts';
 import { toStatusDocument } from '#core/health/status-document.ts';
@@ -16,20 +15,24 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
+import { readHealth } from './read-health.ts';
+
 export type StatusOptions = CommonOptions &
   Optional<{
     /** `KIND/NAME`. Default: all schedules. */
     schedule: string;
+    /** Adds the recent runs of each schedule. */
+    history: boolean;
   }>;
 
 export interface StatusResult extends UseCaseResult<StatusDocument>, HealthReport {}
 
 /** Reports the health of every schedule, worst first. */
 export function status(ports: Ports, store: StoreRef, options: StatusOptions): Promise<StatusResult> {
-  const report = (evaluation: Evaluation, ref: ObjectRef | undefined): StatusResult => {
+  const report = async (evaluation: Evaluation, ref: ObjectRef | undefined): Promise<StatusResult> => {
     const { tick, now, failedReads } = evaluation;
     const changeSet = findSchedules(evaluation, ref);
-    const rows = assessHealth({ ...tick.reconciliation, changeSet });
+    const { rows, diagnostics: notes } = await readHealth(evaluation, tick, changeSet, options.history);
     const listed = new Set(rows.map(({ key }) => keyId(key)));
     // A row already gives the reason for its schedule.
     const diagnostics = changeSet.diagnostics.filter(
@@ -42,15 +45,18 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
     return {
       ...health,
       status: readStatus(evaluation),
-      diagnostics,
+      diagnostics: [...diagnostics, ...notes],
       document: () => toStatusDocument(health),
     };
   };
-  return withAllSchedules(ports, store, options, report, { overrides: healthRequest, installedConfig: true });
+  return withAllSchedules(ports, store, options, report, {
+    overrides: (loaded) => healthRequest(loaded, options.history),
+    installedConfig: true,
+  });
 }
 
-function healthRequest(loaded: Loaded) {
-  return { ...schedulesOnly(loaded), reading: 'health' } as const;
+function healthRequest(loaded: Loaded, history = false) {
+  return { ...schedulesOnly(loaded), reading: history ? 'history' : 'health' } as const;
 }
 
 /** Reads the health for a tick's metrics. A list that cannot be read is only a warning. */
@@ -66,17 +72,19 @@ export async function healthAfterTick(
   // A locked state directory records every kind that it lists. On a cluster, the first shard reports these kinds.
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const tick = await decideTick(session.store, { ...session, ...healthRequest(session), shard, forecasts });
-  const warnings = wholeChangeSet(tick, NO_INPUT)
-    .diagnostics.filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')
+  const changeSet = wholeChangeSet(tick, NO_INPUT);
+  const { rows, diagnostics: notes } = await readHealth(session, tick, changeSet);
+  const warnings = changeSet.diagnostics
+    .filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')
     .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   const metadata = new Map(
     [...tick.kinds, ...forecasts]
       .flatMap(({ resource }) => objectsOf(tick.observed, resource))
       .map(({ object }) => [keyId(keyOf(object)), object.metadata]),
   );
-  const health = assessHealth(tick.reconciliation).map((row) => ({
+  const health = rows.map((row) => ({
     ...row,
     metadata: metadata.get(keyId(row.key)),
   }));
-  return { health, complete: warnings.length === 0, warnings };
+  return { health, complete: warnings.length === 0, warnings: [...warnings, ...notes] };
 }

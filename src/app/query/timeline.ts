@@ -5,6 +5,7 @@ import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { invalidOptions } from '#app/result.ts';
 import { readStatus } from '#app/tick/evaluate.ts';
+import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
@@ -13,6 +14,7 @@ import { toTimelineDocument } from '#core/timeline/document.ts';
 import type { Timeline } from '#core/timeline/timeline.ts';
 import { timelineOf } from '#core/timeline/timeline.ts';
 import { findSchedules, withAllSchedules } from './find-schedule.ts';
+import { readHealth } from './read-health.ts';
 
 /** The first instant after the year 9999. */
 const END_OF_TIME = 253_402_300_800;
@@ -47,12 +49,14 @@ export async function timeline(
       `\`timeZone\`: ${problem.what}${problem.fix === undefined ? '' : `; ${problem.fix}`}`,
     );
   const zone = openZone(timeZone);
-  return withAllSchedules(ports, store, options, (evaluation, ref) => {
+  return withAllSchedules(ports, store, options, async (evaluation, ref) => {
     const { reconciliation, observed } = evaluation.tick;
     const changeSet = findSchedules(evaluation, ref);
     const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
     const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
-    const calendar = timelineOf({ ...reconciliation, changeSet, observed }, { zone, from, end });
+    const { rows } = await readHealth(evaluation, evaluation.tick, changeSet);
+    const health = new Map(rows.map((row) => [keyId(row.key), row]));
+    const calendar = timelineOf({ ...reconciliation, changeSet, observed, health }, { zone, from, end });
     return {
       status: readStatus(evaluation),
       diagnostics: changeSet.diagnostics,

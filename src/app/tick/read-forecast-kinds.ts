@@ -15,7 +15,7 @@ export function observeForecastKinds(
   observed: Observed,
 ): Promise<Observed> {
   const types = kinds.map(({ resource }) => resource).filter((type) => !observed.has(typeId(type)));
-  return observeTypes(store, types, () => ({ records: 'none', optional: true }));
+  return observeTypes(store, types, () => ({ records: 'edits', optional: true }));
 }
 
 /** An unreadable forecast-only kind is a warning, so it does not change the exit code. */

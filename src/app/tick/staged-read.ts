@@ -1,9 +1,7 @@
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
-import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { Settings } from '#core/kind/kind.ts';
+import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
 import { neededRuns } from '#core/read-plan/needed-runs.ts';
@@ -119,57 +117,4 @@ export async function observeNeeded(
   }
   const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
   return { observed: await withLookups(store, observed, lookups), quiet: needed.quiet };
-}
-
-/** Drops pod templates, and shares the fields that consecutive runs have in common. */
-function runCompactor(): (run: KubeObject) => KubeObject {
-  const previous = new Map<string, unknown>();
-  const shared = <T>(field: string, value: T): T => {
-    if (!sameValue(previous.get(field), value)) previous.set(field, value);
-    return previous.get(field) as T;
-  };
-  return ({ apiVersion, kind, metadata, spec, status = null }) => {
-    const { template: _template, selector: _selector, ...rest } = isObject(spec) ? spec : {};
-    const {
-      name,
-      namespace = '',
-      labels = {},
-      annotations = {},
-      ownerReferences = [],
-      creationTimestamp = '',
-      deletionTimestamp,
-    } = metadata;
-    const kept = {
-      name,
-      namespace: shared('namespace', namespace),
-      creationTimestamp,
-      annotations,
-      labels: shared('labels', labels),
-      ownerReferences: shared('owners', ownerReferences),
-    };
-    return {
-      apiVersion: shared('apiVersion', apiVersion),
-      kind,
-      metadata: deletionTimestamp === undefined ? kept : { ...kept, deletionTimestamp },
-      spec: shared('spec', rest),
-      status,
-    };
-  };
-}
-
-/** Reads schedules, their referents and compacted runs. A decision made from these must not be applied. */
-export async function observeForHealth(store: Store, kinds: readonly ScheduleKind[]): Promise<Observed> {
-  const first = await observeFirst(store, { kinds, drivers: [], sweeps: () => false }, { retention: {} });
-  const used = kinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
-  const runs = await observeTypes(
-    store,
-    used.map(({ run }) => run),
-    () => ({ compact: runCompactor() }),
-  );
-  const optional = await observeTypes(
-    store,
-    used.flatMap(({ healthTypes = [] }) => healthTypes),
-    ({ namespaced }) => (namespaced ? { compact: runCompactor() } : {}),
-  );
-  return new Map([...first, ...runs, ...optional]);
 }

@@ -28,9 +28,10 @@ import { isOfShard, type Shard, servesOrder } from '#core/reconcile/shard.ts';
 import type { Phase } from '#core/telemetry/tick-record.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { readForDrivers } from './read-for-drivers.ts';
+import { observeForHealth } from './read-for-health.ts';
 import { observeForecastKinds, openForecastEntries, unreadForecastKinds } from './read-forecast-kinds.ts';
 import type { Sweeps } from './read-large.ts';
-import { observeFirst, observeForHealth, observeNeeded, observeTypes } from './staged-read.ts';
+import { observeFirst, observeNeeded, observeTypes } from './staged-read.ts';
 
 /** A tick's decision and its input. */
 export interface Tick {
@@ -52,8 +53,8 @@ export interface Tick {
   readonly leftOut: readonly ObjectKey[];
 }
 
-/** `needed` reads runs and events only if they can affect this tick. `health` reads all runs, in part. */
-export type Reading = 'whole' | 'needed' | 'health';
+/** `needed` reads runs and events only if they can affect this tick. `health` keeps the latest runs, in part, and `history` more of them. */
+export type Reading = 'whole' | 'needed' | 'health' | 'history';
 
 export interface TickRequest {
   readonly settings: Settings;
@@ -84,7 +85,8 @@ function sweepsOf({ now, postponedSweeps }: TickRequest): Sweeps {
 /** Reads all lists, or only stage 1 if the read mode is `needed`. */
 function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
   const { kinds, drivers, settings, besides = [], reading } = request;
-  if (reading === 'health') return observeForHealth(store, kinds);
+  if (reading === 'health' || reading === 'history')
+    return observeForHealth(store, kinds, reading === 'history');
   if (reading === 'needed')
     return observeFirst(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
   const events = settings.events === 'off' ? [] : [EVENT];

@@ -8,9 +8,10 @@ import { defineCommand } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
-import { evidenceSections } from '#render/explain/evidence-text.ts';
+import type { Instant } from '#core/time/instant.ts';
 import { explainText } from '#render/explain/explain-text.ts';
 import { externalText } from '#render/explain/external-text.ts';
+import { healthSection } from '#render/explain/health-text.ts';
 import { orderText } from '#render/explain/order-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
@@ -25,7 +26,7 @@ type Flags = FlagValues<typeof FLAGS>;
 export const command = defineCommand({
   brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
   description: `For a schedule, shows which slot is due and why, the last run, the decision of a tick at this
-time, and the next slots. For a BackupJob or RestoreJob, shows its class, strategy, application and Job,
+time, the next slots, and its health with the cause of a problem. For a BackupJob or RestoreJob, shows its class, strategy, application and Job,
 and what it is waiting for. For a managed Job, shows the deciding rule and the next pod. Nothing is
 written.
 
@@ -40,18 +41,21 @@ already run can appear to be due.`,
 });
 
 function text(
-  { explanation, undecided, external, orders, evidence }: ExplainResult,
+  { explanation, undecided, external, orders, health }: ExplainResult,
   style: TextOptions,
 ): string {
-  if (external !== undefined) return externalText(external.schedule, external.now, style);
+  const assessed = (now: Instant): readonly string[] => (health ? [healthSection(health, now, style)] : []);
+  if (external !== undefined)
+    return [externalText(external.schedule, external.now, style), ...assessed(external.now)].join('\n');
   if (undecided !== undefined) {
     const { key, verdict } = undecided;
     const detail = verdict.detail === undefined ? '' : `: ${escapeText(verdict.detail.replace(/\.$/, ''))}`;
     return `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
   }
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
-  if (explanation && evidence) sections.push(...evidenceSections(evidence, explanation.now, style));
-  return (explanation ? [explainText(explanation, style), ...sections] : sections).join('\n');
+  return (
+    explanation ? [explainText(explanation, style), ...sections, ...assessed(explanation.now)] : sections
+  ).join('\n');
 }
 
 function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {

@@ -92,7 +92,11 @@ function finalVerdict(decision: Decision, settled: Settled): Verdict {
 export function settle(entry: Entry, outcomes: Outcomes, now: Instant): Settlement {
   const { kind, schedule, decision, runs, proved, removed } = entry;
   const input = { now, decision, outcomes, runs, removed };
-  const settled = warnIfStuck(schedule.settle(proved === undefined ? input : { ...input, proved }), input);
+  const settled = warnIfStuck(
+    schedule.settle(proved === undefined ? input : { ...input, proved }),
+    schedule.object,
+    input,
+  );
   return {
     verdict: finalVerdict(decision, settled),
     status: statusChange(kind, schedule.object, settled.status),

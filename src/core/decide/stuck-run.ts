@@ -1,16 +1,21 @@
 import type { Settled, SettleInput } from '#core/kind/kind.ts';
+import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { firstAfter } from '#core/slot/search.ts';
-import type { Timing } from '#core/slot/timing.ts';
 import { unbound } from '#core/slot/timing.ts';
 import { spanText } from '#core/text/span-text.ts';
+import { parseDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { later } from '#core/time/instant.ts';
 
 /** How long a run may be pending, terminating or past its schedule's next slot. */
 export const STUCK_SECONDS = 3600;
+
+/** A short run may take this much longer than three times its predecessors. */
+const SLACK_SECONDS = 1800;
 
 export interface StuckRun {
   readonly run: Run;
@@ -23,52 +28,71 @@ export function createdAt({ metadata }: KubeObject): Instant | undefined {
   return timeOf(readTimeValue(metadata.creationTimestamp));
 }
 
-export function startOfRun({ object, slot }: Run): Instant | undefined {
-  return later(createdAt(object), slot);
+export function startOfRun({ object, slot, startedAt }: Run): Instant | undefined {
+  return startedAt ?? later(createdAt(object), slot);
 }
 
-function longestSuccess(runs: readonly Run[]): number {
-  const duration = (run: Run): number =>
+/** Undefined if no successful run shows its duration. */
+export function longestSuccess(runs: readonly Run[]): number | undefined {
+  const durations = runs.flatMap((run) =>
     run.phase === 'succeeded' && run.finishedAt !== undefined
       ? run.finishedAt - (startOfRun(run) ?? run.finishedAt)
-      : 0;
-  return runs.reduce((longest, run) => Math.max(longest, duration(run)), 0);
+      : [],
+  );
+  return durations.length === 0 ? undefined : durations.reduce((a, b) => Math.max(a, b), 0);
+}
+
+interface Expectation {
+  /** The schedule, which may declare how long its runs take. */
+  readonly object: KubeObject;
+  /** The seconds that earlier runs took. */
+  readonly usual: number | undefined;
+  readonly next: (after: Instant) => Instant | undefined;
+}
+
+/** The age at which a run that started at `since` has taken too long. */
+function allowedSeconds({ object, usual, next }: Expectation, since: Instant, isQueued: boolean): number {
+  const declared = parseDuration(object.metadata.annotations?.[MAX_DURATION_ANNOTATION] ?? '');
+  const overrun = Math.max((next(since) ?? Infinity) - since + STUCK_SECONDS, 2 * (usual ?? 0));
+  return (
+    declared || (usual === undefined || isQueued ? overrun : Math.min(overrun, 3 * usual + SLACK_SECONDS))
+  );
 }
 
 /** Returns the unfinished run among `candidates` that has been stuck the longest. */
 export function findStuckRun(
   candidates: readonly Run[],
-  history: readonly Run[],
-  timing: Timing,
+  expected: Expectation,
   now: Instant,
 ): StuckRun | undefined {
-  if (candidates.length === 0) return undefined;
-  const usual = 2 * longestSuccess(history);
   const check = (run: Run): StuckRun[] => {
-    const { kind, metadata } = run.object;
+    const { kind, metadata, spec } = run.object;
     const deleted = timeOf(readTimeValue(metadata.deletionTimestamp));
     const since = deleted ?? startOfRun(run);
-    if (since === undefined || now - since <= STUCK_SECONDS) return [];
-    const stuck = (reason: StuckRun['reason'], state: string): StuckRun[] => [
-      {
-        run,
-        reason,
-        since,
-        message: `${kind} ${metadata.name} has been ${state} for ${spanText(now - since)}`,
-      },
-    ];
-    if (deleted !== undefined) return stuck('RunTerminating', 'terminating');
-    // A parked run waits in its repository's queue, which is normal.
-    if (run.phase === 'pending' && !run.parked) return stuck('RunPending', 'pending');
-    const overrun = now - (firstAfter(unbound(timing), since) ?? now);
-    return overrun > STUCK_SECONDS && now - since > usual ? stuck('RunTooLong', 'unfinished') : [];
+    if (since === undefined) return [];
+    const name = run.object === expected.object ? 'a run' : `${kind} ${metadata.name}`;
+    const stuck = (limit: number, reason: StuckRun['reason'], state: string): StuckRun[] =>
+      now - since > limit
+        ? [{ run, reason, since, message: `${name} has been ${state} for ${spanText(now - since)}` }]
+        : [];
+    if (deleted !== undefined) return stuck(STUCK_SECONDS, 'RunTerminating', 'terminating');
+    // A parked run waits in its repository's queue, and a suspended Job in that of a batch scheduler.
+    const isQueued = run.parked || memberAt(spec, 'suspend') === true;
+    if (run.phase === 'pending' && !isQueued) return stuck(STUCK_SECONDS, 'RunPending', 'pending');
+    return stuck(allowedSeconds(expected, since, isQueued), 'RunTooLong', 'unfinished');
   };
   return candidates.flatMap(check).sort((a, b) => a.since - b.since)[0];
 }
 
 /** Adds a warning and an event if a stuck run holds the due slot. */
-export function warnIfStuck(settled: Settled, { decision, runs, now }: SettleInput): Settled {
-  const stuck = decision.state === 'held' && findStuckRun(decision.by, runs, decision.timing, now);
+export function warnIfStuck(
+  settled: Settled,
+  object: KubeObject,
+  { decision, runs, now }: SettleInput,
+): Settled {
+  if (decision.state !== 'held') return settled;
+  const next = (after: Instant) => firstAfter(unbound(decision.timing), after);
+  const stuck = findStuckRun(decision.by, { object, usual: longestSuccess(runs), next }, now);
   // A run in an unknown phase has its own warning.
   if (!stuck || stuck.run.phase === 'unknown') return settled;
   const what = `${stuck.message} and blocks new runs`;

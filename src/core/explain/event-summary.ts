@@ -17,7 +17,12 @@ function summarise(event: KubeObject): EventSummary {
     const value = event[member];
     return typeof value === 'string' ? value : '';
   };
-  return { at: text('eventTime'), type: text('type'), reason: text('reason'), note: text('note') };
+  return {
+    at: text('eventTime') || text('deprecatedLastTimestamp'),
+    type: text('type'),
+    reason: text('reason'),
+    note: text('note'),
+  };
 }
 
 /** The events about an object, the latest first. */

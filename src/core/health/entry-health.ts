@@ -1,54 +1,26 @@
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { createdAt, findStuckRun, startOfRun } from '#core/decide/stuck-run.ts';
-import type { Run } from '#core/run/phase.ts';
-import { isFinished } from '#core/run/phase.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import { typeId } from '#core/model/observed.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { unbound } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { formatInstant, instant, later, latestOf } from '#core/time/instant.ts';
-import type { Diagnosis, HealthClock, RunFacts } from './health.ts';
-import {
-  futureAnchor,
-  isUnhealthy,
-  NO_OUTCOME,
-  overdue,
-  STATE_BY_REASON,
-  SUCCEEDED,
-  SUSPENDED,
-} from './health.ts';
-
-/** The runs of one slot are one attempt. It fails if any of them fails. */
-function finishedAttempts(runs: readonly Run[]): readonly { failed: boolean; at: Instant; slot: Instant }[] {
-  const counted = runs.filter(({ stray, phase }) => !stray && phase !== 'inert');
-  return [...Map.groupBy(counted, (run) => run.slot ?? startOfRun(run))]
-    .flatMap(([slot, members]) => {
-      const failed = members.some(({ phase }) => phase === 'failed');
-      if (slot === undefined || !(failed || members.every(isFinished))) return [];
-      return [{ failed, slot, at: later(slot, latestOf(members.map(({ finishedAt }) => finishedAt))) }];
-    })
-    .sort((a, b) => a.slot - b.slot);
-}
-
-/** Combines the runs that still exist with the status, which may lag behind them. */
-function outcomeFacts({ runs, schedule: { recordedSuccess, recordedFailures = 0 } }: Entry): RunFacts {
-  const attempts = finishedAttempts(runs);
-  const index = attempts.findLastIndex(({ failed }) => !failed);
-  const success = attempts[index];
-  const failures = attempts.slice(index + 1).filter(({ at }) => at > (recordedSuccess ?? 0)).length;
-  const isStatusStale = success !== undefined && success.slot > (recordedSuccess ?? 0);
-  return {
-    lastSuccess: later(success?.at, recordedSuccess),
-    consecutiveFailures: Math.max(failures, isStatusStale ? 0 : recordedFailures),
-  };
-}
+import { later, latestOf } from '#core/time/instant.ts';
+import { latestWarning, statusMessage } from './causes.ts';
+import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
+import { futureAnchor, SUSPENDED, withProblem } from './health.ts';
+import { factsOf, judge } from './judge.ts';
+import { excerpt } from './pod-cause.ts';
+import type { Track } from './track.ts';
 
 /** The first slot that should have a run and has none. */
-function missedSlot(entry: Entry, timing: Timing, { lastSuccess, activeRun }: RunFacts): Instant | undefined {
+function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
   const { schedule, decision, runs } = entry;
-  if (schedule.anchorFrom === 'now' && runs.length === 0 && lastSuccess === undefined) {
+  if (schedule.anchorFrom === 'now' && runs.length === 0 && schedule.recordedSuccess === undefined) {
     // No scheduler has pinned a first slot.
     const created = createdAt(schedule.object);
     return created && firstAfter({ ...timing, basesAfter: created }, created);
@@ -56,10 +28,11 @@ function missedSlot(entry: Entry, timing: Timing, { lastSuccess, activeRun }: Ru
   if (!('owed' in decision) || ['done', 'resumed', 'held', 'leaving'].includes(decision.state))
     return undefined;
   const forbids = schedule.concurrency === 'Forbid';
-  if (decision.state === 'expired' && forbids && activeRun !== undefined) return undefined;
+  if (decision.state === 'expired' && forbids && !runs.every(isFinished)) return undefined;
   // With Forbid, a slot that passes during a run is not expected to start.
+  const ends = runs.map(({ slot, finishedAt }) => (slot && forbids ? later(slot, finishedAt) : slot));
   const covered = latestOf(
-    runs.map(({ slot, finishedAt }) => (slot && forbids ? later(slot, finishedAt) : slot)),
+    forbids && !runs.some(({ manual }) => manual) ? [...ends, schedule.recordedSuccess] : ends,
   );
   const isPartial = decision.state === 'blocked' || decision.state === 'taken';
   return covered === undefined || isPartial
@@ -67,60 +40,60 @@ function missedSlot(entry: Entry, timing: Timing, { lastSuccess, activeRun }: Ru
     : dueWindowOfEntry(entry, timing).next(covered);
 }
 
-/** A schedule is healthy only if a success covers its last slot that is over. */
-function judgeOutcome(
-  { kind, schedule }: Entry,
-  timing: Timing,
-  facts: RunFacts,
-  active: Run | undefined,
-): Diagnosis {
-  const { lastSuccess, consecutiveFailures = 0 } = facts;
-  if (consecutiveFailures > 0)
-    return {
-      reason: 'RunFailed',
-      message: `the last ${consecutiveFailures > 1 ? `${consecutiveFailures} runs` : 'run'} failed`,
-    };
-  if (lastSuccess === undefined) return NO_OUTCOME;
-  const upTo = active?.slot === undefined ? schedule.anchor : instant(active.slot - 1);
-  const isRecorded = schedule.anchorFrom === 'status' && active === undefined;
-  const slot = isRecorded ? upTo : latestAtOrBefore(unbound(timing), upTo);
-  if (slot === undefined || lastSuccess >= slot) return SUCCEEDED;
-  // A kind that keeps skipped slots due moves its anchor only for a run, so that run did not succeed.
-  return isRecorded && kind.rules.suspendedSlots === 'owed'
-    ? { reason: 'RunFailed', message: 'the last run was deleted without a recorded success', since: slot }
-    : { reason: 'NoOutcome', message: `the slot ${formatInstant(slot)} was skipped, or its run was deleted` };
+function absenceOf({ kind, schedule, runs }: Entry): Track['absence'] {
+  // An annotation suspends the kind, and its removal leaves no trace. The slots may have passed while it was set.
+  if (kind.suspension.field === undefined) return 'warning';
+  // A kind that keeps skipped slots due moves its anchor only for a run. The status may not have its outcome yet.
+  const isPending =
+    runs.every(isFinished) && memberAt(memberAt(schedule.object.status, 'active'), 0) !== undefined;
+  if (isPending) return 'nothing';
+  return schedule.anchorFrom === 'status' && kind.rules.suspendedSlots === 'owed' ? 'failure' : 'streak';
 }
 
-function diagnose(
-  entry: Entry,
-  facts: RunFacts,
-  active: readonly Run[],
-  { now, tolerance }: HealthClock,
-): Diagnosis {
-  const { schedule, decision, runs } = entry;
+function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | undefined {
+  if (decision.state === 'blocked' || decision.state === 'taken') return verdictOf(decision).detail;
+  const { runs, omitted } = schedule.planRuns(schedule.anchor, timing);
+  return runs.length > 0 || omitted[0] === undefined ? undefined : excerpt(omitted[0].what);
+}
+
+function trackOf(entry: Entry): Track {
+  const { kind, schedule, decision, runs } = entry;
   const timing = timingOf(decision);
-  if (schedule.suspended || timing === undefined) return SUSPENDED;
-  const stuck = findStuckRun(
-    decision.state === 'held' ? [...active, ...decision.by] : active,
+  const slots = timing && unbound(timing);
+  const { object, recordedSuccess, recordedFailures } = schedule;
+  return {
+    object,
     runs,
-    timing,
-    now,
-  );
-  if (stuck !== undefined) return { reason: stuck.reason, message: stuck.message, since: stuck.since };
+    recordedSuccess,
+    recordedFailures,
+    ...(decision.state === 'held' && { holders: decision.by }),
+    next: (after) => slots && firstAfter(slots, after),
+    previous: (at) => slots && latestAtOrBefore(slots, at),
+    // The anchor shows the controller's zone only if it is the time of a slot.
+    zone: schedule.anchorFrom === 'status' ? timing?.zone.name : undefined,
+    handled: schedule.anchor,
+    absence: absenceOf(entry),
+    replaces: schedule.concurrency === 'Replace',
+    missed: timing && missedSlot(entry, timing),
+    obstacle: () => timing && obstacleOf(entry, timing),
+    podsOf: ({ object: { metadata } }) =>
+      kind.jobSuffix === undefined
+        ? undefined
+        : { label: JOB_NAME_LABEL, values: [metadata.name + kind.jobSuffix] },
+    messageOf: (run) => statusMessage(run.object),
+  };
+}
+
+function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
+  const { schedule, decision } = entry;
+  const track = trackOf(entry);
+  const timing = timingOf(decision);
+  if (schedule.suspended || timing === undefined) return { ...factsOf(track, context), ...SUSPENDED };
   // Another scheduler may pin the same base slot with a different jitter.
-  const plausible =
-    'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Number.POSITIVE_INFINITY;
-  if (schedule.anchor > (schedule.anchorFrom === 'status' ? now : plausible) + tolerance)
-    return futureAnchor(schedule.anchor);
-  const missed = missedSlot(entry, timing, facts);
-  if (missed !== undefined && now - missed > tolerance)
-    return overdue(missed, now, verdictOf(decision).detail);
-  return judgeOutcome(
-    entry,
-    timing,
-    facts,
-    active.find(({ slot }) => slot !== undefined),
-  );
+  const plausible = 'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Infinity;
+  if (schedule.anchor > (schedule.anchorFrom === 'status' ? context.now : plausible) + context.tolerance)
+    return { ...factsOf(track, context), ...futureAnchor(schedule.anchor) };
+  return judge(track, context);
 }
 
 /** Earlier successes do not make a schedule healthy if a setting is ignored or its next run cannot succeed. */
@@ -132,26 +105,18 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
 
 const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
 
-/** The first unhealthy diagnosis gives the reason. A doubt only replaces a healthy one. */
-function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
-  if (problem === undefined) return diagnosis;
-  const state = STATE_BY_REASON[diagnosis.reason];
-  if (!isUnhealthy(STATE_BY_REASON[problem.reason])) return state === 'healthy' ? problem : diagnosis;
-  return isUnhealthy(state) ? { ...diagnosis, message: `${diagnosis.message}; ${problem.message}` } : problem;
-}
-
 /** The health of a valid schedule whose runs were read. */
-export function entryHealth(entry: Entry, clock: HealthClock): Diagnosis & RunFacts {
-  const active = entry.runs
-    .filter((run) => !isFinished(run))
-    .sort((a, b) => (startOfRun(a) ?? 0) - (startOfRun(b) ?? 0));
-  const [oldest] = active;
-  const facts = {
-    ...outcomeFacts(entry),
-    activeRun: oldest && { name: oldest.object.metadata.name, since: startOfRun(oldest) },
-  };
-  const { problem, ...evidence } = entry.schedule.restoreEvidence?.() ?? { warnings: [] };
+export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
+  const { kind, schedule, runs } = entry;
+  const isListed = kind.healthTypes?.every((type) => context.observed.has(typeId(type)));
+  const own = diagnose(entry, context);
+  const { problems = [], ...evidence } = schedule.restoreEvidence?.({
+    lastSuccess: own.lastSuccess,
+    mayLackBackups: !isListed || (context.isExcerpt === true && runs.length === 0),
+    warningOf: (object) => latestWarning(object, context.evidence),
+    messageOf: statusMessage,
+  }) ?? { warnings: [] };
   const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
-  const problems = entry.schedule.suspended ? [] : [misconfiguration(entry), problem, doubt];
-  return { ...facts, ...evidence, ...problems.reduce(withProblem, diagnose(entry, facts, active, clock)) };
+  const all = schedule.suspended ? [] : [misconfiguration(entry), ...problems, doubt];
+  return { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) };
 }

@@ -1,60 +1,145 @@
-import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { nextSlot, previousSlot } from '#core/forecast/triggers.ts';
-import { spanText } from '#core/text/span-text.ts';
-import { latestOf } from '#core/time/instant.ts';
+import { mergedSlots } from '#core/forecast/triggers.ts';
+import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
+import { isFinished } from '#core/run/phase.ts';
 import { entryHealth } from './entry-health.ts';
-import type { Diagnosis, HealthClock, RunFacts } from './health.ts';
-import { futureAnchor, NO_OUTCOME, overdue, SUCCEEDED, SUSPENDED } from './health.ts';
+import { type Triggers, trackOf } from './external-track.ts';
+import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
+import {
+  futureAnchor,
+  HEALTH_STATES,
+  isUnhealthyReason,
+  NO_OUTCOME,
+  STATE_BY_REASON,
+  SUCCEEDED,
+  SUSPENDED,
+  withProblem,
+} from './health.ts';
+import { factsOf, judge } from './judge.ts';
+import { excerpt } from './pod-cause.ts';
+import type { Track } from './track.ts';
 
-function findProblem(
-  { schedule }: ForecastEntry,
-  trigger: CompiledTrigger,
-  { now, tolerance }: HealthClock,
+type Health = Diagnosis & RunFacts;
+type Listed = ReturnType<RunSource['read']> | undefined;
+/** Says why there is no outcome, or finds one in the totals. */
+function explainNoOutcome(
+  { kind }: ForecastEntry,
+  { progress }: CompiledTrigger,
+  listed: Listed,
 ): Diagnosis | undefined {
-  if (trigger.progress === undefined || trigger.range !== undefined) return undefined;
-  const { anchor, active, recordsStarts } = trigger.progress;
-  if (anchor !== undefined && anchor > now + tolerance) return futureAnchor(anchor);
-  const since = active?.since ?? anchor ?? createdAt(schedule.object);
-  const slot = since && nextSlot(trigger, since);
-  if (since === undefined || slot === undefined || schedule.conditional) return undefined;
-  if (active !== undefined) {
-    const message = `a run has been unfinished for ${spanText(now - since)}`;
-    return now - slot > STUCK_SECONDS ? { reason: 'RunTooLong', message, since } : undefined;
-  }
-  // If starts are not recorded, the slot's run may be active. It gets as long as any other run.
-  const limit = recordsStarts ? slot + tolerance : (nextSlot(trigger, slot) ?? now) + STUCK_SECONDS;
-  return now > limit ? overdue(slot, now) : undefined;
+  // Totals do not say which outcome came last, unless one of them is zero.
+  if (progress?.totals.failed === 0 && progress.totals.succeeded > 0) return SUCCEEDED;
+  if (listed?.state === 'unreadable')
+    return { reason: 'Unreadable', message: `its runs could not be read: ${listed.reason}` };
+  return listed || progress?.recordsSuccess ? undefined : notRecorded(kind);
 }
 
-function diagnose(external: ForecastEntry, clock: HealthClock): Diagnosis {
-  const { kind, schedule, triggers } = external;
-  if (schedule.suspended) return SUSPENDED;
-  if (triggers.length === 0) return { ...SUSPENDED, message: 'no date matches the schedule' };
-  const [problem] = triggers.flatMap((trigger) => findProblem(external, trigger, clock) ?? []);
-  if (problem !== undefined) return problem;
-  if (schedule.lastRunFailed) return { reason: 'RunFailed', message: 'the last run failed' };
-  if (!triggers.every(({ progress, range }) => progress?.recordsSuccess && range === undefined))
-    return { reason: 'NotRecorded', message: `${kind.operator} records no outcome on this object` };
-  const lastSuccess = latestOf(triggers.map(({ progress }) => progress?.lastSuccess));
-  const isCovered = (trigger: CompiledTrigger): boolean => {
-    const { anchor, active } = trigger.progress ?? {};
-    const handled = anchor && previousSlot(trigger, anchor);
-    return lastSuccess !== undefined && (active !== undefined || lastSuccess >= (handled ?? 0));
-  };
-  return triggers.every(isCovered)
-    ? SUCCEEDED
-    : { ...NO_OUTCOME, message: 'no outcome is recorded for the last slot' };
+function notRecorded({ operator }: ForecastKind): Diagnosis {
+  return { reason: 'NotRecorded', message: `${operator} records no outcome for this schedule` };
 }
 
-/** The health of a valid forecast-only schedule, from its status alone. */
-export function externalHealth(external: ForecastEntry, clock: HealthClock): Diagnosis & RunFacts {
-  if (external.delegate !== undefined) return entryHealth(external.delegate, clock);
-  const records = external.triggers.flatMap(({ progress }) => progress ?? []);
+function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: HealthContext): Health {
+  const [{ progress, runs: source, range }] = triggers;
+  const listed = source?.read(entry.schedule.object, context.referents);
+  const read = listed?.state === 'read' ? listed.runs : undefined;
+  const track = trackOf(entry, triggers, read, context);
+  const counted = factsOf(track, context);
+  const facts =
+    read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
+  if (entry.schedule.suspended) return { ...facts, ...SUSPENDED };
+  if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
+  const anchor = progress?.anchor ?? context.now;
+  if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };
+  const health = { ...judge(track, context), ...facts };
+  const isVague = ['Succeeded', 'NoOutcome', 'NoRecentSuccess'].includes(health.reason);
+  const gap = read && isVague ? findGap(entry, track, context) : undefined;
   return {
-    ...diagnose(external, clock),
-    lastSuccess: latestOf(records.map(({ lastSuccess }) => lastSuccess)),
-    activeRun: records.find(({ active }) => active !== undefined)?.active,
+    ...health,
+    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], listed))),
   };
+}
+
+/** A slot can end without a failed run and still leave out some of its targets. */
+function findGap(
+  { schedule }: ForecastEntry,
+  { runs, handled }: Track,
+  context: HealthContext,
+): Diagnosis | undefined {
+  if (handled === undefined || handled < (createdAt(schedule.object) ?? 0)) return undefined;
+  if (runs.some((run) => !isFinished(run) && run.slot === handled)) return undefined;
+  if (context.isExcerpt && runs.length === 0) return undefined;
+  const own = runs.filter(({ startedAt = 0 }) => startedAt >= handled);
+  return schedule.gaps?.find(own, handled, context.referents);
+}
+
+function operatorProblem(
+  { kind, schedule }: ForecastEntry,
+  { now, tolerance }: HealthContext,
+): Diagnosis | undefined {
+  const { error, failure, warning } = schedule;
+  const of = (
+    reason: Diagnosis['reason'],
+    message: string,
+    status: StatusMessage | undefined,
+  ): Diagnosis | undefined =>
+    status && { reason, message, since: status.since, cause: excerpt(status.message) || undefined };
+  // Operators retry, so an error may pass.
+  const isLasting = now - (error?.since ?? 0) > tolerance;
+  return (
+    of('OperatorError', `${kind.operator} reports an error`, isLasting ? error : undefined) ??
+    of('RunFailed', 'the last run failed', failure) ??
+    of('BackupWarning', `${kind.operator} reports a problem`, error ?? warning)
+  );
+}
+
+function rank({ reason }: Diagnosis): number {
+  return HEALTH_STATES.indexOf(STATE_BY_REASON[reason]);
+}
+
+/** Judges each series of runs, such as K8up's backups and its checks. */
+function worstSeries(entry: ForecastEntry, context: HealthContext): Health | undefined {
+  const created = createdAt(entry.schedule.object);
+  const groups = [...Map.groupBy(entry.triggers, (trigger) => trigger.progress ?? trigger).values()];
+  const all = groups.map((group) => {
+    const triggers = group as unknown as Triggers;
+    const health = judgeTriggers(entry, triggers, context);
+    const message = groups.length > 1 ? `${triggers[0].name}: ${health.message}` : health.message;
+    // A weekly check that has not been due yet says nothing about the nightly backup.
+    const isNew =
+      health.message === NO_OUTCOME.message &&
+      created !== undefined &&
+      mergedSlots(triggers, created, context.now, 1).length === 0;
+    return { health: { ...health, message }, rank: isNew ? HEALTH_STATES.length : rank(health) };
+  });
+  return all.sort((a, b) => a.rank - b.rank)[0]?.health;
+}
+
+/** A generated CronJob shows that slots start. Only the operator's own runs show that they succeed. */
+function withDelegate(own: Health, cronJob: Health): Health {
+  const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
+  if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended')
+    return { ...own, ...withProblem(own, cronJob.reason === 'RunNotReady' ? cronJob : undefined), ...facts };
+  return {
+    ...own,
+    ...cronJob,
+    ...facts,
+    cause: [cronJob.cause, own.cause].filter(Boolean).join('; ') || undefined,
+  };
+}
+
+/** The health of a valid forecast-only schedule. */
+export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {
+  const { schedule, delegate } = entry;
+  const own = worstSeries(entry, context);
+  if (own === undefined)
+    return schedule.suspended ? SUSPENDED : { ...SUSPENDED, message: 'no date matches the schedule' };
+  if (schedule.suspended) return own;
+  const problem = operatorProblem(entry, context);
+  if (problem !== undefined && (isUnhealthyReason(problem) || own.reason === 'Succeeded')) {
+    const causes = [problem.cause, own.reason === 'PodCannotStart' && own.cause];
+    return { ...own, logs: undefined, ...problem, cause: causes.filter(Boolean).join('; ') || own.cause };
+  }
+  return delegate ? withDelegate(own, entryHealth(delegate, context)) : own;
 }

@@ -1,7 +1,9 @@
 import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
+import type { Observed } from '#core/model/observed.ts';
+import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { spanText } from '#core/text/span-text.ts';
+import type { PodSelector } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
 
@@ -19,6 +21,7 @@ export function isUnhealthy(state: HealthState): boolean {
 export const STATE_BY_REASON = {
   Invalid: 'invalid',
   Misconfigured: 'invalid',
+  PodCannotStart: 'stuck',
   RunPending: 'stuck',
   RunTerminating: 'stuck',
   RunTooLong: 'stuck',
@@ -26,7 +29,14 @@ export const STATE_BY_REASON = {
   SlotNotStarted: 'overdue',
   VerificationOverdue: 'overdue',
   RunFailed: 'failing',
+  NoRecentSuccess: 'failing',
+  OperatorError: 'failing',
+  TargetSkipped: 'failing',
   VerificationFailed: 'failing',
+  NoBackup: 'failing',
+  RetentionBlocked: 'failing',
+  RestoreFailed: 'failing',
+  RunNotReady: 'unknown',
   NotVerified: 'unknown',
   BackupWarning: 'unknown',
   Unreadable: 'unknown',
@@ -55,10 +65,12 @@ export interface RecentRun {
   readonly finishedAt: Instant | undefined;
 }
 
-export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problem'>> {
+export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly lastSuccess?: Instant | undefined;
   /** A lower bound, because failed runs may have been deleted. */
   readonly consecutiveFailures?: number | undefined;
+  /** Oldest first. Set only if the history was requested. */
+  readonly recentRuns?: readonly RecentRun[] | undefined;
   /** The oldest unfinished run. */
   readonly activeRun?: { readonly name?: string; readonly since: Instant | undefined } | undefined;
 }
@@ -69,23 +81,48 @@ export interface ScheduleHealth extends Diagnosis, RunFacts {
   readonly state: HealthState;
   readonly next: Instant | undefined;
   readonly metadata?: KubeObject['metadata'] | undefined;
-  /** Oldest first. Set only if the history was requested. */
-  readonly recentRuns?: readonly RecentRun[] | undefined;
 }
 
-export interface HealthClock {
+/** Pods and events. They are requested only for suspect runs, so a caller can note the requests, read and ask again. */
+export interface Evidence {
+  /** Undefined if they were not read. */
+  readonly pods: (namespace: string, selector: PodSelector) => readonly KubeObject[] | undefined;
+  readonly warnings: (namespace: string) => readonly KubeObject[];
+}
+
+export interface HealthContext {
   readonly now: Instant;
   /** How many seconds late a scheduler, or how far ahead its clock, may be. */
   readonly tolerance: number;
+  /** Includes the runs of forecast-only kinds. */
+  readonly observed: Observed;
+  readonly referents: Referents;
+  readonly evidence: Evidence;
+  /** The objects come from files, which may leave out all runs of a schedule. */
+  readonly isExcerpt?: boolean | undefined;
+  readonly history?: boolean | undefined;
 }
 
 export const SUSPENDED: Diagnosis = { reason: 'Suspended', message: 'the schedule is suspended' };
 export const SUCCEEDED: Diagnosis = { reason: 'Succeeded', message: 'the last run succeeded' };
 export const NO_OUTCOME: Diagnosis = { reason: 'NoOutcome', message: 'no finished run is recorded' };
 
-export function overdue(slot: Instant, now: Instant, detail?: string): Diagnosis {
-  const message = `the slot was due ${spanText(now - slot)} ago and has no run${detail ? `: ${detail}` : ''}`;
-  return { reason: 'SlotNotStarted', message, since: slot };
+export function isUnhealthyReason({ reason }: Diagnosis): boolean {
+  return isUnhealthy(STATE_BY_REASON[reason]);
+}
+
+/** The first unhealthy diagnosis gives the reason. A doubt replaces only a success, or the lack of an outcome. */
+export function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
+  if (problem === undefined) return diagnosis;
+  const { reason, message, since, cause, logs } = problem;
+  const replaced = { reason, message, since, cause, logs };
+  if (!isUnhealthyReason(problem)) {
+    const isVague =
+      diagnosis.reason === 'Succeeded' || (diagnosis.reason === 'NoOutcome' && reason === 'RunNotReady');
+    return isVague ? replaced : diagnosis;
+  }
+  if (!isUnhealthyReason(diagnosis)) return replaced;
+  return { ...diagnosis, message: `${diagnosis.message}; ${message}`, cause: diagnosis.cause ?? cause };
 }
 
 export function futureAnchor(anchor: Instant): Diagnosis {

@@ -1,4 +1,5 @@
 import { maskText, newMask } from '#core/change/mask.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { compareText } from '#core/object/key.ts';
@@ -19,6 +20,8 @@ export interface Cause {
   readonly text: string;
   /** The command that prints the container's log, if it has run. */
   readonly logs?: string;
+  /** When the pod was created. */
+  readonly since?: Instant | undefined;
 }
 
 const MAX_TEXT = 700;
@@ -156,7 +159,10 @@ export function jobCause(
   const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
   const [cause] = (live.length > 0 ? live : pods)
     .toSorted((a, b) => compareText(age(b), age(a)))
-    .flatMap((pod) => podCause(pod, events) ?? []);
+    .flatMap((pod) => {
+      const found = podCause(pod, events);
+      return found ? { ...found, since: createdAt(pod) } : [];
+    });
   if (cause !== undefined || live.length > 0) return cause;
   const warnings = warningsAbout(events, (name, kind) =>
     kind === 'Pod'

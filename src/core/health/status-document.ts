@@ -7,6 +7,16 @@ import type { Instant } from '#core/time/instant.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { Diagnosis, HealthState, ScheduleHealth } from './health.ts';
 import { countHealth } from './health.ts';
+
+export interface HealthDocument {
+  readonly health: HealthState;
+  readonly reason: Diagnosis['reason'];
+  readonly message: string;
+  readonly since: string | null;
+  readonly cause?: string;
+  readonly logs?: string;
+}
+
 /** The JSON output of `status`. Null means that a value is not recorded. */
 export interface StatusDocument {
   readonly formatVersion: 1;
@@ -14,25 +24,36 @@ export interface StatusDocument {
   /** False if schedules may be missing because something could not be read. */
   readonly complete: boolean;
   readonly counts: Readonly<Record<HealthState, number>>;
-  readonly schedules: readonly (ObjectDocument & {
-    readonly health: HealthState;
-    readonly reason: Diagnosis['reason'];
-    readonly message: string;
-    readonly since: string | null;
-    readonly lastSuccess: string | null;
-    readonly lastSuccessAgeSeconds: number | null;
-    readonly consecutiveFailures: number | null;
-    readonly activeRun: { readonly name: string | null; readonly since: string | null } | null;
-    readonly next: string | null;
-    readonly verification?: VerificationDocument;
-    readonly warnings?: readonly string[];
-  })[];
+  readonly schedules: readonly (ObjectDocument &
+    HealthDocument & {
+      readonly lastSuccess: string | null;
+      readonly lastSuccessAgeSeconds: number | null;
+      readonly consecutiveFailures: number | null;
+      readonly activeRun: { readonly name: string | null; readonly since: string | null } | null;
+      readonly next: string | null;
+      readonly verification?: VerificationDocument;
+      readonly warnings?: readonly string[];
+    })[];
 }
 
 export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];
   readonly now: Instant;
   readonly complete: boolean;
+}
+
+export function toHealthDocument(
+  { state, reason, message, since, cause, logs }: Diagnosis & Pick<ScheduleHealth, 'state'>,
+  mask = newMask(),
+): HealthDocument {
+  return {
+    health: state,
+    reason,
+    message: maskText(message, mask),
+    since: formatOrNull(since),
+    ...(cause && { cause: maskText(cause, mask) }),
+    ...(logs && { logs }),
+  };
 }
 
 export function toStatusDocument({ rows, now, complete }: HealthReport): StatusDocument {
@@ -44,10 +65,7 @@ export function toStatusDocument({ rows, now, complete }: HealthReport): StatusD
     counts: countHealth(rows),
     schedules: rows.map(({ lastSuccess, activeRun, ...row }) => ({
       ...toObjectDocument(apiVersionOf(row.type), row.key),
-      health: row.state,
-      reason: row.reason,
-      message: maskText(row.message, mask),
-      since: formatOrNull(row.since),
+      ...toHealthDocument(row, mask),
       lastSuccess: formatOrNull(lastSuccess),
       lastSuccessAgeSeconds: lastSuccess === undefined ? null : now - lastSuccess,
       consecutiveFailures: row.consecutiveFailures ?? null,

@@ -1,5 +1,8 @@
+import type { Referents } from '#core/model/referents.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import type { PodSelector, Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { BaseKind, BaseSchedule } from './kind.ts';
 /** One cron expression of a forecast-only schedule. */
@@ -14,6 +17,47 @@ export interface Trigger {
   readonly shiftsGap?: boolean | undefined;
   /** Undefined if the operator records nothing about its runs. */
   readonly progress?: RunRecord | undefined;
+  /** Set if the operator creates an object for each run. */
+  readonly runs?: RunSource | undefined;
+}
+
+export interface RunSource {
+  readonly type: ResourceType;
+  /** A slot has one run for each of its targets. */
+  readonly fansOut: boolean;
+  /** Even the newest successful run may have been deleted. */
+  readonly expires: boolean;
+  /** Drops the fields that `read` does not need. */
+  readonly compact: (run: KubeObject) => KubeObject;
+  readonly podsOf: (run: KubeObject) => PodSelector | undefined;
+  readonly read: (
+    schedule: KubeObject,
+    referents: Referents,
+  ) =>
+    | { readonly state: 'read'; readonly runs: readonly Run[] }
+    | { readonly state: 'unreadable'; readonly reason: string };
+}
+
+/** An operator's own text. It is not masked yet. */
+export interface StatusMessage {
+  readonly message: string;
+  readonly since: Instant | undefined;
+}
+
+/** Finds the targets that a successful slot left out, among the objects of `type`. */
+interface GapCheck {
+  readonly type: ResourceType;
+  readonly find: (
+    runs: readonly Run[],
+    slot: Instant,
+    referents: Referents,
+  ) =>
+    | {
+        readonly reason: 'TargetSkipped' | 'BackupWarning' | 'Unreadable';
+        readonly message: string;
+        readonly cause?: string;
+      }
+    | undefined;
 }
 
 /** The operator's own record of a trigger's runs. */
@@ -24,6 +68,12 @@ export interface RunRecord {
   readonly recordsStarts: boolean;
   readonly recordsSuccess: boolean;
   readonly lastSuccess: Instant | undefined;
+  readonly started: Instant | undefined;
+  readonly lastSeconds: number | undefined;
+  /** The numbers of all runs so far. */
+  readonly totals: { readonly succeeded: number; readonly failed: number };
+  /** The pods of the active run, if it has no object of its own. */
+  readonly pods: PodSelector | undefined;
   readonly active: { readonly since: Instant | undefined } | undefined;
 }
 
@@ -33,7 +83,13 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   readonly runsOnCreate?: boolean;
   /** How many seconds late a missed slot may still run after each kind of change. Default: it does not run. */
   readonly catchUp?: { readonly edit: number; readonly resume: number };
-  readonly lastRunFailed?: boolean;
+  /** Set if the status says that the last run failed. */
+  readonly failure?: StatusMessage | undefined;
+  /** Set if the status says that the operator cannot run the schedule. */
+  readonly error?: StatusMessage | undefined;
+  /** Set if the status casts doubt on a success. */
+  readonly warning?: StatusMessage | undefined;
+  readonly gaps?: GapCheck;
   /** The operator may skip slots by a rule that Minutehand does not evaluate. */
   readonly conditional?: boolean;
   /** An object whose own triggers this schedule overrides. */

@@ -1,8 +1,9 @@
-import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
+import { ANNOTATION_PREFIX, MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { isKnownAnnotation, KNOWN_ANNOTATIONS, KNOWN_LABELS } from '#core/object/known-keys.ts';
 import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { parseDuration } from '#core/time/duration.ts';
 import type { Finding } from './kind.ts';
 
 type Field = 'annotations' | 'labels';
@@ -73,6 +74,19 @@ export function keyFindings(
   allowed?: readonly string[],
 ): Finding[] {
   const findings: Finding[] = [];
+  const limit = metadata.annotations?.[MAX_DURATION_ANNOTATION];
+  if (
+    limit !== undefined &&
+    !parseDuration(limit) &&
+    !reported.some(({ path }) => path[2] === MAX_DURATION_ANNOTATION)
+  )
+    findings.push({
+      code: 'InvalidField',
+      severity: 'warning',
+      path: ['metadata', 'annotations', MAX_DURATION_ANNOTATION],
+      what: `the annotation ${MAX_DURATION_ANNOTATION} is not a duration, so it has no effect`,
+      fix: 'use a value such as 90m or 36h',
+    });
   for (const field of FIELDS)
     for (const key in metadata[field]) {
       const problem = hasOurPrefix(key) ? keyProblem(kind, field, key, allowed) : undefined;

@@ -21,7 +21,7 @@ import type { Pin } from '#core/slot/due-window.ts';
 import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { KindRules } from './kind-rules.ts';
-import type { RestoreEvidence } from './restore-evidence.ts';
+import type { RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
 /** Settings that apply to the whole tick. */
 export interface Settings {
@@ -200,7 +200,7 @@ export interface Schedule extends ScheduleWithRuns {
   /** Explains why the next run cannot succeed, if the kind's `healthTypes` show that. */
   readonly misconfiguration?: () => string | undefined;
   /** Set if the kind's backups can be tested by restoring them. */
-  readonly restoreEvidence?: () => RestoreEvidence;
+  readonly restoreEvidence?: (inquiry: RestoreInquiry) => RestoreEvidence;
   /** The retention rules for its successful runs. Used for display only. */
   readonly retainedBy: () => readonly RetentionRule[];
   /** Returns a test for whether a run's result is recorded in the status. Only such runs can be pruned. */
@@ -267,6 +267,8 @@ export interface RunsCapability {
   readonly run: ResourceType;
   /** The object that executes a run. It has the run's name, is controlled by the run and is deleted first. */
   readonly workload?: Workload;
+  /** Set if a Job executes each run: the text that the Job's name adds to the run's. */
+  readonly jobSuffix?: string;
   /** Works for any run, regardless of its owner. */
   readonly phaseOf: (run: KubeObject) => RunPhase;
   /** The index keys under which schedules find a run. */

@@ -1,3 +1,4 @@
+import type { KubeObject } from '#core/object/object.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
@@ -11,17 +12,38 @@ export interface Verification {
   readonly message?: string | undefined;
 }
 
+export interface BackupProblem {
+  readonly reason:
+    | 'VerificationFailed'
+    | 'VerificationOverdue'
+    | 'NotVerified'
+    | 'NoBackup'
+    | 'RetentionBlocked'
+    | 'RestoreFailed'
+    | 'BackupWarning'
+    | 'Unreadable';
+  readonly message: string;
+  readonly since?: Instant | undefined;
+  readonly cause?: string | undefined;
+}
+
 /** Whether a schedule's backups are known to restore. */
 export interface RestoreEvidence {
   readonly verification?: Verification | undefined;
-  readonly problem?:
-    | {
-        readonly reason: 'VerificationFailed' | 'VerificationOverdue' | 'NotVerified' | 'Unreadable';
-        readonly message: string;
-        readonly since?: Instant;
-      }
-    | undefined;
+  /** The most serious first. */
+  readonly problems?: readonly BackupProblem[];
   readonly warnings: readonly string[];
+}
+
+/** What a health check already knows, or can look up. */
+export interface RestoreInquiry {
+  readonly lastSuccess: Instant | undefined;
+  /** The input may leave out Backups that exist. */
+  readonly mayLackBackups: boolean;
+  /** The latest Warning event about an object. */
+  readonly warningOf: (object: KubeObject) => string | undefined;
+  /** The error in an object's status. */
+  readonly messageOf: (object: KubeObject) => string;
 }
 
 export interface VerificationDocument extends Pick<Verification, 'backup' | 'result'> {

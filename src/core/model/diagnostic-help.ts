@@ -45,6 +45,8 @@ export const DIAGNOSTIC_HELP: Readonly<Record<DiagnosticCode, string>> = {
   SecondsFieldFirst: 'The operator reads the first of five cron fields as seconds.',
   DependsOnVersion: 'Versions of the operator read the cron expression differently.',
   ForecastUnreadable: 'A forecast-only kind could not be listed, so its schedules are missing.',
+  EvidenceUnreadable:
+    'Runs, pods or events could not be listed, so a health check may miss a problem or its cause.',
   FiresOften: 'The schedule fires more often than recommended for its kind.',
   RuleBroken: 'An object violates a CRD validation rule or an admission policy.',
   PolicyNotBound: 'An admission policy has no binding, so it has no effect.',

@@ -72,6 +72,7 @@ export type DiagnosticCode =
   | 'RunFailed'
   | 'ListUnreadable'
   | 'ForecastUnreadable'
+  | 'EvidenceUnreadable'
   | 'KindAbsent'
   | 'FieldNotDeclared'
   | 'ServerWarning'

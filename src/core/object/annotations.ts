@@ -12,3 +12,5 @@ export const SUSPEND_ANNOTATION = 'minutehand.dev/suspend';
 export const DST_ANNOTATION = 'minutehand.dev/dst';
 export const ACKNOWLEDGE_ANNOTATION = 'minutehand.dev/acknowledge';
 export const LAST_COMPLETED_ANNOTATION = 'minutehand.dev/last-completed';
+/** How long a run of the schedule may take before it counts as stuck. */
+export const MAX_DURATION_ANNOTATION = 'minutehand.dev/max-duration';

@@ -5,6 +5,7 @@ export const PLAN_ANNOTATIONS: readonly string[] = [
   'retention',
   'suspend',
   'mute',
+  'max-duration',
   'verify',
   'verify-check',
   'last-manual-verify',

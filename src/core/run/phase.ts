@@ -23,6 +23,10 @@ export interface Run {
   /** The run stored data, so history limits must not delete it. */
   readonly kept?: true;
   readonly createdAt?: Instant;
+  /** Set if the run began before its object was created, or has no object of its own. */
+  readonly startedAt?: Instant | undefined;
+  /** The operator's error, for a run of a forecast-only kind. */
+  readonly message?: string;
   readonly slot?: Instant;
   readonly finishedAt?: Instant;
   /** The sort key for pruning. Runs without it count as newest. */
@@ -30,6 +34,15 @@ export interface Run {
   /** The time at which the run's TTL expires. */
   readonly removeAt?: Instant;
 }
+
+/** Selects the pods of a run: those with one of the values in the label. */
+export interface PodSelector {
+  readonly label: string;
+  readonly values: readonly string[];
+}
+
+/** The Job controller sets this label on its pods. */
+export const JOB_NAME_LABEL = 'batch.kubernetes.io/job-name';
 
 export function isFinished(run: Run): boolean {
   switch (run.phase) {

@@ -60,6 +60,8 @@ export interface TimelineRequest extends TimelineWindow {
 type TimelineInput = EntryList & {
   /** Supplies the events that explain slots without runs. */
   readonly observed?: Observed;
+  /** By `keyId`. Default: the health without pods, events or the runs of other operators. */
+  readonly health?: ReadonlyMap<string, ScheduleHealth>;
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
 };
 
@@ -96,7 +98,7 @@ function read(
     schedule,
     entry,
     timing,
-    health: assessSchedule(schedule, input),
+    health: input.health?.get(keyId(key)) ?? assessSchedule(schedule, input),
     source: { key, within },
     slots: within(window),
   };

@@ -3,7 +3,14 @@ import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts'
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
 import { APPLICATION_GROUP, applicationOf, TypedReference } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  JOB_BACKUP_STRATEGY,
+  PLAN,
+  RESTORE_JOB,
+} from '#api/backups/resources.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { zodFindings } from '#api/zod-findings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
@@ -130,7 +137,7 @@ function scheduleOf(
       }),
     ],
     misconfiguration: () => classProblem(spec, referents),
-    restoreEvidence: () => restoreEvidence(object, own, context),
+    restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
     readRun: (run) => readRun(run, object),
     judged: () => (historyOf(own).length === 0 ? () => true : prunableTest(referents, namespace)),
     isRunName: (run, slot) => run === runName(name, slot),
@@ -155,6 +162,7 @@ export const backupPlan: ScheduleKind = {
   id: PLAN_KIND_ID,
   resource: PLAN,
   run: BACKUP_JOB,
+  jobSuffix: '-backup',
   completed: {
     field: { path: ['status', 'phase'], value: 'Succeeded' },
     awaited: ({ object, anchor, recordedSuccess = 0 }) =>
@@ -188,7 +196,7 @@ export const backupPlan: ScheduleKind = {
   },
   suspension: { field: undefined, annotation: SUSPEND_ANNOTATION },
   referents: [],
-  healthTypes: [BACKUP_CLASS, JOB_BACKUP_STRATEGY, BACKUP],
+  healthTypes: [BACKUP_CLASS, JOB_BACKUP_STRATEGY, RESTORE_JOB, BACKUP],
   isSameTarget: () => true,
   mayPrune: () => false,
   runKeys: controllerKeys,

@@ -3,10 +3,16 @@ import type { PlanSettings } from '#api/backups/plan-settings.ts';
 import { sizeCollapses } from '#api/backups/size-collapse.ts';
 import { type VerifySchedule, verificationDueAt } from '#api/backups/verify-schedule.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
-import type { RestoreEvidence, Verification } from '#core/kind/restore-evidence.ts';
+import type {
+  BackupProblem,
+  RestoreEvidence,
+  RestoreInquiry,
+  Verification,
+} from '#core/kind/restore-evidence.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { blockedRetention, failedRestore, missingBackup } from './backup-problems.ts';
 
 /** With many Backups, only the hourly sweeps start tests and record their results. */
 const TOLERANCE = 2 * 3600;
@@ -23,7 +29,7 @@ function missingTest(
   schedule: VerifySchedule,
   backups: readonly ReadyBackup[],
   now: Instant,
-): RestoreEvidence['problem'] {
+): BackupProblem | undefined {
   const running = backups.findLast(({ verifyingSince }) => verifyingSince);
   const last = backups.find(({ verification }) => verification)?.verification;
   const since = running?.verifyingSince ?? verificationDueAt(schedule, backups);
@@ -44,15 +50,14 @@ function missingTest(
 
 export function restoreEvidence(
   plan: KubeObject,
-  { verify, acceptSize, findings }: PlanSettings,
-  { referents, now }: OpenContext,
+  own: PlanSettings,
+  context: OpenContext,
+  inquiry: RestoreInquiry,
 ): RestoreEvidence {
-  const backups = backupsOfPlan(plan, referents, now);
+  const { verify, acceptSize, findings } = own;
+  const backups = backupsOfPlan(plan, context.referents, context.now);
   if (backups === undefined)
-    return {
-      warnings: [],
-      problem: verify && { reason: 'Unreadable', message: 'its Backups could not be read' },
-    };
+    return { warnings: [], problems: [{ reason: 'Unreadable', message: 'its Backups could not be read' }] };
   const verification = decidingTest(backups);
   const warnings = [
     backups[0]?.warnings ?? [],
@@ -61,12 +66,19 @@ export function restoreEvidence(
       ...findings.filter(({ severity }) => severity === 'warning'),
     ].map(({ what }) => what),
   ].flat();
-  if (verification?.result !== 'Failed')
-    return { verification, warnings, problem: verify && missingTest(verify, backups, now) };
-  const message = `the restore test of ${verification.backup} failed: ${verification.message}`;
-  return {
-    verification,
-    warnings,
-    problem: { reason: 'VerificationFailed', message, since: verification.completedAt },
-  };
+  const test: BackupProblem | undefined =
+    verification?.result === 'Failed'
+      ? {
+          reason: 'VerificationFailed',
+          message: `the restore test of ${verification.backup} failed: ${verification.message}`,
+          since: verification.completedAt,
+        }
+      : verify && missingTest(verify, backups, context.now);
+  const problems = [
+    missingBackup(plan, context, inquiry),
+    test,
+    failedRestore(plan, verification, context, inquiry),
+    blockedRetention(plan, own, context, inquiry),
+  ].filter((one) => one !== undefined);
+  return { verification, warnings, problems };
 }

@@ -166,6 +166,7 @@ export const cronJob: ScheduleKind = {
   id: ID,
   resource: CRON_JOB,
   run: JOB,
+  jobSuffix: '',
   // The OpenAPI schema lists the fields.
   knownFields: {},
   defaults: {

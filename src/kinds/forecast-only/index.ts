@@ -1,12 +1,15 @@
-import { readPath } from '#api/forecast/open-record.ts';
+import { readPath } from '#api/forecast/paths.ts';
 import type { ForecastRecord } from '#api/forecast/record.ts';
 import { KOPIUR_RECORDS } from './kopiur.ts';
+import { checkLonghornVolumes } from './longhorn.ts';
 import {
   checkVolSyncPattern,
   expandK8upRandom,
   warnAboutFiveFields,
   warnAboutVeleroVersion,
 } from './rules.ts';
+import { ARGO_WORKFLOWS, CLOUD_NATIVE_PG_BACKUPS, K8UP_RUNS, LONGHORN_RUNS, VELERO_BACKUPS } from './runs.ts';
+
 /** The built-in forecast-only kinds. */
 export const FORECAST_RECORDS: readonly ForecastRecord[] = [
   {
@@ -23,6 +26,9 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     suspend: [{ path: 'spec.paused', is: true }],
     onEdit: { unless: 'spec.skipImmediately' },
     onResume: { unless: 'spec.skipImmediately' },
+    errors: [{ path: 'status.phase', is: 'FailedValidation' }],
+    message: ['status.validationErrors[]'],
+    runs: [VELERO_BACKUPS],
     refine: warnAboutVeleroVersion,
   },
   {
@@ -43,6 +49,8 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     onCreate: { if: 'spec.immediate' },
     onEdit: true,
     onResume: true,
+    errors: [{ path: 'status.error' }],
+    runs: [CLOUD_NATIVE_PG_BACKUPS],
     refine: warnAboutFiveFields,
   },
   {
@@ -54,13 +62,22 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     expressions: ['spec.schedules[]', 'spec.schedule'].map((cron) => ({
       cron,
       zone: ['spec.timezone'],
-      status: { started: 'status.lastScheduledTime', active: 'status.active[]' },
+      status: {
+        started: 'status.lastScheduledTime',
+        active: 'status.active[]',
+        successes: 'status.succeeded',
+        failures: 'status.failed',
+      },
     })),
     required: true,
     suspend: [
       { path: 'spec.suspend', is: true },
       { path: 'status.phase', is: 'Stopped' },
     ],
+    errors: [
+      { path: 'status.conditions[]', has: { type: ['SpecError', 'SubmissionError'], status: 'True' } },
+    ],
+    runs: [ARGO_WORKFLOWS],
     onResume: { within: 'spec.startingDeadlineSeconds' },
     refine: (schedule) => ({
       ...schedule,
@@ -76,11 +93,23 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     expressions: [
       {
         cron: 'spec.trigger.schedule',
-        status: { succeeded: 'status.lastSyncTime', active: 'status.lastSyncStartTime' },
+        status: {
+          succeeded: 'status.lastSyncTime',
+          active: 'status.lastSyncStartTime',
+          duration: 'status.lastSyncDuration',
+          pods: {
+            values: ['', 'rclone-', 'rsync-', 'rsync-tls-'].map((mover) => `volsync-${mover}src-{name}`),
+          },
+        },
       },
     ],
     suspend: [{ path: 'spec.paused', is: true }, { path: 'spec.trigger.manual' }],
     failed: [{ path: 'status.latestMoverStatus.result', is: 'Failed' }],
+    errors: [
+      { path: 'status.conditions[]', has: { type: 'Synchronizing', status: 'False', reason: 'Error' } },
+    ],
+    warnings: [{ path: 'status.latestMoverStatus.logs', contains: 'Directory is empty skipping backup' }],
+    message: ['status.latestMoverStatus.logs'],
     onCreate: true,
     onEdit: true,
     onResume: true,
@@ -96,6 +125,8 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
       name,
       cron: `spec.${name}.schedule`,
     })),
+    errors: [{ path: 'status.conditions[]', has: { type: 'Ready', status: 'False' } }],
+    runs: [...K8UP_RUNS],
     refine: expandK8upRandom,
   },
   {
@@ -108,6 +139,8 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     expressions: [{ cron: 'spec.cron' }],
     required: true,
     onEdit: true,
+    runs: [...LONGHORN_RUNS],
+    refine: checkLonghornVolumes,
   },
   ...KOPIUR_RECORDS,
 ];

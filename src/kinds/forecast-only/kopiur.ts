@@ -1,4 +1,5 @@
-import { readPath, resourceOf } from '#api/forecast/open-record.ts';
+import { resourceOf } from '#api/forecast/open-record.ts';
+import { readPath } from '#api/forecast/paths.ts';
 import type { ForecastRecord } from '#api/forecast/record.ts';
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';

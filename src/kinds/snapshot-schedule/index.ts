@@ -237,6 +237,7 @@ export const snapshotSchedule: ScheduleKind = {
     },
   },
   referents: REFERENTS,
+  jobSuffix: '',
   workload: { resource: JOB, phaseOf: jobPhase },
   retention,
   knownFields: {

@@ -168,7 +168,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     if (listing.state !== 'unreadable' || listing.fault?.denied !== true) return listing;
     const isAbsent = narrowing?.optional
       ? await isTypeAbsent(session, type)
-      : home !== undefined && (await isGroupAbsent(session, type));
+      : options.contextFallback === true && (await isGroupAbsent(session, type));
     return isAbsent ? { state: 'absent' } : listing;
   };
   return {

@@ -123,7 +123,18 @@ describe('lists that a cluster forbids', () => {
     expect(await run(server.url, ['next'])).toMatchObject({ code: 1, stderr: expect.stringContaining(role) });
   });
 
-  test.each(VERBS.filter(([verb]) => verb !== 'next'))(
+  test.each(['explain', 'status'])('affect %s of one schedule only if its kind needs them', async (verb) => {
+    const argv = [verb, 'etcddefragpolicy/p'];
+    forbid(({ resource }) => !resource?.startsWith('etcddefrag'));
+    expect(await run(server.url, argv)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('harbor/p'),
+    });
+    forbid(({ verb }) => verb === 'list');
+    expect(await run(server.url, argv)).toMatchObject({ code: 1, stderr: expect.stringContaining(role) });
+  });
+
+  test.each(VERBS.filter(([verb]) => verb !== 'next' && verb !== 'explain'))(
     'are told by %s in one error for one way out',
     async (...argv) => {
       forbid(({ verb, resource }) => verb === 'list' && resource !== EVENT.plural);
@@ -142,7 +153,6 @@ describe('lists that a cluster forbids', () => {
       expect({ code, stderr }).toEqual({
         code: 1,
         stderr:
-          `${argv[0] === 'explain' ? 'error: no EtcdDefragPolicy named p was found\n' : ''}` +
           `error ListUnreadable: ${CLUSTER_WIDE} ${denied}\n${why}` +
           `  fix:    ${role} to that account with a ClusterRoleBinding; if you do not use SnapshotSchedules and BackupJobs, RestoreJobs, Backups, set \`snapshotSchedule: off\` and \`jobDriver: off\` in the configuration\n` +
           `${wholeCluster}2 errors.\n`,

@@ -23,12 +23,27 @@ const job = (slot: string, type?: string, end = slot) =>
   jobOf(
     'a',
     time(slot),
-    type ? { conditions: [{ type, status: 'True', lastTransitionTime: time(end) }] } : {},
+    type
+      ? { conditions: [{ type, status: 'True', lastTransitionTime: time(end) }] }
+      : { active: 1, ready: 1 },
   );
 const deleted = (object: KubeObject) => ({
   ...object,
   metadata: { ...object.metadata, deletionTimestamp: time('09:01') },
 });
+const withMetadata = (object: KubeObject, more: object) => ({
+  ...object,
+  metadata: { ...object.metadata, ...more },
+});
+const edited = (clock: string, object: KubeObject, entry = {}) =>
+  withMetadata(object, {
+    managedFields: [{ manager: 'flux', time: time(clock), fieldsV1: { 'f:spec': {} }, ...entry }],
+  });
+const limited = (limit: string, object: KubeObject) =>
+  withMetadata(object, { annotations: { 'minutehand.dev/max-duration': limit } });
+const daily = (last: string, success: string) =>
+  cronJobNamed('a', { schedule: '0 3 * * *' }, { lastScheduleTime: last, lastSuccessfulTime: success });
+const YESTERDAY = '2026-11-29T03:02:00Z';
 const FORBID = { concurrencyPolicy: 'Forbid' };
 const operator = (apiVersion: string, kind: string, spec: object) => (status: object) => [
   { apiVersion, kind, metadata: { name: 'a' }, spec, status },
@@ -51,7 +66,72 @@ test.each([
   ['a failure before a recorded success', 'Succeeded', [hourly('10:00', '10:01'), job('09:00', 'Failed')]],
   ['a new run after a failure', 'RunFailed', [hourly('10:00'), job('09:00', 'Failed'), job('10:00')]],
   ['a failure whose Job is gone', 'RunFailed', [hourly('10:00', '09:01')]],
-  ['runs that are always replaced', 'NoOutcome', [hourly('10:00', '02:01'), job('10:00')]],
+  ['a first run whose Job is gone', 'RunFailed', [hourly('10:00')]],
+  [
+    'a Job that the status still lists',
+    'NoOutcome',
+    [{ ...hourly('10:00'), status: { lastScheduleTime: time('10:00'), active: [{ name: 'a-1' }] } }],
+  ],
+  [
+    'a failure while an earlier run succeeds',
+    'RunFailed',
+    [hourly('10:00', '10:05'), job('09:00', 'Complete', '10:05'), job('10:00', 'Failed', '10:01')],
+  ],
+  ['runs that are always replaced', 'NoRecentSuccess', [hourly('10:00', '02:01'), job('10:00')]],
+  [
+    'replaced runs without any success',
+    'NoRecentSuccess',
+    [hourly('10:00', undefined, { concurrencyPolicy: 'Replace' }), job('10:00')],
+  ],
+  ['one replaced run', 'NoOutcome', [hourly('10:00', '08:01'), job('10:00')]],
+  ['the first run after a resume', 'NoOutcome', [edited('09:30', hourly('10:00', '02:01')), job('10:00')]],
+  ['a slot from before an edit', 'Succeeded', [edited('10:02', hourly('09:00', '09:01'))]],
+  ['several slots from before a resume', 'NoOutcome', [edited('10:02', hourly('02:00', '02:01'))]],
+  ['a slot after an edit', 'SlotNotStarted', [edited('09:30', hourly('09:00', '09:01'))]],
+  [
+    'a slot before a status write',
+    'SlotNotStarted',
+    [edited('10:02', hourly('09:00', '09:01'), { subresource: 'status' })],
+  ],
+  ['a controller that is an hour ahead of UTC', 'Succeeded', [daily(time('02:00'), time('02:01'))]],
+  [
+    'a controller that is eight hours behind UTC',
+    'Succeeded',
+    [daily('2026-11-29T11:00:00Z', '2026-11-29T11:01:00Z')],
+  ],
+  [
+    'a stopped controller in another zone',
+    'SlotNotStarted',
+    [daily('2026-11-29T02:00:00Z', '2026-11-29T02:01:00Z')],
+  ],
+  [
+    'a run far longer than the last, whose Job is gone',
+    'RunTooLong',
+    [daily(time('03:00'), YESTERDAY), job('03:00')],
+  ],
+  [
+    'such a run within its declared limit',
+    'Succeeded',
+    [limited('8h', daily(time('03:00'), YESTERDAY)), job('03:00')],
+  ],
+  ['a first run beyond its declared limit', 'RunTooLong', [limited('5m', hourly('10:00')), job('10:00')]],
+  ['a long first run', 'NoOutcome', [hourly('07:00', undefined, FORBID), job('07:00')]],
+  ['an endless first run', 'RunTooLong', [hourly('03:00', undefined, FORBID), job('03:00')]],
+  [
+    'a slot that expired during a run whose Job is gone',
+    'Succeeded',
+    [hourly('09:00', '10:03', { ...FORBID, startingDeadlineSeconds: 100 })],
+  ],
+  [
+    'a Job without a ready pod, if pods are not read',
+    'RunNotReady',
+    [hourly('10:00', '09:01'), jobOf('a', time('10:00'), { active: 1 })],
+  ],
+  [
+    'a Job that never got a pod',
+    'PodCannotStart',
+    [hourly('10:00', '09:01'), jobOf('a', time('10:00'), { startTime: time('10:00') })],
+  ],
   ['a slot that is four minutes late', 'Succeeded', [hourly('09:06', '09:07', { schedule: '6 * * * *' })]],
   ['a slot that is ten minutes late', 'SlotNotStarted', [hourly('09:00', '09:01')]],
   ['an expired slot', 'SlotNotStarted', [hourly('09:00', '09:01', { startingDeadlineSeconds: 100 })]],
@@ -86,12 +166,17 @@ test.each([
 const matchesSchema = new Ajv2020().compile(statusJsonSchema());
 
 test.each([
-  ['NotRecorded', velero({ lastBackup: time('10:00') })],
+  ['NoOutcome', velero({ lastBackup: time('10:00') })],
   ['SlotNotStarted', velero({ lastBackup: time('09:00') })],
   ['AnchorInFuture', velero({ lastBackup: time('19:00') })],
   ['NoOutcome', volsync({})],
   ['Succeeded', volsync({ lastSyncTime: time('09:20'), lastSyncStartTime: time('10:00') })],
-  ['RunTooLong', volsync({ lastSyncStartTime: time('05:00') })],
+  ['NoOutcome', volsync({ lastSyncStartTime: time('05:00') })],
+  ['RunTooLong', volsync({ lastSyncStartTime: time('03:00') })],
+  [
+    'RunTooLong',
+    volsync({ lastSyncTime: time('08:01'), lastSyncDuration: '59.2s', lastSyncStartTime: time('09:00') }),
+  ],
   ['RunFailed', volsync({ lastSyncStartTime: time('10:00'), latestMoverStatus: { result: 'Failed' } })],
   ['Succeeded', replication({ lastReplicated: time('09:20') })],
   ['SlotNotStarted', replication({ lastReplicated: time('06:20') })],
@@ -122,7 +207,14 @@ test.each([
     },
     status: { lastScheduleTime: time('10:00'), lastSuccessfulTime: time('10:01') },
   };
-  const { json } = await runOnObjects(['status'], [plan, backupClass()], { now });
+  const backup = {
+    ...plan,
+    kind: 'Backup',
+    metadata: { name: 'a-1' },
+    spec: { applicationRef: plan.spec.applicationRef, planRef: { name: 'a' } },
+    status: { phase: 'Ready' },
+  };
+  const { json } = await runOnObjects(['status'], [plan, backup, backupClass()], { now });
   expect(json.schedules).toMatchObject([{ reason }]);
 });
 
@@ -154,7 +246,7 @@ test('the timeline draws nothing green without a success, and no outcome in the 
   const failures = ['01:00', '02:00', '03:00', '04:00'].map((slot) => job(slot, 'Failed'));
   const due = cronJobNamed('b', {}, { lastScheduleTime: '2026-11-29T03:00:00Z' });
   const timeline = timelineOfObjects(
-    [hourly('08:00', undefined, { schedule: '*/10 * * * *' }), ...failures, job('08:00'), due],
+    [hourly('08:00', undefined, { schedule: '*/10 * * * *' }), ...failures, deleted(job('08:00')), due],
     { now },
   );
   const pieces = timeline.rows.flatMap(({ days }) => days.flat());

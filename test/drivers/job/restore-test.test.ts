@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { BACKUP } from '#api/backups/resources.ts';
 import { verificationOf } from '#api/backups/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
@@ -69,15 +68,6 @@ test('a passed test does not cover a later slot', async () => {
   const site = await new Site({ verify: '0 6 * * *' }).days(1);
   expect((await wait(site, 7).health())?.reason).toBe('Succeeded');
   expect((await wait(site, 2).health())?.reason).toBe('VerificationOverdue');
-});
-
-test.each<[string, (site: Site) => unknown]>([
-  ['deleted', (site) => site.store.remove(keyOf(site.first('Backup')))],
-  ['unreadable', (site) => site.store.setListing(BACKUP, { state: 'unreadable', reason: '403' })],
-])('a Plan whose Backups are %s is not healthy', async (_name, act) => {
-  const site = await new Site({ verify: 'each' }).days(1);
-  act(site);
-  expect((await site.health())?.state).toBe('unknown');
 });
 
 test.each([

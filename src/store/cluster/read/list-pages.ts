@@ -1,3 +1,4 @@
+import { isEdit } from '#core/kind/edited-at.ts';
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -89,7 +90,12 @@ function trimRecords(object: KubeObject, records: PagesRequest['records']): Kube
   const { managedFields } = object.metadata;
   if (records && managedFields)
     Object.assign(object.metadata, {
-      managedFields: records === 'none' ? undefined : managedFields.map(statusOwner),
+      managedFields:
+        records === 'none'
+          ? undefined
+          : managedFields.map((entry) =>
+              records === 'edits' && isEdit(entry) ? { time: entry.time } : statusOwner(entry),
+            ),
     });
   return object;
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
+import { readHealth } from '#app/query/read-health.ts';
 import type { Reading } from '#app/tick/tick.ts';
-import { assessHealth } from '#core/health/assess.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -196,8 +196,9 @@ export class Site {
 
   /** The Plan's row in `status`. */
   async health() {
-    const { reconciliation } = await read(this.store, this.now, this.settings, 'health');
-    return assessHealth(reconciliation)[0];
+    const tick = await read(this.store, this.now, this.settings, 'health');
+    const session = { store: { ...this.store, diagnostics: () => [] }, origin: 'cluster' } as const;
+    return (await readHealth(session, tick, tick.reconciliation.changeSet)).rows[0];
   }
 
   orphans(): string[] {

@@ -1,0 +1,117 @@
+import type { RunSource } from '#core/kind/forecast-kind.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
+import type { PodSelector, Run } from '#core/run/phase.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
+import { instant } from '#core/time/instant.ts';
+import { anyHolds, fieldsAt, matchMessage, textAt, timeAt } from './paths.ts';
+import type { ForecastRecord, PodSettings, RunSettings } from './record.ts';
+
+const MAX_LABEL_VALUE = 63;
+
+export function podSelector(
+  pods: PodSettings | undefined,
+  { metadata }: KubeObject,
+): PodSelector | undefined {
+  return (
+    pods && {
+      label: pods.label ?? JOB_NAME_LABEL,
+      values: pods.values.map((one) => one.replaceAll('{name}', metadata.name).slice(0, MAX_LABEL_VALUE)),
+    }
+  );
+}
+
+function readRun(object: KubeObject, settings: RunSettings): Run {
+  const { started, finished = [], message } = settings;
+  const failure = matchMessage(object, settings.failed, message);
+  const end = failure ?? matchMessage(object, settings.succeeded, []);
+  const began = timeAt(object, started);
+  // An object that was imported from a bucket is younger than its run.
+  const times = [timeAt(object, 'metadata.creationTimestamp'), began].filter((at) => at !== undefined);
+  const startedAt = times.length === 0 ? undefined : instant(Math.min(...times));
+  const finishedAt = end && (finished.map((path) => timeAt(object, path)).find(Boolean) ?? end.since);
+  const unfinished = started !== undefined && began === undefined ? 'pending' : 'running';
+  const outcome = failure ? 'failed' : end ? 'succeeded' : unfinished;
+  return {
+    object,
+    phase: anyHolds(object, settings.ignored) ? 'inert' : outcome,
+    phaseText: '',
+    terminating: object.metadata.deletionTimestamp !== undefined,
+    manual: false,
+    startedAt,
+    message: failure?.message ?? textAt(object, message),
+    ...(startedAt && { slot: startedAt }),
+    ...(finishedAt && { finishedAt }),
+  };
+}
+
+/** Keeps the metadata and the fields that the settings read. A Workflow, for example, is mostly other fields. */
+function compactor(settings: RunSettings): RunSource['compact'] {
+  const {
+    schedule = [],
+    succeeded,
+    failed,
+    ignored = [],
+    started = [],
+    finished = [],
+    message = [],
+  } = settings;
+  const always = [
+    schedule,
+    [...succeeded, ...failed, ...ignored].map(({ path }) => path),
+    started,
+    finished,
+  ].flat();
+  return (object) => {
+    const { managedFields: _fields, annotations: _annotations, ...metadata } = object.metadata;
+    const paths = anyHolds(object, succeeded) ? always : [...always, ...message];
+    const pick = (part: 'spec' | 'status'): JsonObject =>
+      Object.fromEntries(
+        Object.entries(isObject(object[part]) ? object[part] : {}).filter(([field]) =>
+          paths.some((path) => path.startsWith(`${part}.${field}`)),
+        ),
+      );
+    const kept = paths.some((path) => path.startsWith('metadata.annotations')) ? object.metadata : metadata;
+    return {
+      apiVersion: object.apiVersion,
+      kind: object.kind,
+      metadata: kept,
+      spec: pick('spec'),
+      status: pick('status'),
+    };
+  };
+}
+
+export function openRunSource(record: ForecastRecord, settings: RunSettings): RunSource {
+  const { group = record.group, version = record.version, kind, plural, schedule: links } = settings;
+  const type = resourceType(group, version, kind, plural);
+  const namesOf = (run: KubeObject): readonly unknown[] =>
+    links?.flatMap((path) => fieldsAt(run, path)).map(({ value }) => value) ??
+    (run.metadata.ownerReferences ?? [])
+      .filter((owner) => owner.kind === record.kind)
+      .map(({ name }) => name);
+  /** The schedules of a namespace share one pass over its runs. */
+  const indexes = new WeakMap<readonly KubeObject[], ReadonlyMap<unknown, readonly KubeObject[]>>();
+  return {
+    type,
+    fansOut: settings.fansOut === true,
+    expires: settings.expires === true,
+    compact: compactor(settings),
+    podsOf: (run) => podSelector(settings.pods, run),
+    read: ({ metadata: { name, namespace = '' } }, referents) => {
+      const listed = referents.inNamespace(type, namespace);
+      if (listed.state !== 'read') return listed;
+      if (!indexes.has(listed.objects))
+        indexes.set(
+          listed.objects,
+          Map.groupBy(listed.objects, (run) => namesOf(run)[0]),
+        );
+      const own = indexes.get(listed.objects)?.get(name) ?? [];
+      return {
+        state: 'read',
+        runs: own.map((run) => readRun(run, settings)).filter(({ phase }) => phase !== 'inert'),
+      };
+    },
+  };
+}

@@ -1,0 +1,167 @@
+import { POD } from '#api/resources.ts';
+import type { Session } from '#app/load/session.ts';
+import { observeTypes } from '#app/tick/staged-read.ts';
+import type { Tick } from '#app/tick/tick.ts';
+import type { ChangeSet } from '#core/change/change-set.ts';
+import { assessSchedule, worstFirst } from '#core/health/assess.ts';
+import type { Evidence, ScheduleHealth } from '#core/health/health.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { Listing, Observed } from '#core/model/observed.ts';
+import { gapIn, typeId } from '#core/model/observed.ts';
+import { keyId } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { WARNING_EVENT } from '#core/object/resource.ts';
+import { inLanes } from '#store/in-lanes.ts';
+import type { ListNarrowing, Store } from '#store/port.ts';
+
+const LISTS_AT_ONCE = 8;
+/** Keeps the address of a request short. */
+const VALUES_PER_LIST = 60;
+const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
+
+export interface HealthReading {
+  /** Worst first. */
+  readonly rows: readonly ScheduleHealth[];
+  /** Names the lists that could not be read. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Lists the runs of the forecast-only schedules. */
+function observeOperatorRuns(
+  store: Store,
+  { reconciliation }: Tick,
+  { schedules }: ChangeSet,
+): Promise<Observed> {
+  const sources = schedules.flatMap(({ key }) => {
+    const entry = reconciliation.entries.get(keyId(key));
+    if (entry === undefined || entry.decision !== undefined) return [];
+    const all = [...entry.triggers.map(({ runs }) => runs), entry.schedule.gaps];
+    return all.flatMap((source) =>
+      source ? { compact: undefined, ...source, namespace: key.namespace } : [],
+    );
+  });
+  const byType = Map.groupBy(sources, ({ type }) => typeId(type));
+  return observeTypes(
+    store,
+    sources.map(({ type }) => type),
+    (type) => {
+      const users = byType.get(typeId(type)) ?? [];
+      const namespaces = [...new Set(users.map(({ namespace }) => namespace))];
+      const compact = users[0]?.compact;
+      return {
+        optional: true,
+        records: 'none',
+        ...(compact && { compact }),
+        ...(namespaces.length <= LISTS_AT_ONCE && { namespaces }),
+      };
+    },
+  );
+}
+
+function objectsIn(listing: Listing | undefined, namespace: string): readonly KubeObject[] | undefined {
+  return listing?.state === 'read' && !gapIn(listing, namespace)
+    ? listing.objects.map(({ object }) => object)
+    : undefined;
+}
+
+function withoutSpec({ apiVersion, kind, metadata, status = null }: KubeObject): KubeObject {
+  const { managedFields: _fields, annotations: _annotations, ...kept } = metadata;
+  return { apiVersion, kind, metadata: kept, status };
+}
+
+/** Notes what a first assessment asks for, and reads it with a few lists per namespace. */
+function evidenceReader(store: Store, onUnread: (what: string, listing: Listing) => void) {
+  const wantedPods = new Map<string, { namespace: string; label: string; values: Set<string> }>();
+  const wantedEvents = new Set<string>();
+  let requests = 0;
+  const asking: Evidence = {
+    pods: (namespace, { label, values }) => {
+      const wanted = wantedPods.get(`${namespace} ${label}`) ?? { namespace, label, values: new Set() };
+      for (const value of values) if (LABEL_VALUE.test(value)) wanted.values.add(value);
+      wantedPods.set(`${namespace} ${label}`, wanted);
+      requests += 1;
+      return undefined;
+    },
+    warnings: (namespace) => {
+      wantedEvents.add(namespace);
+      requests += 1;
+      return [];
+    },
+  };
+  const list = async (type: ResourceType, namespace: string, narrowing: ListNarrowing) => {
+    const listing = await store.list(type, {
+      ...narrowing,
+      namespaces: [namespace],
+      optional: true,
+      records: 'none',
+    });
+    onUnread(type.plural, listing);
+    return objectsIn(listing, namespace);
+  };
+  async function read(): Promise<Evidence> {
+    const pods = new Map(
+      await inLanes([...wantedPods], LISTS_AT_ONCE, async ([id, { namespace, label, values }]) => {
+        const byName = new Map<string, KubeObject>();
+        for (const rest = [...values]; rest.length > 0; ) {
+          const anyOf = { label, values: rest.splice(0, VALUES_PER_LIST) };
+          const found = await list(POD, namespace, { anyOf, compact: withoutSpec });
+          if (found === undefined) return [id, undefined] as const;
+          for (const pod of found) byName.set(pod.metadata.name, pod);
+        }
+        return [id, Map.groupBy(byName.values(), ({ metadata }) => metadata.labels?.[label])] as const;
+      }),
+    );
+    const events = new Map(
+      await inLanes(
+        [...wantedEvents],
+        LISTS_AT_ONCE,
+        async (namespace) => [namespace, await list(WARNING_EVENT, namespace, {})] as const,
+      ),
+    );
+    return {
+      pods: (namespace, { label, values }) => {
+        const byValue = pods.get(`${namespace} ${label}`);
+        return byValue && values.flatMap((value) => byValue.get(value) ?? []);
+      },
+      warnings: (namespace) => events.get(namespace) ?? [],
+    };
+  }
+  return { asking, requests: () => requests, read };
+}
+
+/** Assesses the schedules of `changeSet`. It reads pods and events only for those that look wrong. */
+export async function readHealth(
+  { store, origin }: Pick<Session, 'store' | 'origin'>,
+  tick: Tick,
+  changeSet: ChangeSet,
+  history = false,
+): Promise<HealthReading> {
+  const unread = new Map<string, string>();
+  const onUnread = (what: string, listing: Listing): void => {
+    if (listing.state === 'unreadable') unread.set(what, listing.fault?.reason ?? listing.reason);
+  };
+  const runs = await observeOperatorRuns(store, tick, changeSet);
+  for (const [id, listing] of runs) onUnread(id, listing);
+  const observed = new Map([...tick.observed, ...runs]);
+  const input = { ...tick.reconciliation, changeSet, observed, history, isExcerpt: origin === 'manifests' };
+  const reader = evidenceReader(store, onUnread);
+  const asking = { ...input, evidence: reader.asking };
+  const first = changeSet.schedules.map((schedule) => {
+    const before = reader.requests();
+    return { schedule, row: assessSchedule(schedule, asking), isSuspect: reader.requests() > before };
+  });
+  const informed = { ...input, evidence: await reader.read() };
+  const rows = first.map(({ schedule, row, isSuspect }) =>
+    isSuspect ? assessSchedule(schedule, informed) : row,
+  );
+  const diagnostics = [...unread].map(
+    ([what, reason]): Diagnostic => ({
+      code: 'EvidenceUnreadable',
+      severity: 'note',
+      what: `${what} could not be read, so some problems or their causes may be missing: ${reason}`,
+      fix: 'grant the list verb on them; the current ClusterRole minutehand-read has it',
+    }),
+  );
+  return { rows: worstFirst(rows), diagnostics };
+}

@@ -1,0 +1,100 @@
+import { findStuckRun, longestSuccess, startOfRun } from '#core/decide/stuck-run.ts';
+import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
+import { spanText } from '#core/text/span-text.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { explainRun, inspectRun } from './causes.ts';
+import type { Diagnosis, HealthContext } from './health.ts';
+import { isUnhealthyReason } from './health.ts';
+import type { Outcomes, Track } from './track.ts';
+
+const HOUR = 3600;
+/** A younger run is not inspected, because most pods start within this time. */
+const START_SECONDS = 60;
+/** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
+const PATIENCE = { blocked: 300, waiting: 540, failed: Infinity, lingering: Infinity };
+/** How long a working run may take if there is none to compare it with. */
+const FIRST_RUN_SECONDS = 6 * HOUR;
+/** With slots this far apart, a run is assumed to end before the next one. */
+const SPARSE_SECONDS = 6 * HOUR;
+
+function countOf({ status }: KubeObject, field: string): number {
+  return Number(memberAt(status, field) ?? 0);
+}
+
+function isJob({ object }: Run): boolean {
+  return object.kind === 'Job';
+}
+
+/** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
+function usualSeconds(track: Track, { lastSuccess, active }: Outcomes): number | undefined {
+  const measured = longestSuccess(track.runs) ?? track.recordedSeconds;
+  // A run whose slot passed during the last success shows that runs outlast the interval, but not by how much.
+  if (measured !== undefined || lastSuccess === undefined || (active[0]?.slot ?? Infinity) <= lastSuccess)
+    return measured;
+  const slot = track.previous(lastSuccess) ?? lastSuccess;
+  const interval = (track.next(slot) ?? slot) - slot;
+  return interval >= SPARSE_SECONDS ? lastSuccess - slot : interval;
+}
+
+function tooLong(track: Track, outcomes: Outcomes, { now, evidence }: HealthContext): Diagnosis | undefined {
+  const usual = usualSeconds(track, outcomes);
+  const isWorking = (run: Run): boolean =>
+    run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
+  const hasLimit = track.object.metadata.annotations?.[MAX_DURATION_ANNOTATION] !== undefined;
+  const candidates = [...outcomes.active, ...(track.holders ?? [])].filter(
+    (run) =>
+      usual !== undefined ||
+      hasLimit ||
+      !isWorking(run) ||
+      now - (startOfRun(run) ?? now) > FIRST_RUN_SECONDS,
+  );
+  const stuck = findStuckRun(candidates, { ...track, usual }, now);
+  if (stuck === undefined) return undefined;
+  const { run, ...diagnosis } = stuck;
+  return { ...diagnosis, ...explainRun(track, run, evidence) };
+}
+
+function cannotStart(what: string, since: Instant, now: Instant, cause?: string): Diagnosis {
+  return { reason: 'PodCannotStart', message: `${what} for ${spanText(now - since)}`, since, cause };
+}
+
+function withoutPods({ object }: Run, name: string, started: Instant, now: Instant): Diagnosis | undefined {
+  if (now - started < PATIENCE.blocked) return undefined;
+  // The Job controller sets the start time before it creates a pod.
+  const hasNone = ['active', 'failed', 'succeeded'].every((field) => countOf(object, field) === 0);
+  return hasNone && memberAt(object.status, 'startTime')
+    ? cannotStart(`${name} has had no pod`, started, now)
+    : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
+}
+
+/** Looks at the pods of a run that does not show that it is working. */
+function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+  const { object } = run;
+  const started = startOfRun(run) ?? now;
+  const isReady = isJob(run) && countOf(object, 'ready') >= Math.max(1, countOf(object, 'active'));
+  if (now - started < START_SECONDS || run.terminating || isReady) return undefined;
+  const name = object === track.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
+  if (memberAt(object.spec, 'suspend') === true)
+    return { reason: 'RunNotReady', message: `${name} is suspended` };
+  const { pods, cause } = inspectRun(track, run, evidence);
+  if (cause === undefined || cause.state === 'lingering')
+    return isJob(run) && !pods?.length ? withoutPods(run, name, started, now) : undefined;
+  const { state, since = started, text, logs } = cause;
+  if (now - since >= PATIENCE[state])
+    return cannotStart(`${name} has been unable to start a pod`, since, now, text);
+  const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
+  return { reason: 'RunNotReady', message, cause: text, logs };
+}
+
+/** Returns why the active runs are stuck, or else a doubt that they are progressing. */
+export function judgeActiveRuns(
+  track: Track,
+  outcomes: Outcomes,
+  context: HealthContext,
+): Diagnosis | undefined {
+  const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
+  return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
+}

@@ -1,0 +1,93 @@
+import { startOfRun } from '#core/decide/stuck-run.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { PodSelector, Run } from '#core/run/phase.ts';
+import { isFinished } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { later, latestOf } from '#core/time/instant.ts';
+import type { RunFacts } from './health.ts';
+
+export type SlotSearch = (at: Instant) => Instant | undefined;
+
+/** One series of slots and its runs, in the same form for every kind. */
+export interface Track {
+  readonly object: KubeObject;
+  readonly runs: readonly Run[];
+  /** Runs of other schedules that hold the due slot. */
+  readonly holders?: readonly Run[];
+  /** The first slot after a time, and the last one at or before it. */
+  readonly next: SlotSearch;
+  readonly previous: SlotSearch;
+  /** The zone of the slots. Undefined if `handled` is not the time of a start. */
+  readonly zone: string | undefined;
+  readonly recordedSuccess?: Instant | undefined;
+  readonly recordedFailures?: number | undefined;
+  /** The duration of the last success, if the status has it. */
+  readonly recordedSeconds?: number | undefined;
+  /** The scheduler has handled the slots up to this time. */
+  readonly handled: Instant | undefined;
+  /**
+   * What a handled slot without a run or a recorded success proves. `failure`: it had a run, which failed.
+   * `streak`: two such slots are a failure. `warning`: it is a failure if an event says so. `nothing`: successful
+   * runs are deleted without a trace.
+   */
+  readonly absence: 'failure' | 'streak' | 'warning' | 'nothing';
+  /** Each slot deletes the unfinished run of the one before. */
+  readonly replaces?: boolean;
+  /** The first slot that should have a run and has none. */
+  readonly missed?: Instant | undefined;
+  /** Why the scheduler starts no run, if that is known. */
+  readonly obstacle?: () => string | undefined;
+  readonly podsOf: (run: Run) => PodSelector | undefined;
+  /** The run's own account of its trouble. */
+  readonly messageOf: (run: Run) => string;
+}
+
+/** The runs of one slot are one attempt. It fails if any of them fails. */
+interface Attempt {
+  readonly slot: Instant;
+  readonly at: Instant;
+  readonly failed: Run | undefined;
+}
+
+export interface Outcomes extends RunFacts {
+  readonly consecutiveFailures: number;
+  /** The failed attempts since the last success, oldest first. */
+  readonly failures: readonly Attempt[];
+  /** Oldest first. */
+  readonly active: readonly Run[];
+}
+
+function finishedAttempts(runs: readonly Run[]): readonly Attempt[] {
+  const counted = runs.filter(({ stray, phase }) => !stray && phase !== 'inert');
+  return [...Map.groupBy(counted, (run) => run.slot ?? startOfRun(run))]
+    .flatMap(([slot, members]) => {
+      const failed = members.find(({ phase }) => phase === 'failed');
+      if (slot === undefined || !(failed || members.every(isFinished))) return [];
+      return [{ failed, slot, at: later(slot, latestOf(members.map(({ finishedAt }) => finishedAt))) }];
+    })
+    .sort((a, b) => a.slot - b.slot);
+}
+
+export function byStart(a: Run, b: Run): number {
+  return (startOfRun(a) ?? 0) - (startOfRun(b) ?? 0);
+}
+
+/** Combines the runs that still exist with the status, which may lag behind them. */
+export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: Track): Outcomes {
+  const attempts = finishedAttempts(runs);
+  const index = attempts.findLastIndex(({ failed }) => !failed);
+  const success = attempts[index];
+  // A slow run that succeeds does not make up for a later slot that failed meanwhile.
+  const unseenSuccess = (recordedSuccess ?? 0) > (success?.at ?? 0) ? (recordedSuccess ?? 0) : 0;
+  const failures = attempts.slice(index + 1).filter(({ at }) => at > unseenSuccess);
+  const isStatusStale = success !== undefined && success.slot > (recordedSuccess ?? 0);
+  const active = runs.filter((run) => !isFinished(run)).sort(byStart);
+  const [oldest] = active;
+  return {
+    lastSuccess: later(success?.at, recordedSuccess),
+    consecutiveFailures: Math.max(failures.length, isStatusStale ? 0 : recordedFailures),
+    activeRun: oldest && { name: oldest.object.metadata.name, since: startOfRun(oldest) },
+    failures,
+    active,
+  };
+}

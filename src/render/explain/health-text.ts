@@ -1,0 +1,22 @@
+import type { ScheduleHealth } from '#core/health/health.ts';
+import { verificationText } from '#core/kind/restore-evidence.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { labelled } from '#render/plan/schedule-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+
+export function healthSection(health: ScheduleHealth, now: Instant, options: TextOptions): string {
+  const { state, message, cause, logs, verification, warnings = [] } = health;
+  const line = (label: string, text: string | undefined, width = options.width): readonly string[] =>
+    text ? [labelled(label, maskedText(text), { ...options, width })] : [];
+  return [
+    options.palette.strong('Health'),
+    ...line(state, message),
+    ...line('cause', cause),
+    // A command must stay on one line.
+    ...line('logs', logs, Infinity),
+    ...line('restore test', verification && `${verification.backup} ${verificationText(verification, now)}`),
+    ...warnings.flatMap((one) => line('warning', one)),
+    '',
+  ].join('\n');
+}
