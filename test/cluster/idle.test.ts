@@ -9,11 +9,13 @@ import { runHere, runProcess, tickAt } from './world/command-line.ts';
 import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
 import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
-import { DAILY, daysAfter, NOW } from './world/times.ts';
+import { DAILY, daysAfter, NOW, unswept } from './world/times.ts';
 
 const SCHEDULES = 1200;
 const PAGE = 500;
 const DUE = 4;
+const VAULTS = unswept('vaults');
+const CELLARS = unswept('cellars');
 const FURTHER_PAGES = Math.ceil(SCHEDULES / PAGE) - 1;
 
 const BUILT_IN = new Set(['', 'batch', 'events.k8s.io']);
@@ -31,10 +33,10 @@ function expected(further: readonly string[] = []): readonly string[] {
 
 async function createSchedules(): Promise<void> {
   const server = await sharedServer();
-  await createNamespace(server, 'vaults');
+  await createNamespace(server, VAULTS);
   const spec = { schedule: DAILY, suspend: true };
   const policies = Array.from({ length: SCHEDULES }, (_, index) =>
-    defragPolicy(`vaults/policy-${String(index).padStart(4, '0')}`, { spec }),
+    defragPolicy(`${VAULTS}/policy-${String(index).padStart(4, '0')}`, { spec }),
   );
   await createAll(server, POLICY, policies);
 }
@@ -83,10 +85,10 @@ describeOnServer('an idle tick', () => {
 
   test('with some slots due sends three requests for each, or two without events, and reads runs only beside them', async () => {
     const server = await sharedServer();
-    await createNamespace(server, 'cellars');
+    await createNamespace(server, CELLARS);
     const names = Array.from({ length: DUE }, (_, index) => `policy-${index}`);
     const spec = { schedule: DAILY, concurrencyPolicy: 'Allow' };
-    for (const name of names) await create(server, POLICY, defragPolicy(`cellars/${name}`, { spec }));
+    for (const name of names) await create(server, POLICY, defragPolicy(`${CELLARS}/${name}`, { spec }));
     await sent.next();
     const { code, stderr } = await runHere(tickAt(server.kubeconfig, NOW));
     expect([code, stderr]).toEqual([0, '']);
@@ -100,11 +102,11 @@ describeOnServer('an idle tick', () => {
     );
     const pages = Array(FURTHER_PAGES).fill(resourcePath(POLICY, { namespace: '' }));
     const lists = first.filter(({ verb }) => verb === 'list');
-    expect(pathsOf(lists)).toEqual(expected([resourcePath(DEFRAG, { namespace: 'cellars' }), ...pages]));
+    expect(pathsOf(lists)).toEqual(expected([resourcePath(DEFRAG, { namespace: CELLARS }), ...pages]));
 
     const dayLater = tickAt(server.kubeconfig, daysAfter(NOW, 1), '--events=off');
     expect((await runHere(dayLater)).code).toBe(0);
-    const second = (await sent.next()).filter(({ objectRef }) => objectRef?.namespace === 'cellars');
+    const second = (await sent.next()).filter(({ objectRef }) => objectRef?.namespace === CELLARS);
     expect(each(second.filter(isWrite).map(lineOf))).toEqual(
       createsAndStatuses.flatMap((line) => Array(DUE).fill(line)).sort(),
     );

@@ -2,7 +2,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PLAN } from '#api/backups/resources.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
 import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
 import { CLUSTER } from '#test/examples/cluster-files.ts';
 import { ALL_TYPES, FIRST_TYPES, isReferred } from '#test/support/cluster-lists.ts';
@@ -31,6 +30,7 @@ import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { createNamespace } from './world/api.ts';
 import { runHere, tickAt } from './world/command-line.ts';
 import { type SentRequests, sentTo } from './world/sent.ts';
+import { unswept } from './world/times.ts';
 
 const BEHAVIOURS = [...DEFRAG_BEHAVIOURS, ...SNAPSHOT_BEHAVIOURS, ...CRON_JOB_BEHAVIOURS, ...PLAN_BEHAVIOURS];
 
@@ -66,10 +66,8 @@ let count = 0;
 
 /** A place of its own for each behaviour that is tried. */
 async function planted(behaviour: Behaviour): Promise<Place> {
-  // A sweep reads all runs and repairs what it finds, which would add requests on some dates.
-  do count += 1;
-  while (isSwept(`place-${count}`, NOW));
-  const place = await placeOf(`place-${count}`);
+  count += 1;
+  const place = await placeOf(unswept(`place-${count}`, NOW));
   await behaviour.plant(place);
   return place;
 }

@@ -1,3 +1,4 @@
+import { isSwept } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 
 const HOUR = 3600;
@@ -9,6 +10,14 @@ export const SLOT: Instant = instant((Math.floor(Date.now() / 1000 / HOUR) + 12)
 export const NOW: Instant = instant(SLOT + 10);
 /** Daily, at the hour of that slot. */
 export const DAILY = `0 ${(SLOT % DAY) / HOUR} * * *`;
+
+/**
+ * A namespace name that a tick at this time does not sweep. `SLOT` follows the real date, so a test that counts
+ * requests in a namespace with a fixed name fails in one hour out of sixty.
+ */
+export function unswept(name: string, now: Instant = NOW): string {
+  return isSwept(name, now) ? unswept(`${name}x`, now) : name;
+}
 
 /** As many days later. */
 export function daysAfter(time: Instant, days: number): Instant {
