@@ -20,6 +20,8 @@ export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
 export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
 /** The result of a Backup's latest restore test, as JSON. */
 export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
+/** On a Backup: the uid of its restore test's or deletion's Job, and the reason why that Job has no working pod. */
+export const CAUSE_ANNOTATION = 'minutehand.dev/job-cause';
 /** On a Plan: the Backup of the latest manual test, for ticks that list Backups only hourly. */
 export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';
 

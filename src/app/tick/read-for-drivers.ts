@@ -59,15 +59,17 @@ export async function readForDrivers(store: Store, input: OrdersInput): Promise<
     liveId,
     (reference) => store.find(reference),
   );
-  const labelled = await readAll<LabelledReference, Referred>(
-    wants.flatMap((one) => one.labelled),
-    searchId,
-    async (reference) => referred(await store.listLabelled(reference), reference),
-  );
+  const labelled = new Map<string, Referred>();
   const live: Live = {
     object: (reference) => objects.get(liveId(reference)) ?? NOTHING_LIVE.object(reference),
     labelled: (reference) => labelled.get(searchId(reference)) ?? NOTHING_LIVE.labelled(reference),
   };
+  let lists = wants.flatMap((one) => one.labelled);
+  do {
+    const read = await readAll(lists, searchId, async (one) => referred(await store.listLabelled(one), one));
+    for (const [id, result] of read) labelled.set(id, result);
+    lists = wants.flatMap((one) => one.followUp?.(live) ?? []).filter((one) => !labelled.has(searchId(one)));
+  } while (lists.length > 0);
   const besides = [...labelled.values()].flatMap((one) => (one.state === 'read' ? one.objects : []));
   const templates = await drivers.find((_, index) => wants[index]?.templates)?.loadTemplates?.();
   return templates === undefined ? { live, besides } : { live, besides, render: templates.render };

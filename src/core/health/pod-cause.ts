@@ -89,7 +89,7 @@ function containersOf({ status }: KubeObject, ...lists: readonly string[]) {
 }
 
 function logsCommand({ metadata }: KubeObject, container: string, isPrevious = false): { logs?: string } {
-  const logs = `kubectl logs -n ${metadata.namespace} ${metadata.name} -c ${container}${isPrevious ? ' --previous' : ''}`;
+  const logs = `kubectl logs -n ${metadata.namespace ?? 'default'} ${metadata.name} -c ${container}${isPrevious ? ' --previous' : ''}`;
   // Names from a file are not validated by a server, and the command is meant to be pasted.
   return /^[\w .-]+$/.test(logs) ? { logs } : {};
 }
@@ -175,4 +175,16 @@ export function jobCause(
   const ofPods = warnings.filter(({ regarding }) => textMember(regarding as Json, 'kind') === 'Pod');
   const event = ofPods.find(({ note }) => !/^Error: \w+$/.test(String(note))) ?? ofPods[0];
   return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
+}
+
+/** A cause as one text, for a status message. */
+export function causeText({ text, logs }: Pick<Cause, 'text' | 'logs'>): string {
+  return logs === undefined ? text : `${text}; see ${logs}`;
+}
+
+/** The inverse of `causeText`, also for a longer message that ends with a cause. */
+export function splitLogs(message: string): Pick<Cause, 'text' | 'logs'> {
+  const [, text, logs] =
+    /^(.*); see (kubectl logs -n [\w.-]+ [\w.-]+ -c [\w-]+(?: --previous)?)$/s.exec(message) ?? [];
+  return text === undefined || logs === undefined ? { text: message } : { text, logs };
 }

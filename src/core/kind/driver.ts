@@ -42,6 +42,8 @@ export type LiveObject =
 export interface Wants {
   readonly objects: readonly LiveReference[];
   readonly labelled: readonly LabelledReference[];
+  /** Lists that depend on earlier results. It is called until it names no new list. */
+  readonly followUp?: (live: Live) => readonly LabelledReference[];
   /** The template engine is needed. */
   readonly templates: boolean;
 }

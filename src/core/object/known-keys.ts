@@ -35,6 +35,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'deleting',
   'imported',
   'warnings',
+  'job-cause',
   // Runs and their Jobs
   'confirm-restore',
   'slot',

@@ -1,7 +1,7 @@
 import { strategyRefOf } from '#api/backups/backup-status.ts';
 import { JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
-import type { LabelledReference, OrderInput, OrderStep } from '#core/kind/driver.ts';
+import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMembers } from '#core/object/canonical.ts';
@@ -33,6 +33,16 @@ export function artifactJobsOf(
   mode: ArtifactTask['mode'],
 ): LabelledReference {
   return { type: JOB, namespace, labels: { [MODE_LABEL]: mode } };
+}
+
+/** The Backup's Jobs of this mode, if they were read. */
+export function ownArtifactJobs(
+  backup: KubeObject,
+  mode: ArtifactTask['mode'],
+  live: Live,
+): readonly KubeObject[] {
+  const jobs = live.labelled(artifactJobsOf(backup, mode));
+  return jobs.state === 'read' ? jobs.objects.filter((one) => isControlledBy(one, backup.metadata.uid)) : [];
 }
 
 export function artifactJobName(backup: KubeObject, suffix: string): string {

@@ -9,7 +9,7 @@ import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '
 import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { isPartial } from '#core/model/partial-listing.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { ALL_STRATEGIES, artifactJobsOf } from './artifact-job.ts';
+import { ALL_STRATEGIES, artifactJobsOf, ownArtifactJobs } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
 import { lookAtBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
@@ -19,6 +19,7 @@ import { checkExpiry } from './cleanup/self-check.ts';
 import { retentionWarnings } from './cleanup/warnings.ts';
 import { planBackupRelease } from './finalizers.ts';
 import { followObject } from './follow.ts';
+import { causeReads } from './job-cause.ts';
 import { isLeaving } from './job-state.ts';
 import type { Look } from './look.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
@@ -27,7 +28,7 @@ import { podsOf } from './pod-reports.ts';
 import { withRecord } from './recovery/record.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { lookAtRestoreJob } from './restore-order.ts';
-import { decideTest, hintedBackup, readsOfTest, restoreTestsOf } from './restore-test.ts';
+import { decideTest, hintedBackup, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
 import { planRunning, wantsPods } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
@@ -79,7 +80,7 @@ function wants(input: DriverInput): Wants {
   const looks = looksOf(input);
   const groups = groupsIn(input);
   const deletes = groups.some((group) => hasDeletions(group, input));
-  const marked = groups.flatMap(({ backups }) => backups.find(isMarkedDeleting) ?? []);
+  const marked = groups.flatMap(({ backups }) => backups.filter(isMarkedDeleting));
   const tests = groups.flatMap((group) => restoreTestsOf(group, input));
   return {
     templates: deletes || tests.length > 0 || looks.some(({ at }) => at === 'start'),
@@ -92,6 +93,12 @@ function wants(input: DriverInput): Wants {
         look.at === 'job' && wantsPods(look.running, input) ? [podsOf(look.running.order)] : [],
       ),
     ],
+    followUp: (live) =>
+      [
+        ...looks.flatMap((look) => (look.at === 'job' ? look.running.job : [])),
+        ...tests.flatMap((test) => jobOfTest(test, live) ?? []),
+        ...marked.flatMap((backup) => ownArtifactJobs(backup, 'delete', live)),
+      ].flatMap((job) => causeReads(job, input.now, live)),
   };
 }
 

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { BackupArtifact } from '#api/backups/backup.ts';
 import { POD } from '#api/resources.ts';
-import { maskText, newMask } from '#core/change/mask.ts';
+import { causeText, excerpt, podCause, splitLogs } from '#core/health/pod-cause.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
@@ -15,7 +15,6 @@ import { POD_JOB_LABEL } from './resources.ts';
 /** The kubelet truncates termination messages to this length. */
 const MAX_MESSAGE = 4096;
 const MAX_CHECKSUM = 256;
-const MAX_TEXT = 700;
 const MAX_CAUSES = 3;
 
 const RestoreReport = z.object({ restoreSeconds: z.number().check(z.minimum(0), z.maximum(1e9)) });
@@ -24,9 +23,7 @@ const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
 /** The end of a container. */
 interface Termination {
-  readonly container: string;
   readonly exitCode: Json | undefined;
-  readonly reason: string | undefined;
   readonly message: string;
 }
 
@@ -40,16 +37,14 @@ function terminationsOf({ status }: KubeObject): readonly Termination[] {
     const end = valueAt(container ?? null, ['state', 'terminated']);
     if (!isObject(end)) return [];
     return {
-      container: textMember(container, 'name') ?? '',
       exitCode: end.exitCode,
-      reason: textMember(end, 'reason'),
       message: textMember(end, 'message') ?? '',
     };
   });
 }
 
 /** Oldest first. */
-function ownPods(pods: readonly KubeObject[], job: KubeObject): readonly KubeObject[] {
+export function ownPods(pods: readonly KubeObject[], job: KubeObject): readonly KubeObject[] {
   const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods
     .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === job.metadata.uid))
@@ -62,14 +57,6 @@ function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly
     .flatMap(terminationsOf)
     .filter(({ exitCode, message }) => exitCode === 0 && message.length <= MAX_MESSAGE)
     .map(({ message }) => message);
-}
-
-/** Makes a pod's text safe to store. A log has its error at the end. */
-function excerpt(message: string): string {
-  const text = maskText(message, newMask())
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .trim();
-  return text.length > MAX_TEXT ? `…${text.slice(-MAX_TEXT).toWellFormed()}` : text;
 }
 
 /** Parses the size and checksum from a termination message. */
@@ -105,25 +92,20 @@ export function warningsOf(pods: readonly KubeObject[], job: KubeObject): string
     .join(' ');
 }
 
-function causeOf(pod: KubeObject): string | undefined {
-  // An eviction also kills the containers.
-  const eviction = textMember(pod.status, 'message');
-  if (eviction) return `the pod was stopped: ${excerpt(eviction)}`;
-  const failed = terminationsOf(pod).find(({ exitCode }) => exitCode !== 0);
-  if (failed === undefined) return undefined;
-  const { container, exitCode, reason, message } = failed;
-  const how = reason === undefined || reason === 'Error' ? '' : ` (${reason})`;
-  return `container ${container} exited with ${exitCode}${how}${message && `: ${excerpt(message)}`}`;
-}
-
-/** Gives the Job's reason, and the cause of each attempt: an earlier one may have changed a restore's target. */
-export function failureOf(pods: readonly KubeObject[], job: KubeObject): string {
+/**
+ * Gives the Job's reason, and the cause of each attempt: an earlier one may have changed a restore's target.
+ * @param known the last cause from before the failure
+ */
+export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: string): string {
   const condition = conditionOf(job.status, 'Failed');
-  const causes = [...new Set(ownPods(pods, job).flatMap((pod) => causeOf(pod) ?? []))].slice(0, MAX_CAUSES);
-  const detail = causes.join(' Then ') || textMember(condition, 'message');
-  return (
-    [textMember(condition, 'reason'), detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`
-  );
+  const found = ownPods(pods, job).flatMap((pod) => podCause(pod) ?? []);
+  // A deadline deletes the last pod, so its log is gone too.
+  const isLost = known && (found.length === 0 || condition?.reason === 'DeadlineExceeded');
+  const texts = [...found.map(({ text }) => text), ...(isLost ? [splitLogs(known).text] : [])];
+  const detail = [...new Set(texts)].slice(0, MAX_CAUSES).join(' Then ') || textMember(condition, 'message');
+  const text =
+    [textMember(condition, 'reason'), detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`;
+  return causeText({ ...found.findLast(({ logs }) => logs), text });
 }
 
 /** Whether an attempt was killed or deleted, so that it could not report what it had done. */

@@ -1,4 +1,5 @@
 import {
+  CAUSE_ANNOTATION,
   VERIFICATION_ANNOTATION,
   VERIFY_HINT_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
@@ -12,6 +13,7 @@ import { jobPhase } from '#api/job-phase.ts';
 import type {
   DriverInput,
   LabelledReference,
+  Live,
   Lookup,
   OrderInput,
   OrderPlan,
@@ -21,7 +23,6 @@ import type { EventDraft } from '#core/kind/kind.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import {
@@ -30,10 +31,12 @@ import {
   artifactJobsOf,
   buildArtifactJob,
   createJobStep,
+  ownArtifactJobs,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
+import { causeOnBackup, failureCause, followBackupJob, readPods } from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
-import { failureOf, podsOf, restoreSecondsOf } from './pod-reports.ts';
+import { podsOf, restoreSecondsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 
 const DAY = 86_400;
@@ -84,6 +87,10 @@ export function readsOfTest(test: RestoreTest): readonly LabelledReference[] {
   return [ALL_STRATEGIES, artifactJobsOf(test.backup, 'verify'), podsOf(test)];
 }
 
+export function jobOfTest({ backup, jobName }: RestoreTest, live: Live): KubeObject | undefined {
+  return ownArtifactJobs(backup, 'verify', live).find(({ metadata }) => metadata.name === jobName);
+}
+
 function testEvent(
   { jobName }: RestoreTest,
   type: EventDraft['type'],
@@ -113,16 +120,15 @@ function recordResult(
   const hasPassed = outcome.result === 'Passed';
   const reason = `Verification${outcome.result}`;
   const detail = hasPassed ? 'the restore test passed' : `the restore test failed: ${outcome.message}`;
+  const change = annotation(BACKUP, test.backup, VERIFICATION_ANNOTATION, canonicalJson(stored));
+  const cleared = test.backup.metadata.annotations?.[CAUSE_ANNOTATION] ? { [CAUSE_ANNOTATION]: null } : {};
   return {
     state: hasPassed ? 'succeeded' : 'failed',
     reason,
     detail,
     steps: [
       ...requestSteps(test),
-      {
-        verb: 'annotate',
-        change: annotation(BACKUP, test.backup, VERIFICATION_ANNOTATION, canonicalJson(stored)),
-      },
+      { verb: 'annotate', change: { ...change, annotations: { ...change.annotations, ...cleared } } },
     ],
     events: [testEvent(test, hasPassed ? 'Normal' : 'Warning', reason, detail)],
   };
@@ -150,24 +156,25 @@ export function decideTest(test: RestoreTest, input: OrderInput): Decision {
   const { backup, jobName } = test;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'verify'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
-  const job = jobs.objects.find(
-    (one) => one.metadata.name === jobName && isControlledBy(one, backup.metadata.uid),
-  );
+  const job = jobOfTest(test, input.live);
   if (job === undefined) return startTest(test, input);
-  const listed = input.live.labelled(podsOf(test));
-  const pods = listed.state === 'read' ? listed.objects : [];
   const phase = jobPhase(job);
   if (phase === 'failed')
     return recordResult(test, jobEnd(job, 'Failed') ?? input.now, {
       result: 'Failed',
-      message: failureOf(pods, job),
+      message: failureCause(job, causeOnBackup(backup, job), input.live),
     });
-  if (phase !== 'succeeded')
-    return { state: 'running', reason: 'VerificationStarted', detail: `Job ${jobName} tests the restore` };
+  if (phase !== 'succeeded') {
+    const { cause, steps } = followBackupJob(backup, job, input);
+    const detail = `Job ${jobName} tests the restore${cause ? `, but has no ready pod: ${cause}` : ''}`;
+    const events =
+      cause && steps.length > 0 ? [testEvent(test, 'Warning', 'VerificationBlocked', detail)] : [];
+    return { state: 'running', reason: 'VerificationStarted', detail, steps, events };
+  }
   const end = jobEnd(job, 'Complete') ?? input.now;
   const start = timeOf(readTime(job.status, 'startTime')) ?? test.requestedAt;
   return recordResult(test, end, {
     result: 'Passed',
-    restoreSeconds: restoreSecondsOf(pods, job) ?? Math.max(0, end - start),
+    restoreSeconds: restoreSecondsOf(readPods(job, input.live) ?? [], job) ?? Math.max(0, end - start),
   });
 }

@@ -1,17 +1,20 @@
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase, oddJobPart } from '#api/job-phase.ts';
+import { isSuspect } from '#api/job-trouble.ts';
+import { causeText, splitLogs } from '#core/health/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { backupSteps, stateOfBackup, takenFinding, takenMessage } from './backup.ts';
+import { currentCause, failureCause } from './job-cause.ts';
 import { isLeaving, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { artifactOf, failureOf, podsOf, warningsOf, wasInterrupted } from './pod-reports.ts';
+import { artifactOf, podsOf, warningsOf, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -19,6 +22,7 @@ import {
   startedAt,
   statusOf,
   statusSteps,
+  storedCause,
   wasRecorded,
 } from './status.ts';
 
@@ -49,12 +53,21 @@ function stageOf(job: KubeObject): string {
   return ON_THE_WAY.find((type) => isConditionTrue(status, type)) ?? 'running';
 }
 
+function unreadPods({ order, job }: Running, { live, now }: OrderInput): readonly OrderFact[] {
+  const pods = live.labelled(podsOf(order));
+  if (pods.state === 'read' || !isSuspect(job, now)) return [];
+  return [{ label: 'pods', text: `none is ready, and they could not be read: ${pods.reason}` }];
+}
+
 /** The driver has no timeout of its own. The strategy can set activeDeadlineSeconds. */
-function stillRunning(running: Running): OrderPlan {
+function stillRunning(running: Running, input: OrderInput): OrderPlan {
   const { order, job, facts } = running;
   const isSuspended = isConditionTrue(statusOfJob(job), 'Suspended');
+  const stored = storedCause(order);
+  const cause = currentCause(job, stored, input);
+  // A cause keeps the reason, which tells every release that the Job must not be created again.
   const reason = isSuspended ? JOB_SUSPENDED : JOB_CREATED;
-  const message = isSuspended ? `Job ${job.metadata.name} is suspended` : createdMessage(order);
+  const message = isSuspended ? `Job ${job.metadata.name} is suspended` : createdMessage(order, cause);
   const status = statusOf(order, {
     phase: 'Running',
     startedAt: startedAt(order) ?? order.now,
@@ -63,10 +76,18 @@ function stillRunning(running: Running): OrderPlan {
   const stage = stageOf(job);
   return orderPlan(order, 'running', {
     reason,
-    detail: stage === 'running' ? message : `Job ${job.metadata.name} is ${stage}`,
-    facts: [...facts, jobFact(running, stage), { label: 'awaits', text: 'Job completion' }],
+    detail: stage === 'running' || cause ? message : `Job ${job.metadata.name} is ${stage}`,
+    facts: [
+      ...facts,
+      jobFact(running, stage),
+      ...unreadPods(running, input),
+      { label: 'awaits', text: 'Job completion' },
+    ],
     steps: statusSteps(order, status),
-    events: wasRecorded(order) ? [] : [eventOf(order, 'Normal', order.sort.started, createdMessage(order))],
+    events: [
+      ...(wasRecorded(order) ? [] : [eventOf(order, 'Normal', order.sort.started, createdMessage(order))]),
+      ...(cause && cause !== stored ? [eventOf(order, 'Warning', 'PodNotReady', message)] : []),
+    ],
   });
 }
 
@@ -112,9 +133,9 @@ function succeeded(running: Running, { steps, backup, warnings, ...done }: Done)
   });
 }
 
-/** Pods are needed for their termination messages, unless a Backup has recorded those. */
+/** The pods of a complete Job are needed for their termination messages, unless a Backup has recorded those. */
 export function wantsPods({ order, job, pinned, backup }: Running, { referents }: DriverInput): boolean {
-  if (jobPhase(job) !== 'succeeded') return jobPhase(job) === 'failed';
+  if (jobPhase(job) !== 'succeeded') return false;
   if (backup === undefined) return true;
   if (pinned.artifact === undefined) return false;
   const found = referents.find(BACKUP, order.namespace, order.name);
@@ -164,11 +185,12 @@ function completeBackup(running: Running, spec: BackupJobSpec, input: OrderInput
 }
 
 function failureText(running: Running, input: OrderInput): string {
-  const pods = knownPods(running, input);
-  const text = failureOf(pods, running.job);
-  return running.backup === undefined && wasInterrupted(pods, running.job)
-    ? `${text}; the restore was interrupted, so the target may have been changed`
-    : text;
+  const { order, job, backup } = running;
+  const message = failureCause(job, storedCause(order), input.live);
+  if (backup !== undefined || !wasInterrupted(knownPods(running, input), job)) return message;
+  const cause = splitLogs(message);
+  const text = `${cause.text}; the restore was interrupted, so the target may have been changed`;
+  return causeText({ ...cause, text });
 }
 
 export function planRunning(running: Running, input: OrderInput): OrderPlan {
@@ -191,14 +213,15 @@ export function planRunning(running: Running, input: OrderInput): OrderPlan {
     case 'pending':
     case 'running':
     case 'inert':
-      return stillRunning(running);
+      return stillRunning(running, input);
   }
 }
 
 /** Fails an order whose recorded Job no longer exists. */
 export function planVanished(order: Order, facts: readonly OrderFact[]): OrderPlan {
   const message = `Job ${order.jobName} was deleted before its result was recorded and will not be recreated`;
-  return planFailure(order, message, { facts });
+  const cause = storedCause(order);
+  return planFailure(order, cause ? `${message}; before that, ${splitLogs(cause).text}` : message, { facts });
 }
 
 export function startedFacts(order: Order): readonly OrderFact[] {

@@ -1,6 +1,6 @@
 import type { OrderStep } from '#core/kind/driver.ts';
 import { preconditionOf } from '#core/model/change.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -88,8 +88,15 @@ export const BACKUP_REJECTED = 'BackupCreateRejected';
 
 export const JOB_REJECTED = 'JobCreateRejected';
 
-export function createdMessage({ jobName }: Order): string {
-  return `Job ${jobName} was created`;
+export function createdMessage({ jobName }: Order, cause?: string): string {
+  return `Job ${jobName} was created${cause === undefined ? '' : `, but has no ready pod: ${cause}`}`;
+}
+
+/** The cause that an earlier tick stored with `createdMessage`. */
+export function storedCause(order: Order): string | undefined {
+  const prefix = createdMessage(order, '');
+  const message = textMember(conditionOf(order.status, READY), 'message');
+  return message?.startsWith(prefix) ? message.slice(prefix.length) : undefined;
 }
 
 /** Whether the status records that the Job existed. If so, it is never recreated. */

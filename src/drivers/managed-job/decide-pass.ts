@@ -24,10 +24,21 @@ function countReady(pods: readonly Pod[]): number {
   return pods.filter(({ ready }) => ready).length;
 }
 
+/** A deadline, or too many restarts, deletes the pods and with them the only record of the cause. */
+function withCause(
+  { spec }: Pass,
+  verdict: Verdict | undefined,
+  cause: string | undefined,
+): Verdict | undefined {
+  const isLost = verdict?.reason === 'DeadlineExceeded' || spec.restartPolicy === 'OnFailure';
+  if (cause === undefined || verdict?.ending !== 'failure' || verdict.recorded || !isLost) return verdict;
+  return { ...verdict, message: `${verdict.message}: ${cause}` };
+}
+
 /** Tallies the pods, decides the outcome, adjusts the number of pods and counts the finished ones. */
-export function decidePass(pass: Pass, takenNames: ReadonlySet<string>): PassDecisions {
+export function decidePass(pass: Pass, takenNames: ReadonlySet<string>, cause?: string): PassDecisions {
   const tally = tallyOf(pass);
-  const decided = verdictOf(pass, tally);
+  const decided = withCause(pass, verdictOf(pass, tally), cause);
   const managed = decided === undefined ? managePods(pass, tally, takenNames) : UNMANAGED;
   const stopped = decided === undefined || pass.deleting ? [] : pass.active;
   const gone = [...managed.removals, ...stopped];

@@ -1,3 +1,4 @@
+import type { Cause } from '#core/health/pod-cause.ts';
 import type { OrderFact } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -9,6 +10,10 @@ import { readBackoff } from './pods/backoff.ts';
 
 function fact(label: string, text: string | undefined): readonly OrderFact[] {
   return text === undefined || text === '' ? [] : [{ label, text }];
+}
+
+export function causeFacts(cause: Cause | undefined): readonly OrderFact[] {
+  return [...fact('cause', cause?.text), ...fact('logs', cause?.logs)];
 }
 
 function numberIn(status: JsonObject, key: string): number {

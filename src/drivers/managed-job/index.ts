@@ -1,8 +1,10 @@
+import { eventsFor, isSuspect } from '#api/job-trouble.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type {
   Driver,
   DriverInput,
   LabelledReference,
+  Live,
   OrderInput,
   OrderPlan,
   Wants,
@@ -38,8 +40,21 @@ function isManaging({ settings }: DriverInput): boolean {
   return settings.writers[DRIVER_ID] !== 'observe';
 }
 
+function byJob(pods: readonly KubeObject[]): ReadonlyMap<string | undefined, readonly KubeObject[]> {
+  return Map.groupBy(pods, (pod) => controllerOf(pod)?.uid);
+}
+
 function wants(input: DriverInput): Wants {
-  return { templates: false, objects: [], labelled: isManaging(input) ? [PODS] : [] };
+  const suspects = allJobsOf(input).filter(
+    ({ object }) => isManagedHere(object) && isSuspect(object, input.now),
+  );
+  const followUp = (live: Live): readonly LabelledReference[] => {
+    const pods = live.labelled(PODS);
+    if (suspects.length === 0 || pods.state !== 'read') return [];
+    const own = byJob(pods.objects);
+    return suspects.flatMap(({ object }) => eventsFor(object, own.get(object.metadata.uid) ?? []));
+  };
+  return { templates: false, objects: [], labelled: isManaging(input) ? [PODS] : [], followUp };
 }
 
 function works(input: OrderInput): readonly OrderPlan[] {
@@ -52,7 +67,7 @@ function planManagedJobs(all: readonly SourcedObject[], input: OrderInput): read
   if (!isManaging(input)) return jobs.map((source) => planObserved(source));
   const pods = input.live.labelled(PODS);
   if (pods.state === 'unreadable') return jobs.map((source) => planUnreadable(source, pods.reason));
-  const own = Map.groupBy(pods.objects, (pod) => controllerOf(pod)?.uid);
+  const own = byJob(pods.objects);
   return [
     ...jobs.map((source) => planJob(source, own.get(source.object.metadata.uid) ?? [], input)),
     ...planOrphans(pods.objects, input),

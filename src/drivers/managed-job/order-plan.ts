@@ -1,3 +1,4 @@
+import { isSuspect, troubleOf } from '#api/job-trouble.ts';
 import { MANAGED_BY } from '#api/managed-by.ts';
 import { JOB } from '#api/resources.ts';
 import type { OrderInput, OrderPlan, OrderState } from '#core/kind/driver.ts';
@@ -9,7 +10,7 @@ import { instant } from '#core/time/instant.ts';
 import { validateJob } from './check.ts';
 import { evaluateJob } from './evaluate.ts';
 import type { Evaluation } from './evaluation.ts';
-import { type Decided, jobFacts, recordedFacts } from './facts.ts';
+import { causeFacts, type Decided, jobFacts, recordedFacts } from './facts.ts';
 import { orderSteps } from './order-steps.ts';
 import { gatheredEvents } from './status/events.ts';
 import type { Verdict } from './verdict.ts';
@@ -98,9 +99,15 @@ function decidedBy({ verdict, state, status }: Evaluation): Decided {
 }
 
 /** Plans this tick's writes for one Job and its pods. */
-export function planJob(source: SourcedObject, pods: readonly KubeObject[], { now }: OrderInput): OrderPlan {
+export function planJob(
+  source: SourcedObject,
+  pods: readonly KubeObject[],
+  { now, live }: OrderInput,
+): OrderPlan {
   const { object: job } = source;
-  const evaluation = evaluateJob({ job, pods, now, settings: { managedBy: MANAGED_BY } });
+  const cause =
+    isSuspect(job, now) || isConditionTrue(job.status, 'Failed') ? troubleOf(job, pods, live) : undefined;
+  const evaluation = evaluateJob({ job, pods, now, cause: cause?.text, settings: { managedBy: MANAGED_BY } });
   return {
     type: JOB,
     source,
@@ -109,7 +116,7 @@ export function planJob(source: SourcedObject, pods: readonly KubeObject[], { no
     steps: orderSteps(job, evaluation),
     events: gatheredEvents(evaluation.events),
     findings: evaluation.findings,
-    facts: jobFacts(job, evaluation, decidedBy(evaluation), now),
+    facts: [...causeFacts(cause), ...jobFacts(job, evaluation, decidedBy(evaluation), now)],
   };
 }
 

@@ -1,3 +1,4 @@
+import { splitLogs } from '#core/health/pod-cause.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { toneOfOrder } from '#render/plan/order-tone.ts';
@@ -14,8 +15,14 @@ export function orderText({ work }: PlannedOrder, options: TextOptions): string 
   const condition = steps.length === 0 || outcome !== undefined ? '' : ', if a tick ran now';
   const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
   const heading = `${palette.strong(objectText(keyOf(source.object)))}${condition}: ${palette[toneOfOrder(state)](state)}${why}`;
-  const lines = facts.map(({ label, text }) => labelled(label, escapeText(text), options));
-  const label = steps.length === 0 ? 'because' : 'would report';
-  const because = detail === undefined ? [] : [labelled(label, escapeText(detail), options)];
-  return [heading, ...because, ...lines].join('\n');
+  const { text, logs } = splitLogs(detail ?? '');
+  const lines = [
+    ...(detail === undefined ? [] : [{ label: steps.length === 0 ? 'because' : 'would report', text }]),
+    ...(logs === undefined ? [] : [{ label: 'logs', text: logs }]),
+    ...facts,
+  ].map(({ label, text }) =>
+    // A wrapped command cannot be pasted.
+    labelled(label, escapeText(text), label === 'logs' ? { ...options, width: Infinity } : options),
+  );
+  return [heading, ...lines].join('\n');
 }

@@ -11,7 +11,7 @@ const pods = (ends: object[], phase = 'Failed', uid = 'job') =>
   ends.map((terminated, index) => ({
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: `pod-${index}`, ownerReferences: [{ uid }] },
+    metadata: { name: `pod-${index}`, namespace: 'shop', ownerReferences: [{ uid }] },
     status: { phase, initContainerStatuses: [{ name: 'load', state: { terminated } }] },
   }));
 const exit = (message: string, exitCode = 1) => ({ exitCode, message });
@@ -28,14 +28,14 @@ test.each([
 ])('describes the attempts %j', (ends, text, interrupted) => {
   const failed = job(Math.max(1, ends.length));
   expect([failureOf(pods(ends), failed), wasInterrupted(pods(ends), failed)]).toEqual([
-    `BackoffLimitExceeded: ${text}`,
+    `BackoffLimitExceeded: ${text}${ends.length > 0 ? `; see kubectl logs -n shop pod-${ends.length - 1} -c load` : ''}`,
     interrupted,
   ]);
 });
 
 test('masks and shortens a log, and ignores the pods of another Job', () => {
   const ends = [exit(`${'noise '.repeat(600)}postgres://app:hunter2@db refused`)];
-  expect(failureOf(pods(ends), job(1))).toMatch(/^(?!.*hunter2).{700,780}@db refused$/);
+  expect(failureOf(pods(ends), job(1))).toMatch(/^(?!.*hunter2).{700,780}@db refused; see /);
   expect(failureOf(pods(ends, 'Failed', 'other'), job(1))).toBe('BackoffLimitExceeded: gave up');
 });
 

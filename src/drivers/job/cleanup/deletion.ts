@@ -10,7 +10,6 @@ import type { EventDraft } from '#core/kind/kind.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import {
@@ -18,8 +17,10 @@ import {
   artifactJobsOf,
   buildArtifactJob,
   createJobStep,
+  ownArtifactJobs,
 } from '#drivers/job/artifact-job.ts';
 import type { BackupGroup } from '#drivers/job/backup-groups.ts';
+import { causeOnBackup, failureCause, followBackupJob } from '#drivers/job/job-cause.ts';
 import { isLeaving, jobEnd } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
 
@@ -71,7 +72,7 @@ function startDeletion(backup: KubeObject, input: OrderInput): Deletion {
   };
 }
 
-function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): Deletion {
+function followJob(backup: KubeObject, job: KubeObject, input: OrderInput): Deletion {
   const { name } = job.metadata;
   const phase = jobPhase(job);
   if (phase === 'succeeded') {
@@ -89,11 +90,15 @@ function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): De
       steps: [{ verb: 'delete', change }],
     };
   }
-  if (phase !== 'failed')
-    return { state: 'deleting', reason: 'DeleteStarted', detail: `Job ${name} is running` };
-  const failure = blocked(`Job ${name} failed and is retried after an hour`);
+  if (phase !== 'failed') {
+    const { cause, steps } = followBackupJob(backup, job, input);
+    if (cause !== undefined) return { ...blocked(`Job ${name} has no ready pod: ${cause}`), steps };
+    return { state: 'deleting', reason: 'DeleteStarted', detail: `Job ${name} is running`, steps };
+  }
+  const cause = failureCause(job, causeOnBackup(backup, job), input.live);
+  const failure = blocked(`Job ${name} failed and is retried after an hour: ${cause}`);
   const failedAt = jobEnd(job, 'Failed') ?? 0;
-  if (now < failedAt + RETRY_AFTER || isLeaving(job)) return failure;
+  if (input.now < failedAt + RETRY_AFTER || isLeaving(job)) return failure;
   const change = {
     verb: 'delete',
     type: JOB,
@@ -105,10 +110,10 @@ function followJob(backup: KubeObject, job: KubeObject, { now }: OrderInput): De
 }
 
 function continueDeletion(backup: KubeObject, settings: PlanSettings, input: OrderInput): Deletion {
-  const { uid, name, namespace = '' } = backup.metadata;
+  const { name, namespace = '' } = backup.metadata;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'delete'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
-  const job = jobs.objects.find((one) => isControlledBy(one, uid));
+  const [job] = ownArtifactJobs(backup, 'delete', input.live);
   if (job !== undefined) return followJob(backup, job, input);
   if (isPinnedBackup(backup))
     return blocked(

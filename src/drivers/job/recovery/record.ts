@@ -35,7 +35,7 @@ export function annotation(
   type: ResourceType,
   object: KubeObject,
   name: string,
-  value: string,
+  value: string | null,
 ): AnnotateChange {
   const precondition = preconditionOf(object);
   return {

@@ -1,0 +1,53 @@
+import { type Cause, isLivePod, jobCause } from '#core/health/pod-cause.ts';
+import type { LabelledReference, Live } from '#core/kind/driver.ts';
+import { isConditionTrue } from '#core/object/condition.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { WARNING_EVENT } from '#core/object/resource.ts';
+import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { jobPhase } from './job-phase.ts';
+
+/** Seconds in which a pod normally starts. */
+const START = 30;
+
+/** Whether an unfinished Job should have a ready pod by now, and has none. */
+export function isSuspect(job: KubeObject, now: Instant): boolean {
+  const { status, metadata } = job;
+  const since = timeOf(readTime(status, 'startTime')) ?? timeOf(readTimeValue(metadata.creationTimestamp));
+  return (
+    jobPhase(job) === 'running' &&
+    !['Suspended', 'SuccessCriteriaMet'].some((type) => isConditionTrue(status, type)) &&
+    !memberAt(status, 'ready') &&
+    now - (since ?? now) >= START
+  );
+}
+
+export function isWorking(pod: KubeObject): boolean {
+  return (
+    isLivePod(pod) &&
+    ['initContainerStatuses', 'containerStatuses']
+      .flatMap((list) => memberAt(pod.status, list) ?? [])
+      .some((container) => memberAt(memberAt(container, 'state'), 'running'))
+  );
+}
+
+/** The Warning events are needed only if the Job's pods neither work nor give a cause. */
+export function eventsFor(
+  { metadata }: KubeObject,
+  pods: readonly KubeObject[],
+): readonly LabelledReference[] {
+  if (pods.some(isWorking) || jobCause(metadata.name, pods, []) !== undefined) return [];
+  return [{ type: WARNING_EVENT, namespace: metadata.namespace ?? '', labels: {} }];
+}
+
+/** @param pods the Job's own */
+export function troubleOf(job: KubeObject, pods: readonly KubeObject[], live: Live): Cause | undefined {
+  const { name, creationTimestamp = '' } = job.metadata;
+  const events = eventsFor(job, pods)
+    .map(live.labelled)
+    .flatMap((read) => (read.state === 'read' ? read.objects : []))
+    // Older events are about an earlier Job of this name.
+    .filter(({ metadata }) => (metadata.creationTimestamp ?? creationTimestamp) >= creationTimestamp);
+  return jobCause(name, pods, events);
+}

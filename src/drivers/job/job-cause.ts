@@ -1,0 +1,74 @@
+import { CAUSE_ANNOTATION } from '#api/backups/annotations.ts';
+import { BACKUP } from '#api/backups/resources.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import { eventsFor, isSuspect, isWorking, troubleOf } from '#api/job-trouble.ts';
+import { causeText } from '#core/health/pod-cause.ts';
+import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
+import { isConditionTrue } from '#core/object/condition.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { isLeaving } from './job-state.ts';
+import { failureOf, ownPods, podsOf } from './pod-reports.ts';
+import { annotation } from './recovery/record.ts';
+
+function podsOfJob({ metadata: { name, namespace = '' } }: KubeObject): LabelledReference {
+  return podsOf({ namespace, jobName: name });
+}
+
+/** Undefined if the pods were not read. */
+export function readPods(job: KubeObject, live: Live): readonly KubeObject[] | undefined {
+  const read = live.labelled(podsOfJob(job));
+  return read.state === 'read' ? ownPods(read.objects, job) : undefined;
+}
+
+/** The next read that the cause of a failed or suspect Job needs: its pods, and then possibly events. */
+export function causeReads(job: KubeObject, now: Instant, live: Live): readonly LabelledReference[] {
+  if (jobPhase(job) !== 'failed' && !isSuspect(job, now)) return [];
+  const pods = readPods(job, live);
+  return pods === undefined ? [podsOfJob(job)] : eventsFor(job, pods);
+}
+
+/** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
+function essence(cause: string): string {
+  return cause.replace(/(ErrImagePull|ImagePullBackOff).*|-[a-z0-9]{5}\b|\d+/g, '');
+}
+
+/** The cause to store for an unfinished Job. The stored one stays until a pod works or another cause appears. */
+export function currentCause(
+  job: KubeObject,
+  stored: string | undefined,
+  { live, now }: OrderInput,
+): string | undefined {
+  // The controller is deleting the pods, whose status then shows only that.
+  if (stored && (isLeaving(job) || isConditionTrue(job.status, 'FailureTarget'))) return stored;
+  if (!isSuspect(job, now)) return undefined;
+  const pods = readPods(job, live);
+  if (pods === undefined) return stored;
+  const cause = troubleOf(job, pods, live);
+  if (cause === undefined) return pods.some(isWorking) ? undefined : stored;
+  return stored && essence(stored) === essence(causeText(cause)) ? stored : causeText(cause);
+}
+
+/** Describes a failed Job. The stored cause and events stand in for pods that are gone. */
+export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
+  const pods = readPods(job, live) ?? [];
+  return failureOf(pods, job, stored ?? (pods.length === 0 ? troubleOf(job, pods, live)?.text : undefined));
+}
+
+/** The cause that a Backup holds for its restore test or delete Job. The uid tells it from an earlier Job's. */
+export function causeOnBackup({ metadata }: KubeObject, job: KubeObject): string | undefined {
+  const [prefix, text] = [`${job.metadata.uid} `, metadata.annotations?.[CAUSE_ANNOTATION]];
+  return text?.startsWith(prefix) ? text.slice(prefix.length) : undefined;
+}
+
+/** Follows an unfinished Job of a Backup, which has no conditions, and keeps its cause in an annotation. */
+export function followBackupJob(
+  backup: KubeObject,
+  job: KubeObject,
+  input: OrderInput,
+): { readonly cause: string | undefined; readonly steps: readonly OrderStep[] } {
+  const stored = causeOnBackup(backup, job);
+  const cause = currentCause(job, stored, input);
+  const change = annotation(BACKUP, backup, CAUSE_ANNOTATION, cause ? `${job.metadata.uid} ${cause}` : null);
+  return { cause, steps: cause === stored ? [] : [{ verb: 'annotate', change, optional: true }] };
+}
