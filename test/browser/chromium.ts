@@ -1,6 +1,6 @@
 import process from 'node:process';
-import { type Browser, chromium } from 'playwright-core';
-import { afterAll, beforeAll, describe, test } from 'vitest';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, onTestFinished, test } from 'vitest';
 import { findProgram } from '#test/support/find-program.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
@@ -37,4 +37,29 @@ export function describeInBrowser(name: string, define: (use: () => Browser) => 
       return browser;
     });
   });
+}
+
+interface Opened {
+  readonly page: Page;
+  /** Everything that the page asked for, and everything that it complained of. */
+  readonly requests: readonly string[];
+  readonly complaints: readonly string[];
+}
+
+export async function open(
+  browser: Browser,
+  url: string,
+  options: BrowserContextOptions = {},
+): Promise<Opened> {
+  const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, ...options });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  const requests: string[] = [];
+  const complaints: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  page.on('websocket', (socket) => requests.push(socket.url()));
+  page.on('console', (message) => complaints.push(`${message.type()}: ${message.text()}`));
+  page.on('pageerror', (error) => complaints.push(error.message));
+  await page.goto(url);
+  return { page, requests, complaints };
 }

@@ -1,13 +1,13 @@
 import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { describeInBrowser } from './chromium.ts';
+import { describeInBrowser, open } from './chromium.ts';
 import { mixedSchedules } from './mixed-schedules.ts';
 import { night } from './night.ts';
 
@@ -30,27 +30,6 @@ async function made(objects: readonly JsonObject[], format: 'html' | 'svg'): Pro
   const path = join(folder, `timeline.${format}`);
   await writeFile(path, stdout);
   return { folder, url: pathToFileURL(path).href, bytes: Buffer.byteLength(stdout) };
-}
-
-interface Opened {
-  readonly page: Page;
-  /** Everything that the page asked for, and everything that it complained of. */
-  readonly requests: readonly string[];
-  readonly complaints: readonly string[];
-}
-
-async function open(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<Opened> {
-  const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, ...options });
-  onTestFinished(() => context.close());
-  const page = await context.newPage();
-  const requests: string[] = [];
-  const complaints: string[] = [];
-  page.on('request', (request) => requests.push(request.url()));
-  page.on('websocket', (socket) => requests.push(socket.url()));
-  page.on('console', (message) => complaints.push(`${message.type()}: ${message.text()}`));
-  page.on('pageerror', (error) => complaints.push(error.message));
-  await page.goto(url);
-  return { page, requests, complaints };
 }
 
 /** The marks of one schedule, by its name. */

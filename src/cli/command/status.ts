@@ -16,7 +16,11 @@ const FLAGS = {
   from: lookFlags.from,
   ...tickFlags,
   ...outputFlags,
-  output: { ...outputFlags.output, values: ['text', 'json', 'yaml', 'markdown'] },
+  output: {
+    ...outputFlags.output,
+    values: ['text', 'json', 'yaml', 'markdown', 'html'],
+    brief: 'Output format; html is a self-contained page',
+  },
   'fail-on': {
     kind: 'enum',
     values: ['unhealthy', 'unknown'],
@@ -41,10 +45,16 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
 });
 
 function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const options = { ...optionsOf(flags), schedule: args.join('/') || undefined };
+  const options = {
+    ...optionsOf(flags),
+    schedule: args.join('/') || undefined,
+    history: flags.output === 'html',
+  };
   return present(io, flags, status(io, storeOf(flags), options), async (result) => {
     const { output, 'fail-on': failOn = [] } = flags;
     if (output === 'markdown') io.stdout.write(statusMarkdown(result));
+    else if (output === 'html')
+      io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(result));
     else await printResult(io, { ...flags, output }, result, (style) => statusText(result, style));
     const fails = result.rows.some(({ state }) =>
       failOn.some((word) => word === (isUnhealthy(state) ? 'unhealthy' : state)),

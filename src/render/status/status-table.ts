@@ -1,18 +1,22 @@
 import type { HealthState, ScheduleHealth } from '#core/health/health.ts';
 import { countHealth, isUnhealthy } from '#core/health/health.ts';
+import { splitLogs } from '#core/health/pod-cause.ts';
 import type { HealthReport } from '#core/health/status-document.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
+import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions, Tone } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
+import { hanging } from '#render/text/wrap.ts';
 
 export const HEALTH_TONES: Readonly<Record<HealthState, Tone>> = {
   invalid: 'bad',
@@ -55,6 +59,13 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
   ];
 }
 
+/** Safe for a terminal. The message of a BackupJob or RestoreJob includes its logs command. */
+export function causeOf({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
+  const stored = splitLogs(cause ?? '');
+  const command = logs ?? stored.logs;
+  return { cause: cause && maskedText(stored.text), logs: command && escapeText(command) };
+}
+
 export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): string {
   const counts = Object.entries(countHealth(rows)).flatMap(([state, count]) =>
     count > 0 ? `${count} ${state}` : [],
@@ -64,15 +75,21 @@ export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): st
   return complete ? summary : `${summary} Some input could not be read, so schedules may be missing.`;
 }
 
-export function statusText(report: HealthReport, { palette }: TextOptions): string {
+export function statusText(report: HealthReport, { palette, width }: TextOptions): string {
   const { rows, now } = report;
   const [head = '', ...lines] = table(
     HEALTH_COLUMNS.map((title) => title.toUpperCase()),
     rows.map((row) => healthCells(row, now)),
   );
-  const colored = rows.map(({ state }, index) =>
-    lines[index]?.replace(state, palette[HEALTH_TONES[state]](state)),
-  );
+  const colored = rows.flatMap((row, index) => {
+    const { cause, logs } = causeOf(row);
+    return [
+      lines[index]?.replace(row.state, palette[HEALTH_TONES[row.state]](row.state)),
+      ...(cause ? [hanging('    cause: ', cause, width)] : []),
+      // A wrapped command cannot be pasted.
+      ...(logs ? [`    logs:  ${logs}`] : []),
+    ];
+  });
   return [
     ...(rows.length === 0 ? [] : [palette.faint(head), ...colored, '']),
     healthSummary(report),
@@ -94,5 +111,13 @@ export function statusMarkdown(report: HealthReport): string {
           HEALTH_COLUMNS.map((title) => ({ title })),
           rows,
         )}`;
-  return `### Schedule health at ${utcText(report.now)}\n\n${healthSummary(report)}\n${body}`;
+  const causes = report.rows.flatMap((row) => {
+    const { cause, logs } = causeOf(row);
+    const lines = Object.entries({ Cause: cause, Logs: logs }).flatMap(([label, text]) =>
+      text ? `  - ${label}: ${codeSpan(text)}\n` : [],
+    );
+    return lines.length === 0 ? [] : `- ${escapeMarkdown(objectText(row.key))}\n${lines.join('')}`;
+  });
+  const list = causes.length === 0 ? '' : `\n#### Causes\n\n${causes.join('')}`;
+  return `### Schedule health at ${utcText(report.now)}\n\n${healthSummary(report)}\n${body}${list}`;
 }

@@ -8,18 +8,10 @@ import { healthSection } from './health-section.ts';
 import { heatScale, heatTable, peakTable } from './heat-table.ts';
 import PAGE from './page/compiled.json' with { type: 'json' };
 import { inertJson, pageData } from './page-data.ts';
+import { pageHead } from './page-head.ts';
 import { barsText, usedLooks } from './piece-text.ts';
 import { countsText } from './row-text.ts';
 import { startsSentence } from './starts-text.ts';
-
-/** The Content Security Policy allows only the page's inline script and style. */
-const POLICY = [
-  "default-src 'none'",
-  `script-src '${PAGE.script.hash}'`,
-  `style-src '${PAGE.style.hash}'`,
-  "base-uri 'none'",
-  "form-action 'none'",
-].join('; ');
 
 const DATE = /\w{3} \d{4}-\d\d-\d\d(?: \d\d:\d\d)?/g;
 
@@ -47,17 +39,7 @@ function legend(timeline: Timeline): string {
 /** Renders a self-contained HTML page. */
 export function timelineHtml(timeline: Timeline, options: UnreadOptions = {}): string {
   const title = `Timeline: ${daysText(timeline.days)}`;
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="referrer" content="no-referrer">
-<meta name="color-scheme" content="light dark">
-<title>${title}</title>
-<style>${PAGE.style.text}</style>
-</head>
+  return `${pageHead(title, PAGE.script.hash)}
 <body>
 <a class="skip" href="#calendar-title">Skip to the calendar</a>
 <header>

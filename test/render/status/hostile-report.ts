@@ -1,0 +1,25 @@
+import { JOB } from '#api/resources.ts';
+import type { HealthReport } from '#core/health/status-document.ts';
+import { instant } from '#core/time/instant.ts';
+
+export const HOSTILE = '"><img src=x> | `[a](b)` <script>alert(1)</script>';
+export const LOGS = `kubectl logs -n shop ${'long-'.repeat(12)}x7k2p -c main`;
+
+/** An incomplete report with markup in every text that a user controls. */
+export function hostileReport(): HealthReport {
+  const now = instant(1_796_030_400);
+  const row = {
+    type: JOB,
+    key: { group: 'batch', kind: HOSTILE, namespace: 'shop', name: HOSTILE },
+    state: 'failing',
+    reason: 'RunFailed',
+    message: HOSTILE,
+    cause: `${HOSTILE} \u001b[2J PGPASSWORD=hunter2 ${'word '.repeat(40)}${'x'.repeat(70)}`,
+    logs: LOGS,
+    next: now,
+    warnings: [HOSTILE],
+    verification: { backup: HOSTILE, result: 'Failed', completedAt: now },
+    recentRuns: [{ name: HOSTILE, outcome: 'failed', startedAt: now, finishedAt: now }],
+  } as const;
+  return { rows: [row], now, complete: false };
+}
