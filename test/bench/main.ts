@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import { cleanupSection } from './cleanup.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
 import { diffSection } from './diff.section.ts';
+import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
@@ -14,13 +15,13 @@ import type { Section } from './section.ts';
 import { slotSection } from './slot.section.ts';
 import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
-import { statusSection } from './status.section.ts';
 import { type Figure, figures, table } from './table.ts';
 
 /*
  * node test/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs and the history sections. --rounds and --namespaces apply to the history sections.
+ * --size scales cron-jobs, health and the history sections. --rounds applies to the last two, and --namespaces
+ * to the history sections.
  */
 
 const { values, positionals } = parseArgs({
@@ -53,7 +54,7 @@ const SECTIONS: readonly Section[] = [
   repositorySection('repository', 200, 3),
   repositorySection('repository-large', 2000, 1),
   scaleSection,
-  statusSection,
+  healthSection(Math.ceil(10_000 * size), rounds),
 ];
 
 const unknown = positionals.filter((name) => !SECTIONS.some((section) => section.name === name));

@@ -5,6 +5,7 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
+import type { Role } from '#test/cluster/roles/rights.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
@@ -20,18 +21,18 @@ const HOUR = 3600;
 const RUNS = 5;
 
 /** Ten thousand schedules unless `MINUTEHAND_SCALE` names another number. */
-export const SCHEDULES = Number(process.env['MINUTEHAND_SCALE'] ?? 10_000);
+const SCHEDULES = Number(process.env['MINUTEHAND_SCALE'] ?? 10_000);
 
-export function worldOf(schedules: number): ScaleWorld {
+function worldOf(schedules: number): ScaleWorld {
   const slot = instant((Math.floor(Date.now() / 1000 / HOUR) + 12) * HOUR);
   return { schedules, runsEach: 10, namespaces: Math.ceil(schedules / 100), due: schedules / 10, slot };
 }
 
 /** As a tick in a cluster has it: a token, and the rights of its role. */
-export async function accountOf(server: ApiServer): Promise<string> {
+export async function accountOf(server: ApiServer, ...more: readonly Role[]): Promise<string> {
   const name = 'minutehand-reconcile';
   await mustKubectl(server, ['apply', '--server-side', '-k', join(POLICIES, 'rbac')]);
-  return (await makeAccount(server, { namespace: 'ticks', name, roles: [name] })).kubeconfig;
+  return (await makeAccount(server, { namespace: 'ticks', name, roles: [name, ...more] })).kubeconfig;
 }
 
 interface Took extends Usage {
