@@ -5,7 +5,7 @@ import { resourceType } from '#core/object/resource.ts';
 import type { PodSelector, Run } from '#core/run/phase.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
-import { anyHolds, fieldsAt, matchMessage, textAt, timeAt } from './paths.ts';
+import { anyHolds, fieldsAt, matchMessage, readPath, textAt, timeAt } from './paths.ts';
 import type { ForecastRecord, PodSettings, RunSettings } from './record.ts';
 
 const MAX_LABEL_VALUE = 63;
@@ -32,6 +32,7 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
   const startedAt = times.length === 0 ? undefined : instant(Math.min(...times));
   const finishedAt = end && (finished.map((path) => timeAt(object, path)).find(Boolean) ?? end.since);
   const unfinished = started !== undefined && began === undefined ? 'pending' : 'running';
+  const text = failure?.message ?? textAt(object, message);
   const outcome = failure ? 'failed' : end ? 'succeeded' : unfinished;
   return {
     object,
@@ -40,7 +41,7 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
     terminating: object.metadata.deletionTimestamp !== undefined,
     manual: false,
     startedAt,
-    message: failure?.message ?? textAt(object, message),
+    message: text && [readPath(object, settings.target), text].filter(Boolean).join(': '),
     ...(startedAt && { slot: startedAt }),
     ...(finishedAt && { finishedAt }),
   };
@@ -62,6 +63,7 @@ function compactor(settings: RunSettings): RunSource['compact'] {
     [...succeeded, ...failed, ...ignored].map(({ path }) => path),
     started,
     finished,
+    settings.target ?? [],
   ].flat();
   return (object) => {
     const { managedFields: _fields, annotations: _annotations, ...metadata } = object.metadata;
@@ -95,7 +97,7 @@ export function openRunSource(record: ForecastRecord, settings: RunSettings): Ru
   const indexes = new WeakMap<readonly KubeObject[], ReadonlyMap<unknown, readonly KubeObject[]>>();
   return {
     type,
-    fansOut: settings.fansOut === true,
+    fansOut: settings.target !== undefined,
     expires: settings.expires === true,
     compact: compactor(settings),
     podsOf: (run) => podSelector(settings.pods, run),

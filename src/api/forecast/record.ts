@@ -58,7 +58,7 @@ function fieldSchemas() {
     finished: described(z.array(path), 'Paths of the end time; the first that is set applies'),
     message: described(z.array(path), 'Paths of the error; the first that is set applies'),
     pods: described(pods, 'The pods of a run'),
-    fansOut: described(z.boolean(), 'Whether a slot has several runs that must all succeed (default: false)'),
+    target: described(path, 'Path of the target, if a slot has one run for each of several'),
     expires: described(z.boolean(), 'Whether even the newest successful run may be deleted (default: false)'),
   });
   return { path, tests, group, kind, version, plural, pods, runs };

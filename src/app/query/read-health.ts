@@ -160,7 +160,7 @@ export async function readHealth(
       code: 'EvidenceUnreadable',
       severity: 'note',
       what: `${what} could not be read, so some problems or their causes may be missing: ${reason}`,
-      fix: 'grant the list verb on them; the current ClusterRole minutehand-read has it',
+      fix: 'grant the list verb on them, as the current ClusterRole minutehand-read does for the built-in kinds',
     }),
   );
   return { rows: worstFirst(rows), diagnostics };

@@ -8,6 +8,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { explainRun, inspectRun } from './causes.ts';
 import type { Diagnosis, HealthContext } from './health.ts';
 import { isUnhealthyReason } from './health.ts';
+import type { Cause } from './pod-cause.ts';
 import type { Outcomes, Track } from './track.ts';
 
 const HOUR = 3600;
@@ -15,6 +16,8 @@ const HOUR = 3600;
 const START_SECONDS = 60;
 /** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
 const PATIENCE = { blocked: 300, waiting: 540, failed: Infinity, lingering: Infinity };
+/** How long a run may be pending while its status names an obstacle. */
+const COMPLAINT_SECONDS = 900;
 /** How long a working run may take if there is none to compare it with. */
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
@@ -57,8 +60,8 @@ function tooLong(track: Track, outcomes: Outcomes, { now, evidence }: HealthCont
   return { ...diagnosis, ...explainRun(track, run, evidence) };
 }
 
-function cannotStart(what: string, since: Instant, now: Instant, cause?: string): Diagnosis {
-  return { reason: 'PodCannotStart', message: `${what} for ${spanText(now - since)}`, since, cause };
+function cannotStart(what: string, since: Instant, now: Instant): Diagnosis {
+  return { reason: 'PodCannotStart', message: `${what} for ${spanText(now - since)}`, since };
 }
 
 function withoutPods({ object }: Run, name: string, started: Instant, now: Instant): Diagnosis | undefined {
@@ -70,6 +73,11 @@ function withoutPods({ object }: Run, name: string, started: Instant, now: Insta
     : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
 }
 
+function pendingRun(name: string, cause: string, since: Instant, now: Instant): Diagnosis {
+  const message = `${name} has been pending for ${spanText(now - since)}`;
+  return { reason: now - since >= COMPLAINT_SECONDS ? 'RunPending' : 'RunNotReady', message, since, cause };
+}
+
 /** Looks at the pods of a run that does not show that it is working. */
 function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
   const { object } = run;
@@ -79,12 +87,18 @@ function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext
   const name = object === track.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
   if (memberAt(object.spec, 'suspend') === true)
     return { reason: 'RunNotReady', message: `${name} is suspended` };
+  const complaint = run.phase === 'pending' && !run.parked && track.messageOf(run);
+  if (complaint) return pendingRun(name, complaint, started, now);
   const { pods, cause } = inspectRun(track, run, evidence);
   if (cause === undefined || cause.state === 'lingering')
     return isJob(run) && !pods?.length ? withoutPods(run, name, started, now) : undefined;
+  return byCause(name, cause, started, now);
+}
+
+function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {
   const { state, since = started, text, logs } = cause;
   if (now - since >= PATIENCE[state])
-    return cannotStart(`${name} has been unable to start a pod`, since, now, text);
+    return { ...cannotStart(`${name} has been unable to start a pod`, since, now), cause: text, logs };
   const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
   return { reason: 'RunNotReady', message, cause: text, logs };
 }

@@ -17,6 +17,8 @@ import { factsOf, judge } from './judge.ts';
 import { excerpt } from './pod-cause.ts';
 import type { Track } from './track.ts';
 
+const MIN_TTL_SECONDS = 300;
+
 /** The first slot that should have a run and has none. */
 function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
   const { schedule, decision, runs } = entry;
@@ -43,6 +45,8 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
 function absenceOf({ kind, schedule, runs }: Entry): Track['absence'] {
   // An annotation suspends the kind, and its removal leaves no trace. The slots may have passed while it was set.
   if (kind.suspension.field === undefined) return 'warning';
+  // The operator may delete a successful run before a tick has recorded it.
+  if (Number(memberAt(schedule.object.spec, 'ttlSecondsAfterFinished')) < MIN_TTL_SECONDS) return 'warning';
   // A kind that keeps skipped slots due moves its anchor only for a run. The status may not have its outcome yet.
   const isPending =
     runs.every(isFinished) && memberAt(memberAt(schedule.object.status, 'active'), 0) !== undefined;

@@ -11,6 +11,9 @@ import type { HealthContext } from './health.ts';
 import { excerpt } from './pod-cause.ts';
 import type { Track } from './track.ts';
 
+/** The time between an operator's record of a start and the creation of the run. */
+const CREATION_SECONDS = 300;
+
 /** Triggers that share their runs, such as the expressions of one CronWorkflow. */
 export type Triggers = readonly [CompiledTrigger, ...CompiledTrigger[]];
 
@@ -39,7 +42,9 @@ function missedSlot(
   now: Instant,
 ): Instant | undefined {
   if (delegate || schedule.conditional || !runs.every(isFinished)) return undefined;
-  const covered = latestOf([progress?.anchor, ...runs.flatMap(({ slot, finishedAt }) => [slot, finishedAt])]);
+  // Runs that the operator did not start, such as imported ones, do not show that it works.
+  const own = runs.filter(({ slot = 0 }) => slot <= (progress?.anchor ?? Infinity) + CREATION_SECONDS);
+  const covered = latestOf([progress?.anchor, ...own.flatMap(({ slot, finishedAt }) => [slot, finishedAt])]);
   const since = covered ?? (progress && createdAt(schedule.object));
   const slot = since && next(since);
   if (slot === undefined || source !== undefined || progress?.recordsStarts) return slot;

@@ -42,7 +42,7 @@ interface Judged extends Outcomes {
   readonly context: HealthContext;
 }
 
-function findOverdue({ track, next, edited, context }: Judged): Diagnosis | undefined {
+function findOverdue({ track, next, edited, failures, context }: Judged): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
   const { missed, handled, object } = track;
   const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
@@ -53,7 +53,15 @@ function findOverdue({ track, next, edited, context }: Judged): Diagnosis | unde
   // A controller need not catch up on a slot from before an edit or a resume.
   if (isForgiven && cause === undefined) return undefined;
   const message = `the slot was due ${spanText(now - due)} ago and has no run`;
-  return { reason: 'SlotNotStarted', message, since: due, cause };
+  // Some operators hold slots behind a failed run.
+  const failed = cause === undefined ? failures.at(-1)?.failed : undefined;
+  const last = failed && explainRun(track, failed, evidence).cause;
+  return {
+    reason: 'SlotNotStarted',
+    message,
+    since: due,
+    cause: cause ?? (last && `the last run failed: ${last}`),
+  };
 }
 
 /** Explains a failure whose run no longer exists. */

@@ -25,6 +25,8 @@ export interface Cause {
 }
 
 const MAX_TEXT = 700;
+/** A container that has crashed this often is unlikely to start working. */
+const CRASH_LOOP_RESTARTS = 5;
 /** The API server cuts `generateName` to this length, and appends five characters. */
 const MAX_POD_PREFIX = 58;
 /** The waiting reasons of a container that is making progress, or whose last exit is the cause. */
@@ -79,12 +81,12 @@ function containersOf({ status }: KubeObject, ...lists: readonly string[]) {
   return lists
     .flatMap((list) => memberAt(status, list) ?? [])
     .filter(isObject)
-    .map(({ name, state, lastState }) => {
+    .map(({ name, state, lastState, restartCount }) => {
       const waiting = memberAt(state, 'waiting');
       const ended = memberAt(state, 'terminated');
-      const end = ended ?? (waiting && memberAt(lastState, 'terminated'));
+      const end = ended ?? memberAt(lastState, 'terminated');
       const isRunning = memberAt(state, 'running') !== undefined;
-      return { name: String(name), waiting, end, isRunning, isPrevious: ended === undefined };
+      return { name: String(name), waiting, ended, end, isRunning, restarts: Number(restartCount ?? 0) };
     });
 }
 
@@ -104,11 +106,13 @@ function containerCause(pod: KubeObject): Cause | undefined {
     };
   const failed = containers.find(({ end }) => isObject(end) && end['exitCode'] !== 0);
   if (failed === undefined) return undefined;
-  const { name, end, isPrevious } = failed;
+  const { name, waiting, ended, end, restarts } = failed;
   const [reason = 'Error', message = ''] = ['reason', 'message'].map((field) => textMember(end, field));
-  const how = `${reason === 'Error' ? '' : ` (${reason})`}${isPrevious ? ' and is in CrashLoopBackOff' : ''}`;
+  const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
+  const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
   const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(message)}`}`;
-  return { state: 'failed', text, ...logsCommand(pod, name, isPrevious) };
+  const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
+  return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
 
 /** Undefined if the pod has succeeded, is working, or is starting without a complaint. */
@@ -128,7 +132,7 @@ export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): C
   if (scheduled?.['status'] === 'False' && scheduled['reason'] !== 'SchedulingGated')
     return { state: 'waiting', text: `the pod cannot be scheduled: ${reasonText(scheduled)}` };
   const main = containersOf(pod, 'containerStatuses');
-  const [done, running] = [main.find(({ end }) => end), main.find(({ isRunning }) => isRunning)];
+  const [done, running] = [main.find(({ ended }) => ended), main.find(({ isRunning }) => isRunning)];
   if (done && running) {
     const text = `container ${done.name} has finished, but container ${running.name} is still running`;
     return { state: 'lingering', text, ...logsCommand(pod, running.name) };

@@ -1,12 +1,19 @@
+import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { latestOf } from '#core/time/instant.ts';
 import { FIELD_MANAGER } from './writer.ts';
 
-/** A controller's writes are no edits. It writes the status, or on a Plan its own annotations. */
+/** A change of the spec or of Minutehand's annotations, except by a controller that records its status. */
 export function isEdit({ manager, subresource, fieldsV1 = {} }: ManagedFieldsEntry): boolean {
-  return !subresource && !('f:status' in fieldsV1) && ('f:spec' in fieldsV1 || manager !== FIELD_MANAGER);
+  if (subresource || 'f:status' in fieldsV1) return false;
+  const annotations = Object.keys(valueAt(fieldsV1, ['f:metadata', 'f:annotations']) ?? {});
+  return (
+    'f:spec' in fieldsV1 ||
+    (manager !== FIELD_MANAGER && annotations.some((key) => key.includes(ANNOTATION_PREFIX)))
+  );
 }
 
 /** The last time, up to `now`, at which a user or a GitOps controller changed the object. */

@@ -23,7 +23,7 @@ export interface Run {
   /** The run stored data, so history limits must not delete it. */
   readonly kept?: true;
   readonly createdAt?: Instant;
-  /** Set if the run began before its object was created, or has no object of its own. */
+  /** Set if the run did not begin when its object was created. */
   readonly startedAt?: Instant | undefined;
   /** The operator's error, for a run of a forecast-only kind. */
   readonly message?: string;

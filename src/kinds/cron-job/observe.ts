@@ -6,7 +6,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
-import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { type Instant, instant, later, parseInstant } from '#core/time/instant.ts';
 import { INSTANTIATE, SCHEDULED_TIMESTAMP } from './resources.ts';
 
 function phaseText(job: KubeObject, phase: RunPhase): string {
@@ -75,7 +75,8 @@ export function readRun(job: KubeObject, cronJob: KubeObject): Run | undefined {
     manual: slot === undefined,
     ...(slot === undefined ? {} : { slot }),
     ...(finishedAt === undefined ? {} : { finishedAt }),
-    ...(historyTime === undefined ? {} : { historyTime }),
+    // A suspended Job gets a new start time when a queue admits it.
+    ...(historyTime === undefined ? {} : { historyTime, startedAt: later(historyTime, slot) }),
     ...(finishedAt !== undefined && typeof ttl === 'number' ? { removeAt: instant(finishedAt + ttl) } : {}),
   };
 }

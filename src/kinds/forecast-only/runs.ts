@@ -22,6 +22,7 @@ export const VELERO_BACKUPS: RunSettings = {
   started: 'status.startTimestamp',
   finished: ['status.completionTimestamp'],
   message: ['status.failureReason', 'status.validationErrors[]', 'status.errors'],
+  expires: true,
 };
 
 export const CLOUD_NATIVE_PG_BACKUPS: RunSettings = {
@@ -93,7 +94,7 @@ export const LONGHORN_RUNS: readonly RunSettings[] = [
     started: 'status.snapshotCreatedAt',
     finished: ['status.backupCreatedAt'],
     message: ['status.error', 'status.messages[]'],
-    fansOut: true,
+    target: 'metadata.labels.backup-volume',
   },
   {
     when: [{ path: 'spec.task', is: ['snapshot', 'snapshot-force-create'] }],
@@ -104,7 +105,7 @@ export const LONGHORN_RUNS: readonly RunSettings[] = [
     failed: [{ path: 'status.error' }],
     ignored: [{ path: 'status.markRemoved' }],
     started: 'status.creationTime',
-    fansOut: true,
+    target: 'spec.volume',
   },
   {
     when: [{ path: 'spec.task', is: 'system-backup' }],

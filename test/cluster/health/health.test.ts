@@ -70,7 +70,7 @@ async function check(expect: ExpectStatic, situation: Situation): Promise<void> 
   );
   const row = `${health}: ${text}`;
   if ('cause' in situation) {
-    expect(ALARMS, row).toContain(health);
+    expect(situation.isDoubt ? ['unknown'] : ALARMS, row).toContain(health);
     for (const part of situation.cause) expect(text, row).toMatch(part);
   } else if (situation.expected === 'healthy') expect(health, row).toBe('healthy');
   else expect(ALARMS, row).not.toContain(health);

@@ -21,6 +21,8 @@ interface Common {
 export interface Broken extends Common {
   /** Each must occur in the row's message or cause. */
   readonly cause: readonly (string | RegExp)[];
+  /** The situation may be intended, so the health is unknown and raises no alarm. */
+  readonly isDoubt?: true;
 }
 
 export interface Good extends Common {

@@ -109,7 +109,7 @@ test.each([
     ],
     'Succeeded',
   ],
-  ['Backups that have vanished for days', [velero(), completed(15)], 'NoRecentSuccess'],
+  ['Backups that were deleted', [velero(), completed(15)], 'NoOutcome'],
   [
     'a Backup that stays in the queue',
     [velero(), completed(19), veleroRun(20, { phase: 'Queued' })],
@@ -147,7 +147,7 @@ test.each([
     'one failed volume',
     [...SAVED, longhornRun('b', { state: 'Error', error: 'full' })],
     'RunFailed',
-    'Error: full',
+    'b: Error: full',
   ],
   [
     'a volume without a Backup',

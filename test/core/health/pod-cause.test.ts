@@ -105,6 +105,12 @@ test.each([
     ],
     { state: 'failed', text: 'a deleted pod reported Failed: Failed to pull image' },
   ],
+  [
+    'a container that runs again',
+    [pod({ phase: 'Running', containerStatuses: [main({ running: {} }, { lastState: KILLED })] })],
+    [],
+    expect.objectContaining({ text: 'container main exited with 137 (OOMKilled) and was restarted' }),
+  ],
   ['a quota that has freed up', [RUNNING], [QUOTA], undefined],
   [
     'a retry that is running',

@@ -91,6 +91,7 @@ export async function isGroupAbsent(session: Session, { group }: ResourceType): 
 
 /** Like `isGroupAbsent`, for a group that several projects share. */
 export async function isTypeAbsent(session: Session, type: ResourceType): Promise<boolean> {
+  if (type.group === '') return false;
   const found = await discover(session, `/apis/${apiVersionOf(type)}`);
   if (found.state !== 'read') return found.state === 'absent';
   const { resources } = found.body;

@@ -14,6 +14,7 @@ import { type ListReading, type SentPage, sendPage } from './sent-page.ts';
 import { shareValues } from './share-values.ts';
 
 const PAGE = 500;
+const EDIT = { 'f:spec': {} };
 /** The number of times to restart an expired list. */
 const MOST_RESTARTS = 3;
 
@@ -94,7 +95,9 @@ function trimRecords(object: KubeObject, records: PagesRequest['records']): Kube
         records === 'none'
           ? undefined
           : managedFields.map((entry) =>
-              records === 'edits' && isEdit(entry) ? { time: entry.time } : statusOwner(entry),
+              records === 'edits' && isEdit(entry)
+                ? { time: entry.time, fieldsV1: EDIT }
+                : statusOwner(entry),
             ),
     });
   return object;

@@ -77,6 +77,7 @@ export const VOLSYNC: readonly Situation[] = [
     plant: (site) => source(site, synced(site, 0, 1, '== Directory is empty skipping backup ===')),
     after: HOUR,
     cause: [/empty/],
+    isDoubt: true,
   },
   {
     title: 'the operator has stopped',
