@@ -23,6 +23,8 @@ const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
 export interface HealthReading {
   /** Worst first. */
   readonly rows: readonly ScheduleHealth[];
+  /** False if the runs of a forecast-only kind could not be read, so that its failures go unnoticed. */
+  readonly hasAllRuns: boolean;
   /** Names the lists that could not be read. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -143,6 +145,7 @@ export async function readHealth(
   };
   const runs = await observeOperatorRuns(store, tick, changeSet);
   for (const [id, listing] of runs) onUnread(id, listing);
+  const hasAllRuns = unread.size === 0;
   const observed = new Map([...tick.observed, ...runs]);
   const input = { ...tick.reconciliation, changeSet, observed, history, isExcerpt: origin === 'manifests' };
   const reader = evidenceReader(store, onUnread);
@@ -163,5 +166,5 @@ export async function readHealth(
       fix: 'grant the list verb on them, as the current ClusterRole minutehand-read does for the built-in kinds',
     }),
   );
-  return { rows: worstFirst(rows), diagnostics };
+  return { rows: worstFirst(rows), hasAllRuns, diagnostics };
 }

@@ -65,7 +65,7 @@ export async function healthAfterTick(
   shard: Shard | undefined,
 ): Promise<{
   readonly health: readonly ScheduleHealth[];
-  /** If false, a schedule without a row may still exist. */
+  /** If false, a schedule may be missing, or its failure unnoticed. */
   readonly complete: boolean;
   readonly warnings: readonly Diagnostic[];
 }> {
@@ -73,7 +73,7 @@ export async function healthAfterTick(
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const tick = await decideTick(session.store, { ...session, ...healthRequest(session), shard, forecasts });
   const changeSet = wholeChangeSet(tick, NO_INPUT);
-  const { rows, diagnostics: notes } = await readHealth(session, tick, changeSet);
+  const { rows, hasAllRuns, diagnostics: notes } = await readHealth(session, tick, changeSet);
   const warnings = changeSet.diagnostics
     .filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')
     .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
@@ -86,5 +86,5 @@ export async function healthAfterTick(
     ...row,
     metadata: metadata.get(keyId(row.key)),
   }));
-  return { health, complete: warnings.length === 0, warnings: [...warnings, ...notes] };
+  return { health, complete: hasAllRuns && warnings.length === 0, warnings: [...warnings, ...notes] };
 }
