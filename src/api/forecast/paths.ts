@@ -38,7 +38,7 @@ export function timeAt(object: KubeObject, dotted: string | undefined): Instant 
 }
 
 /** Returns the value for which the first test holds. A test without `is` needs a value other than false. */
-export function firstMatch(object: KubeObject, tests: readonly FieldTest[] = []): Json | undefined {
+function firstMatch(object: KubeObject, tests: readonly FieldTest[] = []): Json | undefined {
   const isAmong = (value: Json | undefined, wanted: unknown): boolean => [wanted].flat().includes(value);
   return tests
     .flatMap(({ path, is, contains = '', has = {}, not = {} }) =>

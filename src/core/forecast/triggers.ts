@@ -41,7 +41,7 @@ function nextMinute({ compiled, shiftsGap }: CompiledTrigger, after: Instant): I
 }
 
 /** Returns the first slot strictly after an instant. */
-export function nextSlot(trigger: CompiledTrigger, after: Instant): Instant | undefined {
+function nextSlot(trigger: CompiledTrigger, after: Instant): Instant | undefined {
   const { seconds = [0] } = trigger;
   const minute = nextMinute(trigger, instant(after - (seconds.at(-1) ?? 0)));
   if (minute === undefined) return undefined;

@@ -83,10 +83,12 @@ describeOnServer(
       const server = await sharedServer();
       await install(server, [...(await readDefinitions(OUR_DEFINITIONS)), ...(await operatorDefinitions())]);
       await mustKubectl(server, ['create', '-f', `${POLICIES}/rbac/read.yaml`]);
+      const declared = '--resource=dumpplans.example.com,dumps.example.com';
+      await mustKubectl(server, ['create', 'clusterrole', 'declared', '--verb=list', declared]);
       const reader = await makeAccount(server, {
         namespace: 'reader',
         name: 'reader',
-        roles: ['minutehand-read'],
+        roles: ['minutehand-read', 'declared'],
       });
       readRole = reader.kubeconfig;
       const controllers = CONTROLLERS.map((name) => `${name}-controller`);

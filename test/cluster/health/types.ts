@@ -30,5 +30,7 @@ export const OPERATOR_TYPES = {
   longhornSnapshot: typeOf('longhorn.io/v1beta2', 'Snapshot'),
   longhornSystemBackup: typeOf('longhorn.io/v1beta2', 'SystemBackup'),
   longhornVolume: typeOf('longhorn.io/v1beta2', 'Volume'),
+  dumpPlan: typeOf('example.com/v1', 'DumpPlan'),
+  dump: typeOf('example.com/v1', 'Dump'),
   maintenance: typeOf('kopiur.home-operations.com/v1alpha1', 'Maintenance'),
 };

@@ -2,6 +2,7 @@ import type { Situation } from '#test/cluster/health/situation.ts';
 import { ARGO_WORKFLOWS } from './argo-workflows.ts';
 import { BROKEN_CRON_JOBS } from './broken-cron-jobs.ts';
 import { CLOUDNATIVE_PG } from './cloudnative-pg.ts';
+import { DECLARED_KIND } from './declared-kind.ts';
 import { ETCD_DEFRAG } from './etcd-defrag.ts';
 import { GOOD_CRON_JOBS } from './good-cron-jobs.ts';
 import { HANDED_OVER } from './handed-over.ts';
@@ -26,4 +27,5 @@ export const SITUATIONS: Readonly<Record<string, readonly Situation[]>> = {
   K8up: K8UP,
   VolSync: VOLSYNC,
   'Kopiur maintenance': MAINTENANCE,
+  'A declared kind': DECLARED_KIND,
 };
