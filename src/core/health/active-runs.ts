@@ -73,8 +73,11 @@ function withoutPods({ object }: Run, name: string, started: Instant, now: Insta
     : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
 }
 
-function pendingRun(name: string, cause: string, since: Instant, now: Instant): Diagnosis {
-  const message = `${name} has been pending for ${spanText(now - since)}`;
+function byOwnStatus(name: string, track: Track, run: Run, now: Instant): Diagnosis | undefined {
+  const cause = (run.obstructed || (run.phase === 'pending' && !run.parked)) && track.messageOf(run);
+  if (!cause) return undefined;
+  const since = startOfRun(run) ?? now;
+  const message = `${name} has been waiting for ${spanText(now - since)}`;
   return { reason: now - since >= COMPLAINT_SECONDS ? 'RunPending' : 'RunNotReady', message, since, cause };
 }
 
@@ -87,12 +90,10 @@ function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext
   const name = object === track.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
   if (memberAt(object.spec, 'suspend') === true)
     return { reason: 'RunNotReady', message: `${name} is suspended` };
-  const complaint = run.phase === 'pending' && !run.parked && track.messageOf(run);
-  if (complaint) return pendingRun(name, complaint, started, now);
   const { pods, cause } = inspectRun(track, run, evidence);
-  if (cause === undefined || cause.state === 'lingering')
-    return isJob(run) && !pods?.length ? withoutPods(run, name, started, now) : undefined;
-  return byCause(name, cause, started, now);
+  if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
+  if (pods?.length) return undefined;
+  return isJob(run) ? withoutPods(run, name, started, now) : byOwnStatus(name, track, run, now);
 }
 
 function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {

@@ -8,6 +8,7 @@ import { entryHealth } from './entry-health.ts';
 import { externalHealth } from './external-health.ts';
 import type { Diagnosis, Evidence, HealthContext, RunFacts, ScheduleHealth } from './health.ts';
 import { HEALTH_STATES, STATE_BY_REASON } from './health.ts';
+import { splitLogs } from './pod-cause.ts';
 
 export interface HealthInput
   extends EntryList,
@@ -45,6 +46,8 @@ function diagnose({ key, verdict }: ScheduleChanges, input: HealthInput): Diagno
 export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): ScheduleHealth {
   const { type, key, verdict } = schedule;
   const diagnosis = diagnose(schedule, input);
+  // The Job driver stores the logs command at the end of its message.
+  const stored = diagnosis.cause === undefined ? undefined : splitLogs(diagnosis.cause);
   const state = STATE_BY_REASON[diagnosis.reason];
   return {
     type,
@@ -52,6 +55,7 @@ export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): S
     state,
     next: state === 'suspended' ? undefined : effectiveVerdict(verdict).next,
     ...diagnosis,
+    ...(stored?.logs && { cause: stored.text, logs: diagnosis.logs ?? stored.logs }),
   };
 }
 

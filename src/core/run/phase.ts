@@ -20,6 +20,8 @@ export interface Run {
   readonly stray?: true;
   /** Waiting for repository capacity, so cancelling it would free none. */
   readonly parked?: true;
+  /** The run is not pending, but its status says that it cannot proceed. */
+  readonly obstructed?: true;
   /** The run stored data, so history limits must not delete it. */
   readonly kept?: true;
   readonly createdAt?: Instant;

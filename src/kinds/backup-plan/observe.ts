@@ -1,5 +1,6 @@
 import { orderPhase, orderPhaseText } from '#api/backups/order-phase.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -24,6 +25,13 @@ function slotOf({ metadata }: KubeObject, plan: KubeObject): Instant | undefined
   return /^\d{1,10}$/.test(suffix) ? instant(Number(suffix) * 60) : undefined;
 }
 
+/** Ready is false until a BackupJob ends. The Job driver appends the trouble of a Job to the message of its creation. */
+function isObstructed({ status }: KubeObject): boolean {
+  const { reason, message } = conditionOf(status, 'Ready') ?? {};
+  if (reason === 'JobCreated') return !String(message).endsWith(' was created');
+  return /(NotReady|NotFound|Invalid|Rejected|Conflict|Suspended)$/.test(String(reason));
+}
+
 /** A BackupJob belongs to the Plan whose uid is its controller. A BackupJob without a slot is a manual run. */
 export function readRun(run: KubeObject, plan: KubeObject): Run | undefined {
   if (!isControlledBy(run, plan.metadata.uid)) return undefined;
@@ -35,6 +43,7 @@ export function readRun(run: KubeObject, plan: KubeObject): Run | undefined {
     phaseText: orderPhaseText(run),
     terminating: run.metadata.deletionTimestamp !== undefined,
     manual: slot === undefined,
+    ...(phaseOf(run) === 'running' && isObstructed(run) && { obstructed: true }),
     ...(slot === undefined ? {} : { slot }),
     ...(finishedAt === undefined ? {} : { finishedAt, historyTime: finishedAt }),
   };

@@ -1,6 +1,5 @@
 import type { HealthState, ScheduleHealth } from '#core/health/health.ts';
 import { countHealth, isUnhealthy } from '#core/health/health.ts';
-import { splitLogs } from '#core/health/pod-cause.ts';
 import type { HealthReport } from '#core/health/status-document.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
@@ -59,11 +58,9 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
   ];
 }
 
-/** Safe for a terminal. The message of a BackupJob or RestoreJob includes its logs command. */
+/** Safe for a terminal. */
 export function causeOf({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
-  const stored = splitLogs(cause ?? '');
-  const command = logs ?? stored.logs;
-  return { cause: cause && maskedText(stored.text), logs: command && escapeText(command) };
+  return { cause: cause && maskedText(cause), logs: logs && escapeText(logs) };
 }
 
 export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): string {

@@ -83,12 +83,24 @@ describeOnServer(
       const server = await sharedServer();
       await install(server, [...(await readDefinitions(OUR_DEFINITIONS)), ...(await operatorDefinitions())]);
       await mustKubectl(server, ['create', '-f', `${POLICIES}/rbac/read.yaml`]);
-      const declared = '--resource=dumpplans.example.com,dumps.example.com';
-      await mustKubectl(server, ['create', 'clusterrole', 'declared', '--verb=list', declared]);
+      await mustKubectl(server, ['create', '-f', '-'], {
+        apiVersion: 'rbac.authorization.k8s.io/v1',
+        kind: 'ClusterRole',
+        metadata: { name: 'declared' },
+        rules: [{ apiGroups: ['example.com'], resources: ['dumpplans', 'dumps'], verbs: ['list'] }],
+      });
+      const subject = '--serviceaccount=reader:reader';
+      await mustKubectl(server, [
+        'create',
+        'clusterrolebinding',
+        'declared',
+        '--clusterrole=declared',
+        subject,
+      ]);
       const reader = await makeAccount(server, {
         namespace: 'reader',
         name: 'reader',
-        roles: ['minutehand-read', 'declared'],
+        roles: ['minutehand-read'],
       });
       readRole = reader.kubeconfig;
       const controllers = CONTROLLERS.map((name) => `${name}-controller`);
