@@ -136,17 +136,21 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   });
 
   test('grants list on the added forecast-only kinds and their runs', async () => {
-    const runs = (plural: string, more = {}) => [{ kind: 'Run', plural, ...more }];
-    const expressions = [{ cron: 'spec.schedule', runs: runs('checks', { group: 'b.example' }) }];
+    const run = { kind: 'Run', succeeded: [{ path: 'status.done' }], failed: [{ path: 'status.error' }] };
+    const runs = [
+      { ...run, plural: 'dumpruns' },
+      { ...run, plural: 'checks', group: 'b.example' },
+    ];
+    const expressions = [{ cron: 'spec.schedule' }];
     const kind = { group: 'a.example', version: 'v1', expressions };
     const forecastKinds = [
-      { ...kind, kind: 'Dump', plural: 'dumps', runs: runs('dumpruns') },
-      { ...kind, kind: 'Off', plural: 'offs', enabled: false },
+      { ...kind, kind: 'Dump', plural: 'dumps', runs },
+      { ...kind, kind: 'Unused', plural: 'offs', enabled: false },
       { group: 'velero.io', kind: 'Schedule', timeZone: 'Europe/Berlin' },
     ];
     const granted = async (enabled: boolean) => {
       const values = stringify({ health: { enabled }, config: { forecastKinds } });
-      const roles = documentsOf(await helmChart(['template', '--skip-schema-validation'], values));
+      const roles = documentsOf(await helmChart(['template'], values));
       return permissions(roles).filter((one) => one.endsWith('.example'));
     };
     expect(await granted(true)).toEqual([

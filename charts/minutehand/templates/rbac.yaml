@@ -22,11 +22,9 @@
 {{- if include "minutehand.health" . }}
 {{- /* An entry that overrides a built-in kind may have no plural. */}}
 {{- range $kind := $config.forecastKinds }}
-{{- $types := concat (list $kind) ($kind.runs | default list) }}
-{{- range $kind.expressions }}{{ $types = concat $types (.runs | default list) }}{{ end }}
-{{- range $types }}
+{{- range concat (list $kind) ($kind.runs | default list) }}
 {{- if and .plural (dig "enabled" true $kind) }}
-{{- $scope := dig "namespaced" (dig "namespaced" true $kind) . | ternary "Namespaced" "Cluster" }}
+{{- $scope := dig "namespaced" true $kind | ternary "Namespaced" "Cluster" }}
 {{- $rule := dict "apiGroups" (list (dig "group" $kind.group .)) "resources" (list .plural) "verbs" (list "list") }}
 {{- $_ := set $rules $scope (append (get $rules $scope) $rule) }}
 {{- end }}
