@@ -166,7 +166,8 @@ export async function runSoak(
     audit,
     // Disturbances draw once per request, and a faster machine sends more requests before a kill.
     stage: { ticker, proxy, chances: dice(options.seed + 1), tally },
-    operator: newOperator(server, books, chances),
+    // The operator draws once per run, and slots with `H` depend on the uids that the server assigns.
+    operator: newOperator(server, books, dice(options.seed + 2)),
     ledger: newLedger(books),
     look: () => compareAll(server, books),
   };
