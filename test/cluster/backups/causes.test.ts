@@ -67,6 +67,17 @@ async function startBackup(name: string): Promise<void> {
   await tick();
 }
 
+/** Returns the kubeconfig of an account whose read role, like the released one, lacks pods. */
+async function readerWithoutPods(): Promise<string> {
+  const role = JSON.parse(await site.kubectl('get clusterrole minutehand-read -o json'));
+  const rules = role.rules
+    .map((rule) => ({ ...rule, resources: rule.resources.filter((one) => one !== 'pods') }))
+    .filter(({ resources }) => resources.length > 0);
+  await site.kubectl('create -f -', { ...role, rules, metadata: { name: 'no-pods' } });
+  await site.kubectl('create clusterrolebinding no-pods --clusterrole=no-pods --serviceaccount=shop:default');
+  return site.server.kubeconfigFor(await site.server.tokenFor('shop', 'default'));
+}
+
 function defineBackups() {
   test('a backup names a missing Secret, also after its deadline has deleted the pod', async () => {
     await startBackup('nosecret');
@@ -74,11 +85,7 @@ function defineBackups() {
     expect(await tick()).toEqual({ writes: ['patch backupjobs/status shop/nosecret'], lists: ['pods?'] });
     expect((await ready(BACKUP_JOB, 'nosecret')).message).toContain(NO_SECRET);
     expect(await explain('backupjob/nosecret')).toContain(`container dump cannot start: ${NO_SECRET}`);
-    await site.kubectl(
-      'create clusterrolebinding read --clusterrole=minutehand-read --serviceaccount=shop:default',
-    );
-    const reader = await site.server.kubeconfigFor(await site.server.tokenFor('shop', 'default'));
-    const withoutPods = await explain('backupjob/nosecret', reader);
+    const withoutPods = await explain('backupjob/nosecret', await readerWithoutPods());
     expect(withoutPods).toContain(NO_SECRET);
     expect(withoutPods).toContain('none is ready, and they could not be read');
     await failJob('nosecret-backup');
