@@ -43,6 +43,7 @@ test.each([
   [cnpg({ schedule: '60 0 3 * * *' }), ['InvalidSchedule']],
   [velero(DAILY), []],
   [velero({ schedule: '0 3 1 * 1' }), ['DependsOnVersion']],
+  [velero({ schedule: '0 */24 * * *' }), ['DependsOnVersion']],
   [velero({ schedule: '0 3 * * 7' }), ['DependsOnVersion']],
   [velero({ schedule: '0 3 31 2 *' }), ['NeverFires']],
   [velero({ schedule: 5 }), ['InvalidSchedule']],

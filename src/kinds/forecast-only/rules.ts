@@ -41,7 +41,7 @@ function veleroDifference({ written, timing }: Trigger): string | undefined {
     : undefined;
 }
 
-export const warnAboutVeleroVersion: Rule = checkEach((trigger) => {
+const warnAboutDifference: Rule = checkEach((trigger) => {
   const difference = veleroDifference(trigger);
   if (difference === undefined) return undefined;
   return {
@@ -52,6 +52,18 @@ export const warnAboutVeleroVersion: Rule = checkEach((trigger) => {
     fix: 'use an expression that both versions read alike; to forecast an earlier version, set its dialect to robfig3 under forecastKinds',
   };
 });
+
+/** An expression that only earlier versions accept is forecast as they read it, because the version is not known. */
+export const warnAboutVeleroVersion: Rule = (schedule) => {
+  const triggers = schedule.triggers.map((trigger) => {
+    const { refused, ...timing } = trigger.timing;
+    const old = { ...timing, ...TRANSLATORS.robfig3(trigger.written) };
+    return refused !== undefined && compileTiming(old).ok
+      ? { ...trigger, timing: old, shiftsGap: false }
+      : trigger;
+  });
+  return { ...warnAboutDifference(schedule), triggers };
+};
 
 /**
  * The CRD accepts any text that starts with a macro or ends in five numeric fields. Matching backwards from the end
