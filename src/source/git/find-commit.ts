@@ -73,16 +73,20 @@ export async function findCommit(revision: string, place: GitPlace): Promise<Fou
       : outsideRepository(around.message);
   }
   const [shallow, prefix = '', up = ''] = new TextDecoder().decode(around.stdout).split('\n');
+  // `A...B` is the commit at which B branched off from A, as in `git diff`.
+  const [, from, to] = /^(.+?)\.{3}(.*)$/.exec(revision) ?? [];
   const found = await runGit(
-    ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`],
+    from === undefined
+      ? ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]
+      : ['merge-base', '--end-of-options', from, to || 'HEAD'],
     place,
   );
   const id = found.ok ? new TextDecoder().decode(found.stdout).trim() : '';
   if (/^[0-9a-f]{40,64}$/.test(id)) return { commit: { id, prefix, up } };
   const isShallow = shallow === 'true';
   return refused(
-    `the revision ${revision} is not in this ${isShallow ? 'shallow clone' : 'clone'}`,
-    fetchHint(revision, isShallow),
+    `the ${from === undefined ? 'revision' : 'merge base'} ${revision} is not in this ${isShallow ? 'shallow clone' : 'clone'}`,
+    fetchHint(from ?? revision, isShallow),
     'revisions are read from the local clone without fetching',
   );
 }

@@ -228,7 +228,9 @@ export async function readRepositories(
       revisions: [
         ...request.revisions,
         ...clone.revisions,
-        ...sides.flatMap(({ revision }) => (revision?.startsWith('origin/') ? revision : [])),
+        ...sides.flatMap(({ revision }) =>
+          revision?.startsWith('origin/') ? revision.replace(/\.{3}.*/, '') : [],
+        ),
       ],
     };
     const repositories: Repository[] = [];
