@@ -3,6 +3,7 @@ import picomatch from 'picomatch';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import { greedyGlob } from './application.ts';
 import { joinPaths } from './checkout.ts';
 import type { Delivered, Follower, Output, Scope } from './delivery.ts';
@@ -17,10 +18,16 @@ const MAX_APPLICATIONS = 10_000;
 
 interface Context extends Scope {
   readonly usesGoTemplates: boolean;
+  /** The template option `missingkey=error`. */
+  readonly isStrict: boolean;
 }
 
 /** Helm serves as the Go template engine: like Argo CD, it has the Sprig functions. */
 const TEMPLATE_CHART = new Map([
+  [
+    'templates/_functions.tpl',
+    '{{ define "normalize" }}{{ regexReplaceAll "[^-a-z0-9.]" (lower .) "-" | trunc 253 | trimAll "-." }}{{ end }}',
+  ],
   ['Chart.yaml', 'apiVersion: v2\nname: template\nversion: 1.0.0\n'],
   [
     'templates/out.yaml',
@@ -39,11 +46,29 @@ function flattened(parameters: JsonObject): JsonObject {
   return Object.fromEntries(leavesOf(parameters).map(({ path, value }) => [path.join('.'), String(value)]));
 }
 
+/** Helm cannot be made strict. Control flow may guard a missing key, so only templates without any are checked. */
+function requireKeys(text: string, parameters: JsonObject): void {
+  const code = (text.match(/\{\{.*?\}\}/gs) ?? []).join(' ').replace(/"(?:[^"\\]|\\.)*"|`[^`]*`/g, '');
+  if (/(?<![.\w])(?:if|with|range|and|or)\b/.test(code)) return;
+  for (const [, path = ''] of code.matchAll(/(?<=[\s({|])\.(\w+(?:\.\w+)*)/g))
+    if (valueAt(parameters, path.split('.')) === undefined)
+      throw buildFailed(
+        `the template uses .${path}, which a generated element lacks, and sets missingkey=error`,
+      );
+}
+
+/** Argo CD adds `normalize` to the Sprig functions. */
+function withArgoFunctions(text: string): string {
+  return text.replace(/\{\{.*?\}\}/gs, (action) =>
+    action.replace(/(?<=[\s({|])normalize\b/g, 'include "normalize"'),
+  );
+}
+
 /** Fills in a template once per parameter set. */
 async function fill(
   template: Json,
   sets: readonly JsonObject[],
-  { usesGoTemplates, workspace }: Context,
+  { usesGoTemplates, isStrict, workspace }: Context,
 ): Promise<readonly JsonObject[]> {
   const each = (map: (text: string, parameters: JsonObject) => string): readonly JsonObject[] =>
     sets.map((set) => {
@@ -58,7 +83,8 @@ async function fill(
     );
   const jobs: JsonObject[] = [];
   const simple = each((text, parameters) => {
-    jobs.push({ text, parameters });
+    if (isStrict) requireKeys(text, parameters);
+    jobs.push({ text: withArgoFunctions(text), parameters });
     return text.replace(/\{\{ *\.([\w.]+) *\}\}/g, (tag, path: string) =>
       scalar(at(parameters, ...path.split('.')), tag),
     );
@@ -136,7 +162,7 @@ function gitParameters(git: JsonObject, context: Context): Promise<readonly Json
     return (Array.isArray(value) ? value : [value]).map((one) => ({ ...mapAt(one), ...path }));
   });
   const sets = [...directories.map((path) => pathParameters(path, undefined, prefix, context)), ...fromFiles];
-  return fill(pick(git, 'values'), sets, context).then((values) =>
+  return fill(pick(git, 'values'), sets, { ...context, isStrict: false }).then((values) =>
     sets.map((set, index) => merged(set, values[index] ?? {})),
   );
 }
@@ -152,7 +178,8 @@ async function matrixParameters(
   const inners = await fill(
     values ? merged(mapAt(second), { git: { values: null } }) : second,
     outer,
-    context,
+    // The second generator's own parameters do not exist yet.
+    { ...context, isStrict: false },
   );
   for (const [index, inner] of inners.entries()) {
     for (const set of await generate(inner, context)) sets.push(merged(set, outer[index] ?? {}));
@@ -214,7 +241,11 @@ async function generate(generator: Json, context: Context): Promise<readonly Jso
 async function render(generator: Json, { value, key }: Delivered, scope: Scope): Promise<Output> {
   const spec = mapAt(value, 'spec');
   scope.content['spec'] = { generator, ...pick(spec, 'template', 'templatePatch') };
-  const context = { ...scope, usesGoTemplates: spec['goTemplate'] === true };
+  const context = {
+    ...scope,
+    usesGoTemplates: spec['goTemplate'] === true,
+    isStrict: textsAt(spec, 'goTemplateOptions').includes('missingkey=error'),
+  };
   // The empty strings that the CRD requires in a generator's template override nothing.
   const override = JSON.parse(
     JSON.stringify(mapAt(generator, typeOf(generator), 'template'), (_, one) =>

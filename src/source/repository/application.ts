@@ -1,12 +1,13 @@
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
+import { leavesOf } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { ancestors, filesBelow, joinPaths } from './checkout.ts';
 import type { Delivered, Follower, Output, Scope } from './delivery.ts';
 import { fingerprints, type Gap, parseMap, type Rendering, wantedDocuments } from './documents.ts';
 import { Unresolvable } from './errors.ts';
 import { at, listAt, mapAt, merged, pick, textAt, textsAt } from './fields.ts';
-import { type Release, readInputFile, renderChart } from './helm.ts';
+import { capabilityFlags, type Release, readInputFile, renderChart } from './helm.ts';
 import { requireThisRepository } from './identity.ts';
 import { edited, kustomizationIn, readKustomizationFile } from './kustomization-file.ts';
 import { kustomize } from './kustomize.ts';
@@ -28,9 +29,17 @@ export function greedyGlob(pattern: string): (path: string) => boolean {
   return pattern === '' ? () => false : picomatch(pattern, { bash: true, dot: true });
 }
 
+/** In `include` and `exclude`, `**` is no more than `*`, braces may hold one choice, and `./` matches nothing. */
+function directoryGlob(pattern: string): (path: string) => boolean {
+  const plain = pattern.replace(/\*+/g, '*').replace(/\{([^,{}]*)\}/g, '$1');
+  return greedyGlob(plain.startsWith('./') ? '' : plain);
+}
+
 function valuesPath(file: string, chart: Release['chart'], application: Delivered, scope: Scope): string {
   const [, ref, rest = ''] = /^\$([\w-]+)\/(.*)$/.exec(file) ?? [];
   if (ref !== undefined) {
+    // The source may be this repository under a URL that is not recognized, so a change of the file must show.
+    if (scope.checkout.has(joinPaths('.', rest))) scope.inputs.add(joinPaths('.', rest));
     requireLocal(
       sourcesOf(application).find((one) => one['ref'] === ref),
       scope,
@@ -82,12 +91,7 @@ function renderHelm(
     name: textAt(helm, 'releaseName') || application.key.name,
     namespace: textAt(helm, 'namespace') || namespace,
     values: [...files.map((file) => readInputFile('.', file, scope)), inline],
-    flags: [
-      ...parameters,
-      ...fileParameters,
-      ...textsAt(helm, 'apiVersions').map((one) => `--api-versions=${one}`),
-      ...(helm['kubeVersion'] ? [`--kube-version=${textAt(helm, 'kubeVersion')}`] : []),
-    ],
+    flags: [...parameters, ...fileParameters, ...capabilityFlags(helm)],
   };
   return renderChart(release, scope);
 }
@@ -127,8 +131,8 @@ export function readPlainFiles(files: readonly string[], scope: Scope): Renderin
 function renderDirectory(directory: string, options: JsonObject, scope: Scope): Rendering {
   const { checkout, workspace } = scope;
   const [isIncluded, isExcluded] = [
-    greedyGlob(textAt(options, 'include') || '*'),
-    greedyGlob(textAt(options, 'exclude')),
+    directoryGlob(textAt(options, 'include') || '*'),
+    directoryGlob(textAt(options, 'exclude')),
   ];
   const all = options['recurse'] === true ? filesBelow(checkout, directory) : checkout.children(directory);
   const files = all.filter((file) => {
@@ -176,22 +180,27 @@ function renderPath(given: JsonObject, application: Delivered, scope: Scope): Re
     .filter(checkout.has)
     .map((file) => parseMap(readInputFile('.', file, scope), file, workspace))
     .reduce(merged, given);
-  const named = ['helm', 'kustomize', 'directory'].find((tool) =>
-    Object.values(mapAt(source, tool)).some(Boolean),
-  );
   if (at(source, 'plugin') !== undefined)
     throw new Unresolvable('plugin', 'config management plugins are not run');
-  if (named === 'helm' || (!named && checkout.has(joinPaths(directory, 'Chart.yaml'))))
-    return renderHelm(directory, source, application, scope);
-  if (named === 'kustomize' || (!named && kustomizationIn(directory, checkout)))
-    return renderKustomize(directory, mapAt(source, 'kustomize'), scope);
+  // Argo CD drops options that are all empty. Without options, a kustomization wins over a chart.
+  const tool =
+    ['helm', 'kustomize', 'directory'].find((name) =>
+      leavesOf(mapAt(source, name)).some(({ value }) => value),
+    ) ??
+    (kustomizationIn(directory, checkout)
+      ? 'kustomize'
+      : checkout.has(joinPaths(directory, 'Chart.yaml')) && 'helm');
+  if (tool === 'helm') return renderHelm(directory, source, application, scope);
+  if (tool === 'kustomize') return renderKustomize(directory, mapAt(source, 'kustomize'), scope);
   return renderDirectory(directory, mapAt(source, 'directory'), scope);
 }
 
 async function render(source: JsonObject, application: Delivered, scope: Scope): Promise<Output> {
   const destination = mapAt(application.value, 'spec', 'destination');
   scope.content['spec'] = { source, destination };
-  const [url, name] = [textAt(source, 'repoURL'), textAt(source, 'chart')];
+  // An OCI source names its chart at the end of the URL.
+  const [, url = textAt(source, 'repoURL'), name = textAt(source, 'chart')] =
+    (!source['chart'] && /^(oci:\/\/.+)\/([^/]+)$/.exec(textAt(source, 'repoURL'))) || [];
   const chart = {
     repository: url.includes('://') ? url : `oci://${url}`,
     name,

@@ -247,7 +247,8 @@ async function addUndelivered(
   return [...known, ...found];
 }
 
-function mayDeployFiles({ reason, file, message, content }: Hole): boolean {
+function mayDeployFiles({ reason, file, message, content, hidesDelivery }: Hole): boolean {
+  if (hidesDelivery) return true;
   if (reason === 'remote-chart')
     return message.includes(`/${ARGOCD_APPS} `) && at(content, 'dependency') === undefined;
   return reason === 'generator' || (reason === 'plugin' && file === undefined);

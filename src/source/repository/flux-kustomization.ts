@@ -120,12 +120,16 @@ async function render(object: Delivered, scope: Scope): Promise<Output> {
     (path) => spec['ignoreMissingComponents'] !== true || scope.checkout.has(joinPaths(directory, path)),
   );
   const [source] = scope.find(...referenceOf(spec['sourceRef'], object));
-  const output = await buildDirectory(
-    directory,
-    scope,
-    { ...edits, components },
-    textAt(source?.value, 'spec', 'ignore'),
-  );
+  scope.deployed.add(directory);
+  const ignoreRules = textAt(source?.value, 'spec', 'ignore');
+  const file = kustomizationIn(directory, scope.checkout);
+  if (
+    file !== undefined &&
+    textAt(spec, 'sourceRef', 'kind') === 'GitRepository' &&
+    isIgnored(file, ignoreRules, scope)
+  )
+    throw buildFailed(`${file} is left out of the source by .sourceignore or spec.ignore`);
+  const output = await buildDirectory(directory, scope, { ...edits, components }, ignoreRules);
   const own = scope.findIn(output);
   const find: Find = (...reference) => [...scope.find(...reference), ...own(...reference)];
   return {

@@ -43,7 +43,7 @@ function chartOfTemplate(
   template: JsonObject,
   object: Delivered,
   scope: Scope,
-): Pick<Release, 'chart' | 'values'> {
+): Pick<Release, 'chart' | 'values' | 'withoutDefaults'> {
   const { sourceRef } = template;
   const [name, files] = [textAt(template, 'chart'), textsAt(template, 'valuesFiles')];
   scope.content['chart'] = pick(template, 'chart', 'version', 'valuesFiles');
@@ -53,7 +53,11 @@ function chartOfTemplate(
       (file) =>
         template['ignoreMissingValuesFiles'] !== true || scope.checkout.has(file.replace(/^\.\//, '')),
     );
-    return { chart, values: present.map((file) => readInputFile('.', file, scope)) };
+    return {
+      chart,
+      values: present.map((file) => readInputFile('.', file, scope)),
+      withoutDefaults: files.length > 0,
+    };
   }
   const repository = textAt(requireSource(sourceRef, object, scope).value, 'spec', 'url');
   if (files.some((file) => file !== 'values.yaml'))
@@ -61,7 +65,7 @@ function chartOfTemplate(
   return { chart: { repository, name, version: textAt(template, 'version') }, values: [] };
 }
 
-function chartOf(object: Delivered, scope: Scope): Pick<Release, 'chart' | 'values'> {
+function chartOf(object: Delivered, scope: Scope): Pick<Release, 'chart' | 'values' | 'withoutDefaults'> {
   const chartRef = at(object.value, 'spec', 'chartRef');
   if (chartRef === undefined)
     return chartOfTemplate(mapAt(object.value, 'spec', 'chart', 'spec'), object, scope);
@@ -75,6 +79,14 @@ function chartOf(object: Delivered, scope: Scope): Pick<Release, 'chart' | 'valu
   return { chart: { repository, name, version }, values: [] };
 }
 
+/** Flux parses the value as `--set` does, unless it is literal or quoted. */
+function setFlag(path: string, value: string, isLiteral: boolean): string {
+  if (isLiteral) return `--set-literal=${path}=${value}`;
+  return /^(['"]).*\1$/s.test(value)
+    ? `--set-string=${path}=${value.replace(/^['"]+|['"]+$/g, '')}`
+    : `--set=${path}=${value}`;
+}
+
 function valuesFrom(
   object: Delivered,
   scope: Scope,
@@ -85,7 +97,9 @@ function valuesFrom(
     const [key, targetPath] = [textAt(entry, 'valuesKey') || 'values.yaml', textAt(entry, 'targetPath')];
     const { value, doubt } = dataOf(reference, scope.find, new Set())(key);
     if (targetPath !== '' && (value ?? doubt) !== undefined)
-      result.flags.push(`--set=${targetPath}=${value ?? 'unknown-variable-values-from'}`);
+      result.flags.push(
+        setFlag(targetPath, value ?? 'unknown-variable-values-from', at(entry, 'literal') === true),
+      );
     else if (doubt !== undefined) result.doubts.push(`${key} ${doubt}`);
     else result.values.push(value ?? '');
     const hidden = (): string => digest(...reference, scope.find(...reference)[0]?.document.text ?? '');
@@ -111,7 +125,7 @@ async function render(object: Delivered, scope: Scope): Promise<Output> {
   }
   const namespace = textAt(spec, 'targetNamespace') || object.key.namespace;
   const release = {
-    chart: source.chart,
+    ...source,
     name: releaseName(spec, object.key.name),
     namespace,
     values: [...source.values, ...values, JSON.stringify(mapAt(spec, 'values'))],

@@ -7,7 +7,7 @@ import { ARGOCD_APPS, declaredApplications } from './argocd-apps.ts';
 import { type Checkout, joinPaths } from './checkout.ts';
 import { type Gap, parseMap, type Rendering, wantedDocuments } from './documents.ts';
 import { buildFailed, recover, Unresolvable } from './errors.ts';
-import { at, listAt, mapAt, merged, pick, textAt } from './fields.ts';
+import { at, listAt, mapAt, merged, pick, textAt, textsAt } from './fields.ts';
 import { chartArchive, HELM, type RemoteChart } from './remote.ts';
 import { digest, type Files, MAX_DEPTH, type Workspace } from './workspace.ts';
 
@@ -20,6 +20,8 @@ export interface Release {
   readonly namespace: string;
   /** YAML texts, weakest first. */
   readonly values: readonly string[];
+  /** `values` take the place of a local chart's values.yaml. */
+  readonly withoutDefaults?: boolean;
   /** Flags such as `--set=a=b`. */
   readonly flags?: readonly string[];
 }
@@ -136,6 +138,14 @@ export function helmTemplate(
   return workspace.run(HELM, args, { env: { HELM_PLUGINS: nothing, KUBECONFIG: nothing } });
 }
 
+/** The flags for the `apiVersions` and `kubeVersion` of an Argo CD source or a kustomize chart. */
+export function capabilityFlags(options: Json): readonly string[] {
+  return [
+    ...textsAt(options, 'apiVersions').map((one) => `--api-versions=${one}`),
+    ...textsAt([textAt(options, 'kubeVersion')]).map((one) => `--kube-version=${one}`),
+  ];
+}
+
 function chartId(chart: string | Files): string {
   return typeof chart === 'string' ? chart : digest(...[...chart].flat());
 }
@@ -170,6 +180,7 @@ async function render<T>(
   const { workspace } = reader;
   const copy: ChartCopy = { files: new Map(), gaps: [] };
   if (typeof chart === 'string') await copyChart(chart, '.', copy, reader);
+  if (release.withoutDefaults) copy.files.delete('values.yaml');
   const source = typeof chart === 'string' ? copy.files : await chartArchive(chart, workspace);
   const key = `helm ${use} ${digest(chartId(source), JSON.stringify(release))}`;
   const output = await recover(

@@ -11,7 +11,7 @@ import { type Checkout, joinPaths } from './checkout.ts';
 import { documentTexts, fingerprints, type Gap, type Origin, parseValue } from './documents.ts';
 import { buildFailed, recover, Unresolvable } from './errors.ts';
 import { at, listAt, mapAt, omit, pick, textAt, textsAt } from './fields.ts';
-import { type Reader, readInputFile, renderChartText } from './helm.ts';
+import { capabilityFlags, type Reader, readInputFile, renderChartText } from './helm.ts';
 import { kustomizationIn, readKustomizationFile, withCanonicalKeys } from './kustomization-file.ts';
 import { isRemote, isRemoteFile, remoteBase, remoteFile } from './remote.ts';
 import { digest, MAX_DEPTH, type Workspace } from './workspace.ts';
@@ -153,6 +153,7 @@ function stageChart(chart: JsonObject, kustomization: JsonObject, draft: Draft):
       name: textAt(chart, 'releaseName') || 'release-name',
       namespace: textAt(chart, 'namespace') || textAt(kustomization, 'namespace'),
       values: [...(orders.get(textAt(chart, 'valuesMerge')) ?? [...file, inline]), ...(await read(more))],
+      flags: capabilityFlags(chart),
     };
     const [text, gaps] = await renderChartText(release, draft);
     draft.gaps.push(...gaps);

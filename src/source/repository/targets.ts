@@ -167,6 +167,15 @@ function toUnresolved(
   };
 }
 
+/** If several sources of one Application deliver an object, the last one wins. */
+function withoutOverridden(copies: readonly Delivered[]): readonly Delivered[] {
+  return copies.filter(
+    ({ parent, inputs }, index) =>
+      parent?.key.kind !== 'Application' ||
+      !copies.slice(index + 1).some((later) => later.parent === parent && later.inputs !== inputs),
+  );
+}
+
 function toTarget(
   name: string,
   parts: readonly Part[],
@@ -177,12 +186,15 @@ function toTarget(
   const root = parts[0]?.root.file ?? name;
   const all = parts.some((part) => part.root.isCluster) ? own : [...own, ...borrowed(own, shared)];
   // Many apps deliver the same Namespace or repository. Only conflicting schedules stay, to be reported as duplicates.
-  const distinct = [...Map.groupBy(all, idOf).values()].flatMap((copies) =>
-    copies.filter(
-      (one, index) =>
-        index === 0 || (isSchedule(one, context) && !sameValue(one.value['spec'], copies[0]?.value['spec'])),
-    ),
-  );
+  const distinct = [...Map.groupBy(all, idOf).values()]
+    .map(withoutOverridden)
+    .flatMap((copies) =>
+      copies.filter(
+        (one, index) =>
+          index === 0 ||
+          (isSchedule(one, context) && !sameValue(one.value['spec'], copies[0]?.value['spec'])),
+      ),
+    );
   const diagnostics: Diagnostic[] = [];
   const objects = distinct.flatMap((one) => {
     const placeOf = (path: FieldPath): Place => locate(one, path, root, context);

@@ -24,6 +24,7 @@ const FOLLOWERS = new Map<string, Follower>([
   ['argoproj.io/Application', application],
   ['argoproj.io/ApplicationSet', applicationSet],
 ]);
+const DELIVERY = /^kind: Application(?:Set)?$|^apiVersion: kustomize\.toolkit\.fluxcd\.io\//m;
 const MAX_FOLLOWED = 20_000;
 /** Enough to keep every process busy without holding all staged builds in memory. */
 const CONCURRENT_RENDERS = 100;
@@ -43,6 +44,8 @@ export interface Hole {
   readonly owner: Delivered | undefined;
   readonly file?: string | undefined;
   readonly line?: number | undefined;
+  /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
+  readonly hidesDelivery?: boolean;
 }
 
 export interface Walked {
@@ -232,7 +235,16 @@ function failure({ reason, message }: Unresolvable, owner: Delivered | undefined
   // A chart may reject the marker that stands in for an unknown value.
   const isUncertain =
     message.startsWith('helm failed') && JSON.stringify(scope.content).includes('unknown-variable-');
-  return { id: idOf(owner), reason: isUncertain ? 'unknown-variable' : reason, message, content, owner };
+  const hidesDelivery =
+    reason !== 'build-failed' && [...inputs].some((file) => DELIVERY.test(checkout.text(file)));
+  return {
+    id: idOf(owner),
+    reason: isUncertain ? 'unknown-variable' : reason,
+    message,
+    content,
+    owner,
+    hidesDelivery,
+  };
 }
 
 async function run(render: Render, parent: Delivered | undefined, walk: Walk): Promise<Source | Hole> {

@@ -188,3 +188,43 @@ it.each([
   const { found } = await next({ ...ARGO_BASE, 'index/app.yaml': argo('app', { repoURL, path: 'app' }) });
   expect(found).toEqual([expected]);
 });
+
+it('lists a changed values file of a source whose URL is not recognized', async () => {
+  const sources = [
+    {
+      repoURL: 'https://charts.example.invalid',
+      chart: 'db',
+      targetRevision: '1.0.0',
+      helm: { valueFiles: ['$values/env/prod.yaml'] },
+    },
+    { repoURL: 'git@work:team/fleet.git', ref: 'values' },
+  ];
+  const base = { 'argo/app.yaml': argo('db', {}, { sources }), 'env/prod.yaml': 'backup: {enabled: true}' };
+  expect((await diff(base, { 'env/prod.yaml': 'backup: {enabled: false}' })).guards).toEqual(['unresolved']);
+});
+
+it('notices a change below an Application whose parent cannot be built offline', async () => {
+  const base = {
+    ...ARGO_BASE,
+    'index/kustomization.yaml': JSON.stringify({
+      resources: ['https://example.invalid/argo//manifests', 'app.yaml'],
+      configMapGenerator: [{ name: 'argocd-cm', behavior: 'merge', literals: ['a=b'] }],
+    }),
+  };
+  expect((await diff(base, { 'app/kustomization.yaml': 'resources: []' })).code).toBe(3);
+});
+
+it('compares with the merge base, so a branch that is behind removes nothing', async () => {
+  const cwd = await temporaryFolder({ 'job.yaml': JOB });
+  const git = (line: string) =>
+    execFileSync(
+      'git',
+      ['-c', 'user.name=test', '-c', 'user.email=test@example.invalid', ...line.split(' ')],
+      { cwd, stdio: 'pipe' },
+    );
+  for (const line of ['init -b main', 'add .', 'commit -m base', 'branch topic']) git(line);
+  writeFileSync(join(cwd, 'later.yaml'), cronJob('later', '0 3 * * *'));
+  for (const line of ['add .', 'commit -m later', 'checkout topic']) git(line);
+  const found = async (base: string) => (await diffIn(cwd, '--repo', '.', '--base', base)).found;
+  expect([await found('git:main'), await found('git:main...')]).toEqual([['removed later'], []]);
+});

@@ -9,7 +9,7 @@ function flux(files: string[], maps: string[], values = {}): Files {
   const spec = {
     chart: './chart',
     sourceRef: SOURCE,
-    valuesFiles: files.map((name) => `chart/${name}.yaml`),
+    valuesFiles: ['values', ...files].map((name) => `chart/${name}.yaml`),
   };
   const valuesFrom = maps.map((name) => ({ kind: 'ConfigMap', name }));
   return {

@@ -38,7 +38,47 @@ function applicationSet(generator: object, path: string, namespace: string, more
   };
 }
 
+const SCHEDULE_CHART = {
+  ...CHART,
+  'chart/templates/job.yaml': cronJob('job', '{{ .Values.cron | default "0 8 * * *" }}'),
+};
+const cronFrom = (cron: string, more = {}): Files => ({
+  ...SCHEDULE_CHART,
+  ...cluster(flux('app')),
+  'app/all.yaml':
+    data('ConfigMap', { cron }) +
+    release('r', {
+      ...LOCAL_CHART,
+      valuesFrom: [{ kind: 'ConfigMap', name: 'vars', valuesKey: 'cron', targetPath: 'cron', ...more }],
+    }),
+});
+const withValuesFiles = (...valuesFiles: string[]): Files => ({
+  ...SCHEDULE_CHART,
+  ...cluster(flux('app')),
+  'chart/values.yaml': 'cron: 0 1 * * *',
+  'other.yaml': 'unused: true',
+  'app/r.yaml': release('r', { chart: { spec: { ...LOCAL_CHART.chart.spec, valuesFiles } } }),
+});
+
 const FLUX: readonly Case[] = [
+  ['takes a literal value as it is', cronFrom('0 4,16 * * *', { literal: true }), ['flux-system/job 04:00']],
+  ['strips the quotes around a value', cronFrom('"0 4 * * *"'), ['flux-system/job 04:00']],
+  ["replaces the chart's values with valuesFiles", withValuesFiles('other.yaml'), ['flux-system/job 08:00']],
+  [
+    "keeps the chart's values if they are listed",
+    withValuesFiles('chart/values.yaml', 'other.yaml'),
+    ['flux-system/job 01:00'],
+  ],
+  [
+    'cannot build a kustomization that .sourceignore leaves out',
+    {
+      ...APP,
+      'app/kustomization.yaml': 'resources: [job.yaml]',
+      '.sourceignore': '/*\n!/cluster',
+      ...cluster(flux('app')),
+    },
+    ['build-failed'],
+  ],
   [
     'replaces the prefix of a kustomization',
     {
@@ -189,7 +229,75 @@ const FLUX: readonly Case[] = [
 
 const NESTED = { ...APP, 'app/a/b/deep.yaml': cronJob('deep', '0 2 * * *') };
 const LIST = { list: { elements: [{ env: 'a' }, { env: 'b' }] } };
+const PATCHED = {
+  ...APP,
+  'app/kustomization.yaml': JSON.stringify({ resources: ['job.yaml'], patches: [MOVE] }),
+};
+const goTemplate = (namespace: string, goTemplateOptions: string[] = []): Files =>
+  applicationSet({ list: { elements: [{ team: 'Big_Shop' }] } }, 'app', namespace, {
+    goTemplate: true,
+    goTemplateOptions,
+  });
+
 const ARGO: readonly Case[] = [
+  ...(
+    [
+      [{ include: '**/*.yaml' }, ['apps/deep 02:00']],
+      [{ exclude: '**/job.yaml', include: 'job.yaml' }, ['apps/job 01:00']],
+      [{ include: '{job.yaml}' }, ['apps/job 01:00']],
+      [{ include: './job.yaml' }, []],
+    ] as const
+  ).map(
+    ([globs, found]): Case => [
+      `selects files with ${JSON.stringify(globs)}`,
+      { ...NESTED, ...cluster(argo('a', { path: 'app', directory: { recurse: true, ...globs } })) },
+      found,
+    ],
+  ),
+  [
+    'ignores options that are all empty',
+    {
+      ...PATCHED,
+      ...cluster(
+        argo('a', { path: 'app', directory: { recurse: false, jsonnet: {} }, helm: { valueFiles: [] } }),
+      ),
+    },
+    ['apps/job 09:00'],
+  ],
+  [
+    'prefers a kustomization to a chart',
+    { ...PATCHED, 'app/Chart.yaml': CHART['chart/Chart.yaml'], ...cluster(argo('a', { path: 'app' })) },
+    ['apps/job 09:00'],
+  ],
+  [
+    'takes an object from the last source that has it',
+    {
+      ...APP,
+      'late/job.yaml': cronJob('job', '0 6 * * *'),
+      ...cluster(argo('a', {}, { sources: ['app', 'late'].map((path) => ({ repoURL: REPO_URL, path })) })),
+    },
+    ['apps/job 06:00'],
+  ],
+  [
+    'reads an OCI source as a chart',
+    cluster(
+      argo('a', { repoURL: 'oci://charts.example.invalid/team/report', path: '.', targetRevision: '1.0.0' }),
+    ),
+    ['remote-chart'],
+  ],
+  ['has the function normalize', goTemplate('{{ .team | normalize }}'), ['big-shop/job 01:00']],
+  ['lets default fill in a missing key', goTemplate('{{ .name | default "x" }}'), ['x/job 01:00']],
+  [
+    'fails on a missing key if it is strict',
+    goTemplate('{{ .name | default "x" }}', ['missingkey=error']),
+    // Nothing deploys the directory, so its manifests are read as they are.
+    ['default/job 01:00', 'build-failed'],
+  ],
+  [
+    'allows a guarded key if it is strict',
+    goTemplate('{{ if hasKey . "name" }}{{ .name }}{{ else }}x{{ end }}', ['missingkey=error']),
+    ['x/job 01:00'],
+  ],
   [
     'gives a fallback overlay the destination namespace',
     {
@@ -397,6 +505,19 @@ const KUSTOMIZE: readonly Case[] = [
         'namespace: h\nhelmGlobals: {chartHome: ..}\nhelmCharts: [{name: chart, releaseName: r, valuesInline: {hour: 4}}]',
     },
     ['h/r 04:00'],
+  ],
+  [
+    'passes API versions and the Kubernetes version to a chart',
+    {
+      ...CHART,
+      'chart/templates/job.yaml': cronJob(
+        'job',
+        '0 {{ if .Capabilities.APIVersions.Has "a.example/v1" }}{{ .Capabilities.KubeVersion.Minor }}{{ end }} * * *',
+      ),
+      'app/kustomization.yaml':
+        'namespace: h\nhelmGlobals: {chartHome: ..}\nhelmCharts: [{name: chart, apiVersions: [a.example/v1], kubeVersion: 1.21.0}]',
+    },
+    ['h/job 21:00'],
   ],
   [
     'runs built-in transformers',
