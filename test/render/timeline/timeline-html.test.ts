@@ -59,7 +59,7 @@ test('without its script the page is a table with the number of slots of each da
   expect(rows).toEqual([
     '| EtcdDefragPolicy harbor/ bad invalid 61 * * * * | invalid: minute `61` is invalid',
     '| CronJob harbor/ dump healthy 0 */4 * * * UTC | 6 | 6 | 6',
-    '| EtcdDefragPolicy harbor/ minutely * * * * * UTC | 1440 | 1440 | 1440',
+    '| EtcdDefragPolicy harbor/ minutely failing * * * * * UTC | 1440 | 1440 | 1440',
     '| EtcdDefragPolicy harbor/ nightly overdue 0 4 * * * UTC | 1 | 1 | 1',
     '| EtcdDefragPolicy harbor/ paused suspended 30 4 * * * UTC | 1 | 1 | 1',
   ]);
