@@ -304,6 +304,12 @@ export function configSchema(registry: Registry) {
         entries: texts('Entry points for --repo, relative to its root (default: discovered)'),
         urls: texts('Additional URLs by which Flux and Argo CD objects refer to this repository'),
         revisions: texts('Additional branches and tags that stand for the files being read'),
+        apiVersions: texts(
+          'API versions that charts see in addition to those in the repository, such as monitoring.coreos.com/v1',
+        ),
+        kubeVersion: z.optional(
+          z.string().check(z.describe("Kubernetes version that charts see (default: Helm's)")),
+        ),
       }),
     ),
     telemetry: z.optional(z.strictObject(telemetryFields())),

@@ -47,7 +47,11 @@ export interface Config {
   readonly notifications?: NotificationSettings | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly requestTimeoutMs?: number | undefined;
-  readonly repository?: Optional<Record<'entries' | 'urls' | 'revisions', readonly string[]>> | undefined;
+  readonly repository?:
+    | Optional<
+        Record<'entries' | 'urls' | 'revisions' | 'apiVersions', readonly string[]> & { kubeVersion: string }
+      >
+    | undefined;
   readonly telemetry?: TelemetryOptions | undefined;
 }
 

@@ -58,7 +58,7 @@ export async function renderRepositories(
   base?: RepositorySource,
 ): Promise<readonly Repository[]> {
   const { readRepositories } = await import('#source/repository/repository.ts');
-  const { entries = [], urls = [], revisions = [] } = config?.repository ?? {};
+  const { entries = [], urls = [], revisions = [], apiVersions, kubeVersion } = config?.repository ?? {};
   const progress = ports.renderProgress?.();
   const result = await readRepositories(base === undefined ? [head] : [base, head], {
     cwd: ports.cwd,
@@ -67,6 +67,8 @@ export async function renderRepositories(
     entries: head.entries?.length ? head.entries : entries,
     urls,
     revisions,
+    apiVersions,
+    kubeVersion,
     exclude,
     renderer: head.renderer,
     fetch: head.fetch,
@@ -89,11 +91,11 @@ function toDiagnostic({ reason, file, line, object, message }: Unresolved): Diag
   const place = { file, line, column: 1 };
   return reason === 'build-failed'
     ? { code: 'BuildFailed', severity: 'error', place, what }
-    : { code: 'Unresolved', severity: reason === 'missing-path' ? 'warning' : 'note', place, what };
+    : { code: 'Unresolved', severity: isFailure({ reason }) ? 'warning' : 'note', place, what };
 }
 
-function isFailure({ reason }: Unresolved): boolean {
-  return reason === 'build-failed' || reason === 'missing-path';
+function isFailure({ reason }: Pick<Unresolved, 'reason'>): boolean {
+  return reason === 'build-failed' || reason === 'missing-path' || reason === 'unset-variable';
 }
 
 export function buildErrors(unresolved: readonly Unresolved[]): readonly Diagnostic[] {

@@ -15,6 +15,7 @@ export const UNRESOLVED_REASONS = [
   'plugin',
   'missing-path',
   'build-failed',
+  'unset-variable',
 ] as const;
 export type UnresolvedReason = (typeof UNRESOLVED_REASONS)[number];
 

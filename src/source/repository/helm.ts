@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { comparableText } from '#source/comparable.ts';
+import { apiVersionsOf } from './api-versions.ts';
 import { ARGOCD_APPS, declaredApplications } from './argocd-apps.ts';
 import { type Checkout, joinPaths } from './checkout.ts';
 import { type Gap, parseMap, type Rendering, wantedDocuments } from './documents.ts';
@@ -182,9 +183,14 @@ async function render<T>(
   if (typeof chart === 'string') await copyChart(chart, '.', copy, reader);
   if (release.withoutDefaults) copy.files.delete('values.yaml');
   const source = typeof chart === 'string' ? copy.files : await chartArchive(chart, workspace);
-  const key = `helm ${use} ${digest(chartId(source), JSON.stringify(release))}`;
+  const cluster = {
+    apiVersions: [...apiVersionsOf(reader.checkout), ...(workspace.apiVersions ?? [])],
+    kubeVersion: workspace.kubeVersion ?? '',
+  };
+  const flagged = { ...release, flags: [...capabilityFlags(cluster), ...(release.flags ?? [])] };
+  const key = `helm ${use} ${digest(chartId(source), JSON.stringify(flagged))}`;
   const output = await recover(
-    () => workspace.once(key, async () => select(await helmTemplate(source, release, workspace))),
+    () => workspace.once(key, async () => select(await helmTemplate(source, flagged, workspace))),
     (error) => {
       const [gap] = copy.gaps;
       throw gap === undefined ? error : new Unresolvable(gap.reason, gap.message);

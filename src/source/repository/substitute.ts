@@ -17,6 +17,8 @@ export interface Substituted {
   readonly likely: string;
   /** The explanation of each marker. */
   readonly doubts: ReadonlyMap<string, string>;
+  /** The variables without a default that nothing can set. */
+  readonly unset: ReadonlySet<string>;
 }
 
 /** Our marker, a variable that nothing substituted, or flate's placeholder for a Secret value. */
@@ -81,10 +83,17 @@ function apply(value: string, operator: string, argument: string): string {
 function expand(
   text: string,
   variables: Variables,
-  doubts: Map<string, string>,
+  { doubts, unset }: { readonly doubts: Map<string, string>; readonly unset: Set<string> },
   marksDoubts: boolean,
 ): string {
   let position = 0;
+
+  function mark(name: string, doubt: string | undefined): string {
+    const marker = `unknown-variable-${name.toLowerCase().replaceAll('_', '-')}`;
+    doubts.set(marker, `${name} ${doubt ?? 'is not set'}`);
+    if (doubt === undefined) unset.add(name);
+    return marker;
+  }
 
   function expression(depth: number): string {
     START.lastIndex = position;
@@ -97,11 +106,7 @@ function expand(
     const argument = sequence(depth + 1);
     const { value, doubt } = variables(name);
     const isUnset = value === undefined && !DEFAULTS.includes(operator);
-    if (isUnset || (marksDoubts && doubt !== undefined)) {
-      const marker = `unknown-variable-${name.toLowerCase().replaceAll('_', '-')}`;
-      doubts.set(marker, `${name} ${doubt ?? 'is not set'}`);
-      return marker;
-    }
+    if (isUnset || (marksDoubts && doubt !== undefined)) return mark(name, doubt);
     if (value?.includes('unknown-variable-')) return value;
     return length ? String(value?.length) : apply(value ?? '', operator, argument);
   }
@@ -127,9 +132,13 @@ function expand(
 
 /** Flux's post-build substitution, in one pass over the YAML text of an object. */
 export function substitute(text: string, variables: Variables | undefined): Substituted {
-  const doubts = new Map<string, string>();
+  const notes = { doubts: new Map<string, string>(), unset: new Set<string>() };
   if (variables === undefined || /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: ["']?disabled/m.test(text))
-    return { marked: text, likely: text, doubts };
-  const marked = expand(text, variables, doubts, true);
-  return { marked, likely: doubts.size === 0 ? marked : expand(text, variables, doubts, false), doubts };
+    return { marked: text, likely: text, ...notes };
+  const marked = expand(text, variables, notes, true);
+  return {
+    marked,
+    likely: notes.doubts.size === 0 ? marked : expand(text, variables, notes, false),
+    ...notes,
+  };
 }

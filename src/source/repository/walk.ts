@@ -182,6 +182,17 @@ function enqueue(object: Delivered, follower: Follower, walk: Walk): void {
   walk.pending.push([object, follower]);
 }
 
+/** Usually a shell variable in a script. The schedule is still forecast. */
+function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[] {
+  return [...substitute(owner.document.text, variables).unset].map((name) => ({
+    id: `${idOf(owner)} \${${name}}`,
+    reason: 'unset-variable',
+    message: `nothing sets \${${name}}, so Flux replaces it with nothing or rejects the build; write $\${${name}} to keep it`,
+    content: name,
+    owner,
+  }));
+}
+
 function classify(document: Document, source: Source, walk: Walk): void {
   const owner = deliver(document, source, walk);
   const { group, kind } = owner.key;
@@ -193,6 +204,8 @@ function classify(document: Document, source: Source, walk: Walk): void {
     follower !== undefined || walk.workspace.types.some((type) => type.group === group && type.kind === kind);
   const unsupported = isKnown ? undefined : unsupportedSchedule(group, likely.value['spec']);
   const message = isKnown ? unknownField(owner, follower !== undefined, walk) : undefined;
+  if (isKnown && follower === undefined && message === undefined)
+    walk.holes.push(...unsetVariables(owner, source.output));
   if (message !== undefined) walk.holes.push({ ...hole, reason: 'unknown-variable', message });
   else if (follower !== undefined) enqueue(owner, follower, walk);
   else if (group === 'helm.cattle.io')

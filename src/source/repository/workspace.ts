@@ -18,6 +18,9 @@ export interface WorkspaceOptions {
   /** The types of schedules, their runs and their referents. Most other objects are never parsed. */
   readonly types: readonly ResourceType[];
   readonly scheduleTypes: readonly ResourceType[];
+  /** What charts see of the cluster, in addition to the API versions in the repository. */
+  readonly apiVersions?: readonly string[] | undefined;
+  readonly kubeVersion?: string | undefined;
   readonly cacheDir: string;
   /** Download remote charts and bases into the cache. */
   readonly fetch?: boolean | undefined;

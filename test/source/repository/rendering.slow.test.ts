@@ -547,6 +547,40 @@ it('takes entry points from the flag or the configuration', async () => {
   expect((await next(files, '--entry', 'ap')).code).toBe(1);
 });
 
+const MONITOR = manifest('monitoring.coreos.com/v1', 'ServiceMonitor', 'm', {});
+const MONITOR_CRD = manifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'm', {
+  spec: { group: 'monitoring.coreos.com', names: { kind: 'ServiceMonitor' }, versions: [{ name: 'v1' }] },
+});
+
+it.each([
+  ['a CRD', { 'app/m.yaml': MONITOR_CRD }, '{}', '01:00'],
+  ['a manifest', { 'app/m.yaml': MONITOR }, '{}', '01:00'],
+  ['the configuration', {}, '{apiVersions: [monitoring.coreos.com/v1/ServiceMonitor]}', '01:00'],
+  ['its own template only', { 'chart/templates/m.yaml': MONITOR }, '{}', '02:00'],
+])('a chart that asks for an API version which is in %s', async (_name, files, repository, time) => {
+  const hour = '{{ .Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor" | ternary 1 2 }}';
+  const all = {
+    ...CHART,
+    ...cluster(flux('app')),
+    ...files,
+    'chart/templates/job.yaml': cronJob('job', `0 ${hour} * * *`),
+    'app/r.yaml': release('r', LOCAL_CHART),
+    'config.yaml': `repository: ${repository}`,
+  };
+  expect((await next(all, '--config', 'config.yaml')).found).toEqual([`flux-system/job ${time}`]);
+});
+
+it.each([
+  ['${day}', { postBuild: { substitute: { A: 'b' } } }, ['unset-variable']],
+  ['$${day} ${A} ${B:=c}', { postBuild: { substitute: { A: 'b' } } }, []],
+  ['${day}', from('Secret'), []],
+  ['${day}', {}, []],
+])('a script with %s under %j is reported as %j', async (script, spec, reasons) => {
+  const job = JOB.replace('task:1"', () => `task:1", command: [sh, -c, "echo ${script}"]`);
+  const { found } = await next({ 'app/job.yaml': job, ...cluster(flux('app', spec)) });
+  expect(found).toEqual(['default/job 01:00', ...reasons]);
+});
+
 it('explains a repeated warning once', async () => {
   const manual = (name: string): string => `${cronJob(name, '0 0 31 2 *')}  suspend: true\n`;
   const cwd = await temporaryFolder({

@@ -1,0 +1,32 @@
+import type { Checkout } from './checkout.ts';
+
+const found = new WeakMap<Checkout, readonly string[]>();
+
+/** Reads the text, because a repository's CRDs are often its largest files. */
+function versionsIn(document: string): readonly string[] {
+  const field = (pattern: RegExp): string | undefined => pattern.exec(document)?.[1];
+  const [apiVersion, kind] = [field(/^apiVersion: *["']?([\w.-]+\.\w+\/\w+)/m), field(/^kind: *["']?(\w+)/m)];
+  if (apiVersion === undefined || kind === undefined) return [];
+  if (kind !== 'CustomResourceDefinition') return [apiVersion, `${apiVersion}/${kind}`];
+  const [group, defined] = [
+    field(/^ {2}group: *["']?([\w.-]+)/m),
+    field(/^ {2}names:.*?\bkind: *["']?(\w+)/ms),
+  ];
+  const versions = [...document.matchAll(/\bname: *["']?(v\d+(?:(?:alpha|beta)\d+)?)\b/g)];
+  return versions.flatMap(([, version]) =>
+    group ? [`${group}/${version}`, `${group}/${version}/${defined}`] : [],
+  );
+}
+
+/** The API versions that the repository's CRDs define or its manifests use. Its cluster must serve them. */
+export function apiVersionsOf(checkout: Checkout): readonly string[] {
+  if (!found.has(checkout)) {
+    // A chart's template may be switched off for the very reason that its API is missing.
+    const manifests = checkout.files.filter(
+      (file) => /\.ya?ml$/.test(file) && !/(?:^|\/)templates\//.test(file),
+    );
+    const all = manifests.flatMap((file) => checkout.text(file).split(/^---/m).flatMap(versionsIn));
+    found.set(checkout, [...new Set(all)].sort());
+  }
+  return found.get(checkout) ?? [];
+}
