@@ -107,6 +107,10 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
     object,
     triggers,
     suspended: anyHolds(object, record.suspend),
+    stopped: !anyHolds(
+      object,
+      record.suspend?.filter(({ path }) => !path.startsWith('status.')),
+    ),
     findings: record.required && triggers.length === 0 ? [missingExpression(record)] : [],
     runsOnCreate: allowance(object, record.onCreate) > 0,
     catchUp: { edit: allowance(object, record.onEdit), resume: allowance(object, record.onResume) },

@@ -6,9 +6,14 @@ import type { PodSelector, Run } from '#core/run/phase.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
 import { anyHolds, fieldsAt, matchMessage, readPath, textAt, timeAt } from './paths.ts';
-import type { ForecastRecord, PodSettings, RunSettings } from './record.ts';
+import type { FieldTest, ForecastRecord, PodSettings, RunSettings } from './record.ts';
 
 const MAX_LABEL_VALUE = 63;
+
+/** Velero ends a name that is too long for a label with a hash of six characters. */
+function shortened(name: string): string {
+  return name.length < MAX_LABEL_VALUE ? name : name.slice(0, MAX_LABEL_VALUE - 6);
+}
 
 export function podSelector(
   pods: PodSettings | undefined,
@@ -20,6 +25,10 @@ export function podSelector(
       values: pods.values.map((one) => one.replaceAll('{name}', metadata.name).slice(0, MAX_LABEL_VALUE)),
     }
   );
+}
+
+function testText({ path, lacks, is, contains }: FieldTest): string {
+  return lacks === undefined ? `${path} is ${is ?? contains ?? 'set'}` : `${path} has no ${lacks}`;
 }
 
 function readRun(object: KubeObject, settings: RunSettings): Run {
@@ -42,6 +51,7 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
     manual: false,
     startedAt,
     message: text && [readPath(object, settings.target), text].filter(Boolean).join(': '),
+    warning: settings.warnings?.filter((test) => anyHolds(object, [test])).map(testText)[0],
     ...(startedAt && { slot: startedAt }),
     ...(finishedAt && { finishedAt }),
   };
@@ -60,7 +70,7 @@ function compactor(settings: RunSettings): RunSource['compact'] {
   } = settings;
   const always = [
     schedule,
-    [...succeeded, ...failed, ...ignored].map(({ path }) => path),
+    [...succeeded, ...failed, ...ignored, ...(settings.warnings ?? [])].map(({ path }) => path),
     started,
     finished,
     settings.target ?? [],
@@ -107,9 +117,9 @@ export function openRunSource(record: ForecastRecord, settings: RunSettings): Ru
       if (!indexes.has(listed.objects))
         indexes.set(
           listed.objects,
-          Map.groupBy(listed.objects, (run) => namesOf(run)[0]),
+          Map.groupBy(listed.objects, (run) => shortened(String(namesOf(run)[0]))),
         );
-      const own = indexes.get(listed.objects)?.get(name) ?? [];
+      const own = indexes.get(listed.objects)?.get(shortened(name)) ?? [];
       return {
         state: 'read',
         runs: own.map((run) => readRun(run, settings)).filter(({ phase }) => phase !== 'inert'),

@@ -41,11 +41,12 @@ export function timeAt(object: KubeObject, dotted: string | undefined): Instant 
 function firstMatch(object: KubeObject, tests: readonly FieldTest[] = []): Json | undefined {
   const isAmong = (value: Json | undefined, wanted: unknown): boolean => [wanted].flat().includes(value);
   return tests
-    .flatMap(({ path, is, contains = '', has = {}, not = {} }) =>
+    .flatMap(({ path, is, contains = '', lacks, has = {}, not = {} }) =>
       fieldsAt(object, path).filter(
         ({ value }) =>
           (is === undefined ? value !== false : isAmong(value, is)) &&
           (contains === '' || (typeof value === 'string' && value.includes(contains))) &&
+          (lacks === undefined || memberAt(value, lacks) === undefined) &&
           Object.entries(has).every(([field, wanted]) => isAmong(memberAt(value, field), wanted)) &&
           !Object.entries(not).some(([field, unwanted]) => isAmong(memberAt(value, field), unwanted)),
       ),
@@ -57,9 +58,9 @@ export function anyHolds(object: KubeObject, tests: readonly FieldTest[] | undef
   return firstMatch(object, tests) !== undefined;
 }
 
-/** Joins the texts at the first path that has any. A count is named by its field. */
+/** Joins the texts at the paths. A count is named by its field. */
 export function textAt(object: KubeObject, paths: readonly string[] = []): string {
-  const fields = paths.map((path) => fieldsAt(object, path)).find((found) => found.length > 0) ?? [];
+  const fields = paths.flatMap((path) => fieldsAt(object, path)).filter(({ value }) => value !== 0);
   const texts = fields.map(({ path, value }) =>
     typeof value === 'string' ? value : `${path.at(-1)}: ${JSON.stringify(value)}`,
   );

@@ -28,6 +28,7 @@ function fieldSchemas() {
       path,
       is: z.exactOptional(value),
       contains: z.exactOptional(z.string()),
+      lacks: z.exactOptional(z.string()),
       has: members,
       not: members,
     }),
@@ -44,7 +45,10 @@ function fieldSchemas() {
     values: z.array(z.string()).check(z.describe("Its values, in which {name} is the object's name")),
   });
   const runs = z.strictObject({
-    group: described(group, "API group of the runs (default: the schedule's)"),
+    group: described(
+      matching(/^[a-z0-9][a-z0-9.-]*$/, 'batch'),
+      "API group of the runs (default: the schedule's)",
+    ),
     version: described(version, "API version of the runs (default: the schedule's)"),
     kind,
     plural,
@@ -53,10 +57,11 @@ function fieldSchemas() {
     schedule: described(z.array(path), "Paths of the schedule's name in a run (default: its owner)"),
     succeeded: tests.check(z.describe('The run succeeded if any test holds, unless it failed')),
     failed: tests.check(z.describe('The run failed if any test holds')),
+    warnings: described(tests, 'A success is doubtful if any test holds'),
     ignored: described(tests, 'The run does not count if any test holds'),
     started: described(path, 'Path of the start time'),
     finished: described(z.array(path), 'Paths of the end time; the first that is set applies'),
-    message: described(z.array(path), 'Paths of the error; the first that is set applies'),
+    message: described(z.array(path), 'Paths of the error'),
     pods: described(pods, 'The pods of a run'),
     target: described(path, 'Path of the target, if a slot has one run for each of several'),
     expires: described(z.boolean(), 'Whether even the newest successful run may be deleted (default: false)'),
@@ -106,10 +111,7 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
     failed: described(tests, 'The last run failed if any test holds'),
     warnings: described(tests, 'A success is doubtful if any test holds'),
     errors: described(tests, 'The operator cannot run the schedule if any test holds'),
-    message: described(
-      z.array(path),
-      'Paths of the text for failed, errors and warnings; the first that is set applies',
-    ),
+    message: described(z.array(path), 'Paths of the text for failed, errors and warnings'),
     runs: described(
       z.array(runs),
       'The objects that the operator creates for its runs; the first match applies',

@@ -34,7 +34,7 @@ import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic
 import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { apiVersionOf, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
+import { apiVersionOf, EVENT } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { fieldOf } from '#core/text/field-of.ts';
@@ -45,7 +45,7 @@ import { preferContextNamespace } from './context-namespace.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
-import { readHealth } from './read-health.ts';
+import { listWarnings, readHealth } from './read-health.ts';
 
 const MAX_ORDERS = 5;
 
@@ -146,10 +146,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   let explanation = explain(entry, verdict, now, tick.settings.graceSeconds);
   explanation = withRetention(explanation, entry, { ...tick, changes: changeSet.retention });
   explanation = withManualRuns(explanation, entry, tick.observed);
-  const warnings = await evaluation.store.list(WARNING_EVENT, {
-    namespaces: [key.namespace],
-    optional: true,
-  });
+  const warnings = await listWarnings(evaluation.store, key.namespace);
   explanation = withEvents(explanation, entry.schedule.object, [listingOf(tick.observed, EVENT), warnings]);
   const orders = ordersOf(entry, tick.reconciliation.works);
   const document = (): ExplainDocument => ({

@@ -10,10 +10,10 @@ import type { Listing, Observed } from '#core/model/observed.ts';
 import { gapIn, typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { WARNING_EVENT } from '#core/object/resource.ts';
+import { CORE_WARNING_EVENT, WARNING_EVENT } from '#core/object/resource.ts';
+import type { PodSelector } from '#core/run/phase.ts';
 import { inLanes } from '#store/in-lanes.ts';
-import type { ListNarrowing, Store } from '#store/port.ts';
+import type { Store } from '#store/port.ts';
 
 const LISTS_AT_ONCE = 8;
 /** Keeps the address of a request short. */
@@ -72,6 +72,23 @@ function withoutSpec({ apiVersion, kind, metadata, status = null }: KubeObject):
   return { apiVersion, kind, metadata: kept, status };
 }
 
+function inNamespace(namespace: string) {
+  return { namespaces: [namespace], optional: true, records: 'none' } as const;
+}
+
+/** Lists a namespace's Warning events from whichever of the two API groups can be read. */
+export async function listWarnings(store: Store, namespace: string): Promise<Listing> {
+  const listing = await store.list(WARNING_EVENT, inNamespace(namespace));
+  if (listing.state !== 'unreadable') return listing;
+  const core = await store.list(CORE_WARNING_EVENT, inNamespace(namespace));
+  if (core.state !== 'read') return listing;
+  const objects = core.objects.map(({ object }) => {
+    const { involvedObject: regarding, message: note, lastTimestamp: deprecatedLastTimestamp } = object;
+    return { object: { ...object, regarding, note, deprecatedLastTimestamp } };
+  });
+  return { ...core, objects };
+}
+
 /** Notes what a first assessment asks for, and reads it with a few lists per namespace. */
 function evidenceReader(store: Store, onUnread: (what: string, listing: Listing) => void) {
   const wantedPods = new Map<string, { namespace: string; label: string; values: Set<string> }>();
@@ -91,15 +108,15 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
       return [];
     },
   };
-  const list = async (type: ResourceType, namespace: string, narrowing: ListNarrowing) => {
-    const listing = await store.list(type, {
-      ...narrowing,
-      namespaces: [namespace],
-      optional: true,
-      records: 'none',
-    });
-    onUnread(type.plural, listing);
+  const listPods = async (namespace: string, anyOf: PodSelector) => {
+    const listing = await store.list(POD, { ...inNamespace(namespace), anyOf, compact: withoutSpec });
+    onUnread(POD.plural, listing);
     return objectsIn(listing, namespace);
+  };
+  const listEvents = async (namespace: string) => {
+    const listing = await listWarnings(store, namespace);
+    onUnread(WARNING_EVENT.plural, listing);
+    return [namespace, objectsIn(listing, namespace)] as const;
   };
   async function read(): Promise<Evidence> {
     const pods = new Map(
@@ -107,20 +124,14 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
         const byName = new Map<string, KubeObject>();
         for (const rest = [...values]; rest.length > 0; ) {
           const anyOf = { label, values: rest.splice(0, VALUES_PER_LIST) };
-          const found = await list(POD, namespace, { anyOf, compact: withoutSpec });
+          const found = await listPods(namespace, anyOf);
           if (found === undefined) return [id, undefined] as const;
           for (const pod of found) byName.set(pod.metadata.name, pod);
         }
         return [id, Map.groupBy(byName.values(), ({ metadata }) => metadata.labels?.[label])] as const;
       }),
     );
-    const events = new Map(
-      await inLanes(
-        [...wantedEvents],
-        LISTS_AT_ONCE,
-        async (namespace) => [namespace, await list(WARNING_EVENT, namespace, {})] as const,
-      ),
-    );
+    const events = new Map(await inLanes([...wantedEvents], LISTS_AT_ONCE, listEvents));
     return {
       pods: (namespace, { label, values }) => {
         const byValue = pods.get(`${namespace} ${label}`);

@@ -1,4 +1,5 @@
 import { findStuckRun, longestSuccess, startOfRun } from '#core/decide/stuck-run.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -15,7 +16,7 @@ const HOUR = 3600;
 /** A younger run is not inspected, because most pods start within this time. */
 const START_SECONDS = 60;
 /** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
-const PATIENCE = { blocked: 300, waiting: 540, failed: Infinity, lingering: Infinity };
+const PATIENCE = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
 /** How long a run may be pending while its status names an obstacle. */
 const COMPLAINT_SECONDS = 900;
 /** How long a working run may take if there is none to compare it with. */
@@ -98,10 +99,25 @@ function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext
 
 function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {
   const { state, since = started, text, logs } = cause;
-  if (now - since >= PATIENCE[state])
+  const isStuck = now - since >= PATIENCE[state];
+  if (state === 'hung')
+    return {
+      reason: isStuck ? 'RunTooLong' : 'RunNotReady',
+      message: `${name} has failed, but its pod does not end`,
+      since,
+      cause: text,
+      logs,
+    };
+  if (isStuck)
     return { ...cannotStart(`${name} has been unable to start a pod`, since, now), cause: text, logs };
   const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
   return { reason: 'RunNotReady', message, cause: text, logs };
+}
+
+function judgeRuns(track: Track, outcomes: Outcomes, context: HealthContext): Diagnosis | undefined {
+  if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
+  const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
+  return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
 }
 
 /** Returns why the active runs are stuck, or else a doubt that they are progressing. */
@@ -110,6 +126,20 @@ export function judgeActiveRuns(
   outcomes: Outcomes,
   context: HealthContext,
 ): Diagnosis | undefined {
-  const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
-  return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
+  const current = judgeRuns(track, outcomes, context);
+  if (
+    current?.reason === 'PodCannotStart' &&
+    (outcomes.activeRun?.since ?? Infinity) < (editedAt(track.object, context.now) ?? 0)
+  )
+    return {
+      ...current,
+      message: `${current.message}; it predates the last edit, so delete it if that was the fix`,
+    };
+  const left = current ? undefined : judgeRuns(track, { ...outcomes, active: outcomes.leftovers }, context);
+  if (left === undefined || !isUnhealthyReason(left)) return current;
+  return {
+    ...left,
+    reason: 'RunNotReady',
+    message: `${left.message}; a later run has succeeded, so delete this one`,
+  };
 }

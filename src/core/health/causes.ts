@@ -54,7 +54,7 @@ export function inspectRun(
 /** Joins the run's own message with what its pods say, or else with its latest warning. */
 export function explainRun(track: Track, run: Run, evidence: Evidence): Explained {
   const { cause } = inspectRun(track, run, evidence);
-  const own = track.messageOf(run);
+  const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
   const text = own || cause ? (cause?.text ?? '') : (latestWarning(run.object, evidence) ?? '');
   const parts = own.includes(text) ? [own] : [own, text];
   return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs };

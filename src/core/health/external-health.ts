@@ -1,8 +1,9 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { mergedSlots } from '#core/forecast/triggers.ts';
+import { mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
+import type { Run } from '#core/run/phase.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { entryHealth } from './entry-health.ts';
 import { type Triggers, trackOf } from './external-track.ts';
@@ -37,18 +38,27 @@ function explainNoOutcome(
 }
 
 function notRecorded({ operator }: ForecastKind): Diagnosis {
-  return { reason: 'NotRecorded', message: `${operator} records no outcome for this schedule` };
+  return { reason: 'NotRecorded', message: `no field is known in which ${operator} records the outcome` };
+}
+
+/** If separate expressions share a kind of run, a run belongs to the one whose slot came last before it. */
+function isStartedBy({ slot }: Run, [own]: Triggers, { triggers }: ForecastEntry): boolean {
+  const rivals = own.progress ? [] : triggers.filter((other) => other !== own && other.runs === own.runs);
+  return !slot || rivals.every((other) => (previousSlot(other, slot) ?? 0) <= (previousSlot(own, slot) ?? 0));
 }
 
 function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: HealthContext): Health {
   const [{ progress, runs: source, range }] = triggers;
   const listed = source?.read(entry.schedule.object, context.referents);
-  const read = listed?.state === 'read' ? listed.runs : undefined;
+  const read =
+    listed?.state === 'read' ? listed.runs.filter((run) => isStartedBy(run, triggers, entry)) : undefined;
   const track = trackOf(entry, triggers, read, context);
   const counted = factsOf(track, context);
   const facts =
     read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
-  if (entry.schedule.suspended) return { ...facts, ...SUSPENDED };
+  // An operator that stops a schedule after a failure has not made it any better.
+  if (entry.schedule.suspended && !(entry.schedule.stopped && facts.consecutiveFailures))
+    return { ...facts, ...SUSPENDED };
   if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
   const anchor = progress?.anchor ?? context.now;
   if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };

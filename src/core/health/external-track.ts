@@ -9,7 +9,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { instant, latestOf } from '#core/time/instant.ts';
 import type { HealthContext } from './health.ts';
 import { excerpt } from './pod-cause.ts';
-import type { Track } from './track.ts';
+import { isOvertaken, type Track } from './track.ts';
 
 /** The time between an operator's record of a start and the creation of the run. */
 const CREATION_SECONDS = 300;
@@ -41,7 +41,13 @@ function missedSlot(
   { runs, next }: Pick<Track, 'runs' | 'next'>,
   now: Instant,
 ): Instant | undefined {
-  if (delegate || schedule.conditional || !runs.every(isFinished)) return undefined;
+  if (
+    delegate ||
+    schedule.conditional ||
+    schedule.suspended ||
+    !runs.every((run) => isFinished(run) || isOvertaken(run, runs))
+  )
+    return undefined;
   // Runs that the operator did not start, such as imported ones, do not show that it works.
   const own = runs.filter(({ slot = 0 }) => slot <= (progress?.anchor ?? Infinity) + CREATION_SECONDS);
   const covered = latestOf([progress?.anchor, ...own.flatMap(({ slot, finishedAt }) => [slot, finishedAt])]);
@@ -72,8 +78,12 @@ export function trackOf(
       ...(hasHistory && run.phase === 'pending' && { phase: 'running' }),
     }),
   );
+  // Runs expire in order, so an older success shows that no newer one has.
   const isTraceless =
-    read === undefined || source?.expires || schedule.conditional || (context.isExcerpt && read.length === 0);
+    read === undefined ||
+    (source?.expires && !hasHistory) ||
+    schedule.conditional ||
+    (context.isExcerpt && read.length === 0);
   // A full maintenance, for example, also handles the slot of a quick one.
   const endsInSuccess = entry.triggers.some((one) => one.progress?.lastSuccess === progress?.anchor);
   const recorded = progress?.recordsSuccess ? progress.anchor : progress?.started;
@@ -90,7 +100,8 @@ export function trackOf(
     absence: isTraceless ? 'nothing' : 'streak',
     missed: missedSlot(entry, triggers[0], { runs, next }, context.now),
     podsOf: ({ object }) => (object === schedule.object ? progress?.pods : source?.podsOf(object)),
-    messageOf: ({ message = '' }) => excerpt(message),
+    messageOf: ({ object: { kind, metadata }, message }) =>
+      message ? `${kind} ${metadata.name}: ${excerpt(message)}` : '',
   };
 }
 

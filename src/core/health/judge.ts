@@ -8,6 +8,7 @@ import type { Explained } from './causes.ts';
 import { deletedJobWarning, explainRun, latestWarning } from './causes.ts';
 import type { Diagnosis, HealthContext, RecentRun, RunFacts } from './health.ts';
 import { isUnhealthyReason, NO_OUTCOME, SUCCEEDED, withProblem } from './health.ts';
+import { excerpt } from './pod-cause.ts';
 import type { Outcomes, SlotSearch, Track } from './track.ts';
 import { byStart, outcomesOf } from './track.ts';
 
@@ -42,7 +43,7 @@ interface Judged extends Outcomes {
   readonly context: HealthContext;
 }
 
-function findOverdue({ track, next, edited, failures, context }: Judged): Diagnosis | undefined {
+function findOverdue({ track, next, edited, context }: Judged): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
   const { missed, handled, object } = track;
   const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
@@ -53,15 +54,7 @@ function findOverdue({ track, next, edited, failures, context }: Judged): Diagno
   // A controller need not catch up on a slot from before an edit or a resume.
   if (isForgiven && cause === undefined) return undefined;
   const message = `the slot was due ${spanText(now - due)} ago and has no run`;
-  // Some operators hold slots behind a failed run.
-  const failed = cause === undefined ? failures.at(-1)?.failed : undefined;
-  const last = failed && explainRun(track, failed, evidence).cause;
-  return {
-    reason: 'SlotNotStarted',
-    message,
-    since: due,
-    cause: cause ?? (last && `the last run failed: ${last}`),
-  };
+  return { reason: 'SlotNotStarted', message, since: due, cause };
 }
 
 /** Explains a failure whose run no longer exists. */
@@ -133,6 +126,17 @@ function judgeCoverage(judged: Judged): Diagnosis {
     const slot = formatInstant(track.previous(upTo) ?? upTo);
     return { reason: 'NoOutcome', message: `the slot ${slot} was skipped, or its run was deleted` };
   }
+  const { warning } =
+    track.runs
+      .filter(({ phase }) => phase === 'succeeded')
+      .sort(byStart)
+      .at(-1) ?? {};
+  if (warning !== undefined)
+    return {
+      reason: 'BackupWarning',
+      message: 'the last run succeeded with a warning',
+      cause: excerpt(warning),
+    };
   return ((track.missed && next(track.missed)) ?? Infinity) <= edited
     ? { reason: 'NoOutcome', message: 'no run has started since the schedule was edited or resumed' }
     : SUCCEEDED;
@@ -164,8 +168,7 @@ export function judge(track: Track, context: HealthContext): Diagnosis & RunFact
   const outcomes = outcomesOf(track);
   const edited = editedAt(track.object, context.now);
   const judged = { ...outcomes, track, next: expectedSlots(track), edited, context };
-  const running =
-    outcomes.active.length > 0 || track.holders ? judgeActiveRuns(track, outcomes, context) : undefined;
+  const running = judgeActiveRuns(track, outcomes, context);
   const diagnosis =
     running && isUnhealthyReason(running)
       ? running
@@ -173,5 +176,15 @@ export function judge(track: Track, context: HealthContext): Diagnosis & RunFact
           findOverdue(judged) ?? findFailure(judged) ?? findSilentFailure(judged) ?? judgeCoverage(judged),
           running,
         );
-  return { ...factsOf(track, context, outcomes), ...diagnosis };
+  // Some operators hold slots and new runs behind a failed run.
+  const failed =
+    diagnosis.cause || diagnosis.reason === 'RunFailed' || !isUnhealthyReason(diagnosis)
+      ? undefined
+      : outcomes.failures.at(-1)?.failed;
+  const last = failed && explainRun(track, failed, context.evidence).cause;
+  return {
+    ...factsOf(track, context, outcomes),
+    ...diagnosis,
+    ...(last && { cause: `an earlier run failed: ${last}` }),
+  };
 }

@@ -13,14 +13,14 @@ import { latestOf } from '#core/time/instant.ts';
 export interface Cause {
   /**
    * `blocked`: the pod cannot be created or started. `waiting`: it lacks a node or a volume, which often passes.
-   * `failed`: a container failed. `lingering`: one container has finished, and another keeps the pod alive.
+   * `failed`: a container failed. `hung`, `lingering`: one container has failed or finished, and another keeps the pod alive.
    */
-  readonly state: 'blocked' | 'waiting' | 'failed' | 'lingering';
+  readonly state: 'blocked' | 'waiting' | 'failed' | 'hung' | 'lingering';
   /** Masked and shortened. */
   readonly text: string;
   /** The command that prints the container's log, if it has run. */
   readonly logs?: string;
-  /** When the pod was created. */
+  /** When the container of a hung pod failed, or else when the pod was created. */
   readonly since?: Instant | undefined;
 }
 
@@ -111,6 +111,16 @@ function containerCause(pod: KubeObject): Cause | undefined {
   const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
   const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
   const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(message)}`}`;
+  const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
+  if (ended && other && restarts === 0) {
+    const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);
+    return {
+      state: 'hung',
+      text: `container ${other.name} is still running, but ${text}`,
+      since,
+      ...logsCommand(pod, name),
+    };
+  }
   const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
   return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
@@ -165,7 +175,7 @@ export function jobCause(
     .toSorted((a, b) => compareText(age(b), age(a)))
     .flatMap((pod) => {
       const found = podCause(pod, events);
-      return found ? { ...found, since: createdAt(pod) } : [];
+      return found ? { since: createdAt(pod), ...found } : [];
     });
   if (cause !== undefined || live.length > 0) return cause;
   const warnings = warningsAbout(events, (name, kind) =>

@@ -55,6 +55,8 @@ export interface Outcomes extends RunFacts {
   readonly failures: readonly Attempt[];
   /** Oldest first. */
   readonly active: readonly Run[];
+  /** The unfinished runs that a later slot has overtaken with a success. */
+  readonly leftovers: readonly Run[];
 }
 
 function finishedAttempts(runs: readonly Run[]): readonly Attempt[] {
@@ -72,6 +74,10 @@ export function byStart(a: Run, b: Run): number {
   return (startOfRun(a) ?? 0) - (startOfRun(b) ?? 0);
 }
 
+export function isOvertaken({ slot = Infinity as Instant }: Run, runs: readonly Run[]): boolean {
+  return runs.some((other) => other.phase === 'succeeded' && (other.slot ?? 0) > slot);
+}
+
 /** Combines the runs that still exist with the status, which may lag behind them. */
 export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: Track): Outcomes {
   const attempts = finishedAttempts(runs);
@@ -81,13 +87,17 @@ export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: Trac
   const unseenSuccess = (recordedSuccess ?? 0) > (success?.at ?? 0) ? (recordedSuccess ?? 0) : 0;
   const failures = attempts.slice(index + 1).filter(({ at }) => at > unseenSuccess);
   const isStatusStale = success !== undefined && success.slot > (recordedSuccess ?? 0);
-  const active = runs.filter((run) => !isFinished(run)).sort(byStart);
-  const [oldest] = active;
+  const unfinished = runs.filter((run) => !isFinished(run)).sort(byStart);
+  const { active = [], leftovers = [] } = Object.groupBy(unfinished, (run) =>
+    isOvertaken(run, runs) ? 'leftovers' : 'active',
+  );
+  const [oldest] = unfinished;
   return {
     lastSuccess: later(success?.at, recordedSuccess),
     consecutiveFailures: Math.max(failures.length, isStatusStale ? 0 : recordedFailures),
     activeRun: oldest && { name: oldest.object.metadata.name, since: startOfRun(oldest) },
     failures,
     active,
+    leftovers,
   };
 }

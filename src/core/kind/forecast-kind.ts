@@ -83,6 +83,8 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   readonly runsOnCreate?: boolean;
   /** How many seconds late a missed slot may still run after each kind of change. Default: it does not run. */
   readonly catchUp?: { readonly edit: number; readonly resume: number };
+  /** The operator has suspended the schedule, not a user. */
+  readonly stopped?: boolean;
   /** Set if the status says that the last run failed. */
   readonly failure?: StatusMessage | undefined;
   /** Set if the status says that the operator cannot run the schedule. */

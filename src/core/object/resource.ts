@@ -34,6 +34,9 @@ export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { sh
 /** Lists the Warning events of all reporters. `EVENT` lists only Minutehand's own events. */
 export const WARNING_EVENT: ResourceType = { ...EVENT };
 
+/** The same warnings in the core group, which the built-in role `view` may list. */
+export const CORE_WARNING_EVENT = resourceType('', 'v1', 'Event', 'events');
+
 /** `batch/v1`, or `v1` for the core group. */
 export function apiVersionOf(type: Pick<ResourceType, 'group' | 'version'>): string {
   return type.group === '' ? type.version : `${type.group}/${type.version}`;

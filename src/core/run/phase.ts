@@ -29,6 +29,8 @@ export interface Run {
   readonly startedAt?: Instant | undefined;
   /** The operator's error, for a run of a forecast-only kind. */
   readonly message?: string;
+  /** Why its success is doubtful. */
+  readonly warning?: string | undefined;
   readonly slot?: Instant;
   readonly finishedAt?: Instant;
   /** The sort key for pruning. Runs without it count as newest. */

@@ -21,7 +21,14 @@ export const VELERO_BACKUPS: RunSettings = {
   ignored: phase('Deleting'),
   started: 'status.startTimestamp',
   finished: ['status.completionTimestamp'],
-  message: ['status.failureReason', 'status.validationErrors[]', 'status.errors'],
+  message: [
+    'status.failureReason',
+    'status.validationErrors[]',
+    'status.errors',
+    'status.hookStatus.hooksFailed',
+    'status.backupItemOperationsFailed',
+  ],
+  warnings: [{ path: 'status.progress', lacks: 'itemsBackedUp' }],
   expires: true,
 };
 

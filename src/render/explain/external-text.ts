@@ -21,7 +21,7 @@ function triggerLines({ written, timing, compiled, progress, seconds, range }: C
     `  Time zone:      ${escapeText(compiled.zone.name)}`,
     ...(timing.jitterSeconds ? [`  Jitter:         up to ${spanText(timing.jitterSeconds)}`] : []),
     `  Handled until:  ${time(progress?.anchor)}`,
-    `  Last success:   ${time(progress?.lastSuccess)}`,
+    ...(progress?.recordsSuccess ? [`  Last success:   ${time(progress.lastSuccess)}`] : []),
   ];
 }
 

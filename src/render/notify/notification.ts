@@ -5,7 +5,6 @@ import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
-import { cut } from '#render/text/wrap.ts';
 
 export interface Notification extends Message {
   readonly now: Instant;
@@ -22,7 +21,10 @@ export function jsonRequest(url: string, body: unknown): SinkRequest {
 
 /** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
 function inert(escaped: string): string {
-  return cut(escaped, 300).replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
+  // A cause names its container at the start, and a log has its error at the end.
+  const short =
+    escaped.length > 300 ? `${escaped.slice(0, 99)}…${escaped.slice(-200)}`.toWellFormed() : escaped;
+  return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
 }
 
 /** An event with masked, shortened and escaped texts. Every format is built from it. */

@@ -109,7 +109,43 @@ test.each([
     ],
     'Succeeded',
   ],
-  ['Backups that were deleted', [velero(), completed(15)], 'NoOutcome'],
+  ['no Backup after an older success', [velero(), completed(15)], 'NoRecentSuccess'],
+  [
+    'an empty Backup',
+    [velero(), veleroRun(20, { phase: 'Completed', progress: {} })],
+    'BackupWarning',
+    'status.progress has no itemsBackedUp',
+  ],
+  [
+    'an old Backup that never ended',
+    [velero(), veleroRun(12, { phase: 'InProgress' }), completed(20)],
+    'RunNotReady',
+  ],
+  [
+    'a stopped Velero behind such a Backup',
+    [velero({ lastBackup: day(18) }), veleroRun(12, { phase: 'InProgress' }), completed(18)],
+    'SlotNotStarted',
+  ],
+  [
+    'a CronWorkflow that stopped after a failure',
+    [argo({ phase: 'Stopped' }), workflow(20, { phase: 'Error' })],
+    'RunFailed',
+    'Error',
+  ],
+  [
+    'a CronWorkflow that stopped after a success',
+    [argo({ phase: 'Stopped' }), workflow(20, { phase: 'Succeeded' })],
+    'Suspended',
+  ],
+  [
+    'the error of a step',
+    [
+      argo(),
+      workflow(20, { phase: 'Failed', message: 'child failed', nodes: { a: { message: 'OOMKilled' } } }),
+    ],
+    'RunFailed',
+    'Failed: child failed; OOMKilled',
+  ],
   [
     'a Backup that stays in the queue',
     [velero(), completed(19), veleroRun(20, { phase: 'Queued' })],
@@ -177,7 +213,8 @@ test.each([
   ],
 ])('%s', async (_name, objects, reason, cause = undefined) => {
   const { json } = await runOnObjects(['status'], objects, { now });
-  expect(json.schedules.map((row) => [row.reason, row.cause])).toEqual([[reason, cause]]);
+  const withoutRun = (text?: string) => text?.replace(/^(Backup|Workflow) [\w-]+: /, '');
+  expect(json.schedules.map((row) => [row.reason, withoutRun(row.cause)])).toEqual([[reason, cause]]);
 });
 
 test('the configuration declares the runs of another kind', async () => {
@@ -201,7 +238,33 @@ test('the configuration declares the runs of another kind', async () => {
     {
       reason: 'RunFailed',
       lastSuccess: day(19),
-      cause: expect.stringMatching(/^Broken: token=\(masked.*rejected$/),
+      cause: expect.stringMatching(/^Dump run-20: Broken: token=\(masked.*rejected$/),
     },
+  ]);
+});
+
+test('a daily success does not hide the failure of a weekly expression whose runs are also Jobs', async () => {
+  const has = (type: string) => [{ path: 'status.conditions[]', has: { type, status: 'True' } }];
+  const runs = {
+    group: 'batch',
+    kind: 'Job',
+    plural: 'jobs',
+    schedule: ['metadata.labels.plan'],
+    succeeded: has('Complete'),
+    failed: has('Failed'),
+  };
+  const kind = { group: 'example.com', version: 'v1', kind: 'DumpPlan', plural: 'dumpplans' };
+  const config = { forecastKinds: [{ ...kind, expressions: [{ cron: 'spec.when[]' }], runs: [runs] }] };
+  const job = (at: string, type: string) =>
+    object(
+      'batch/v1',
+      'Job',
+      { name: type.toLowerCase(), creationTimestamp: at, labels: { plan: 'nightly' } },
+      { status: { conditions: [{ type, status: 'True' }] } },
+    );
+  const plan = object('example.com/v1', 'DumpPlan', {}, { spec: { when: ['0 3 * * *', '0 1 * * 0'] } });
+  const objects = [plan, job(day(15, '01:00'), 'Failed'), job(day(20), 'Complete')];
+  expect((await runOnObjects(['status'], objects, { now, config })).json.schedules).toMatchObject([
+    { reason: 'RunFailed' },
   ]);
 });

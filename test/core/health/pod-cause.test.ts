@@ -111,6 +111,15 @@ test.each([
     [],
     expect.objectContaining({ text: 'container main exited with 137 (OOMKilled) and was restarted' }),
   ],
+  [
+    'a failed container next to a sidecar',
+    [pod({ phase: 'Running', containerStatuses: [main(KILLED), { name: 'proxy', state: { running: {} } }] })],
+    [],
+    expect.objectContaining({
+      state: 'hung',
+      text: expect.stringMatching(/proxy is still running.*OOMKilled/),
+    }),
+  ],
   ['a quota that has freed up', [RUNNING], [QUOTA], undefined],
   [
     'a retry that is running',

@@ -4,7 +4,7 @@ import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
-import { EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
+import { CORE_WARNING_EVENT, EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
 import type { Attempted, Client } from '#store/cluster/http/client.ts';
 import type { FailureCause } from '#store/cluster/http/http.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
@@ -46,7 +46,7 @@ export interface PagesRequest extends Omit<ListNarrowing, 'without'> {
 function selectorOf({ type, without, name }: PagesRequest): string | undefined {
   if (name !== undefined) return `metadata.name=${name}`;
   if (type === EVENT) return `reportingController=${FIELD_MANAGER}`;
-  if (type === WARNING_EVENT) return 'type=Warning';
+  if (type === WARNING_EVENT || type === CORE_WARNING_EVENT) return 'type=Warning';
   if (without === undefined) return undefined;
   return `${without.path.join('.')}!=${without.value.replace(/[\\,=]/g, '\\$&')}`;
 }
