@@ -131,6 +131,14 @@ describeOnServer(
         expect([health, text]).toEqual(['failing', expect.stringContaining('OOMKilled')]);
       });
 
+      test('gets a cause that is only in an event', async ({ expect }) => {
+        const site = await newSite(true);
+        const quota = SITUATIONS['CronJob']?.find(({ title }) => title === 'the quota of pods is full');
+        await quota?.plant(site);
+        const kubeconfig = await namespaceReader(site, WORKLOADS);
+        expect((await status(expect, site, HOUR, kubeconfig, [])).text).toContain('exceeded quota');
+      });
+
       test("gets the context's namespace from status without -n", async ({ expect }) => {
         const { site, kubeconfig } = await outOfMemory(WORKLOADS);
         expect(await status(expect, site, HOUR, kubeconfig, [])).toMatchObject({ health: 'failing' });

@@ -13,7 +13,8 @@ export async function namespaceReader(site: Site, resources?: readonly string[])
   const { server, namespace } = site;
   const { name } = (await site.create(typeOf('v1', 'ServiceAccount'), {})).metadata;
   if (resources) {
-    const rules = [{ apiGroups: ['', 'batch', 'events.k8s.io'], resources, verbs: ['get', 'list'] }];
+    // Like the built-in role view, it has events only in the core group.
+    const rules = [{ apiGroups: ['', 'batch'], resources, verbs: ['get', 'list'] }];
     await site.create(typeOf(`${RBAC}/v1`, 'Role'), { rules });
   }
   await site.create(typeOf(`${RBAC}/v1`, 'RoleBinding'), {
