@@ -71,7 +71,7 @@ want: |
                 nightly-29684880
       cancels   1 unfinished run: Job nightly-29684340
       released  slot Wed 2026-06-10 12:00 UTC is no longer held
-      fixed     Job nightly-29684340 has been unfinished for 9 h and blocks new runs
+      fixed     Job nightly-29684340 has been unfinished for 8 h 59 min and blocks new runs
       fields    spec.concurrencyPolicy: Forbid → Replace
 
   guard  fires-now: CronJob harbor/nightly

@@ -8,3 +8,6 @@
       - nightly-29684280
     changes: |
       event Normal JobAlreadyActive
+      event Warning RunStuck
+    diagnostics: |
+      warning RunStuck status
