@@ -201,7 +201,7 @@ describeOnServer('examples/ on a real API server', () => {
 });
 
 /** `cluster/` is no input of a tick, and `demo/` makes up its own clock and objects. */
-const NO_INPUT = ['cluster', 'demo', 'monitoring', 'schemas'];
+const NO_INPUT = ['status', 'cluster', 'demo', 'monitoring', 'schemas'];
 
 /** What is expected of it is a comment, which `test/pull-request` holds. */
 const OF_CHANGES = ['pull-request'];

@@ -1,11 +1,12 @@
 import { beforeAll, expect, test } from 'vitest';
+import { BACKUP } from '#api/backups/resources.ts';
 import type { HealthState } from '#core/health/health.ts';
 import { HEALTH_STATES, isUnhealthy } from '#core/health/health.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { EVENT, isOfType } from '#core/object/resource.ts';
-import { instant } from '#core/time/instant.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import {
   cronJob,
@@ -81,6 +82,25 @@ async function finishRuns(namespace: HealthState, slot: number) {
   }
 }
 
+/** A Plan is healthy only if it has a Backup. */
+async function recordBackup(namespace: HealthState) {
+  const server = await sharedServer();
+  const spec = {
+    applicationRef: { kind: 'MariaDB', name: 'ledger' },
+    planRef: { name: 'main' },
+    strategyRef: { apiGroup: 'example.com', kind: 'Dump', name: 'dump' },
+    takenAt: formatInstant(instant(SECOND)),
+  };
+  await create(server, BACKUP, {
+    apiVersion: 'backups.cozystack.io/v1alpha1',
+    kind: 'Backup',
+    metadata: { name: 'main', namespace },
+    spec,
+  });
+  const target = { type: BACKUP, namespace, name: 'main' };
+  await patchStatus(server, target, { phase: 'Ready' });
+}
+
 describeOnServer('status', () => {
   const now = SECOND + 2 * HOUR;
 
@@ -92,6 +112,7 @@ describeOnServer('status', () => {
     for (const state of ['healthy', 'failing', 'overdue'] as const) await finishRuns(state, FIRST);
     for (const state of ['healthy', 'failing', 'stuck']) await tick(SECOND + 10, '-n', state);
     for (const state of ['healthy', 'failing'] as const) await finishRuns(state, SECOND);
+    await recordBackup('healthy');
   }, 120_000);
 
   test.each(HEALTH_STATES)('finds a %s schedule of each kind', async (health) => {
