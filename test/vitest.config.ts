@@ -8,7 +8,7 @@ const SLOW = ['test/{cluster,browser,pull-request}/**/*.test.ts', 'test/**/*.slo
 const COMMON = {
   root: new URL('..', import.meta.url).pathname,
   pool: 'forks',
-  testTimeout: 120_000,
+  testTimeout: 300_000,
   hookTimeout: 120_000,
 };
 

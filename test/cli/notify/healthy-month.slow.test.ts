@@ -31,19 +31,24 @@ async function finishJobs(cwd: string, type: string): Promise<number> {
   return count;
 }
 
-test('a healthy month sends nothing, and the first failure after it is sent', {
-  timeout: 600_000,
-}, async () => {
-  const { tick, cwd, received } = await notifyWorld([SINK, { ...SINK, name: 'am', type: 'alertmanager' }]);
-  const slot = async (hour: number, outcome: string) => {
-    for (const minute of [0, 1]) expect((await tick(START + hour * 60 + minute, SCHEDULES)).code).toBe(0);
-    const count = await finishJobs(cwd, outcome);
-    return { count, ...(await tick(START + hour * 60 + 2, SCHEDULES)) };
-  };
-  let runs = 0;
-  for (let day = 0; day < 31; day += 1)
-    for (const hour of [0, 1, 6, 12, 18]) runs += (await slot(day * 24 + hour, 'Complete')).count;
-  expect(runs).toBeGreaterThan(155);
-  expect(received).toEqual([]);
-  expect((await slot(31 * 24, 'Failed')).events).toEqual(['firing often']);
-});
+test(
+  'a healthy month sends nothing, and the first failure after it is sent',
+  {
+    timeout: 600_000,
+  },
+  async () => {
+    const { tick, cwd, received } = await notifyWorld([SINK, { ...SINK, name: 'am', type: 'alertmanager' }]);
+    const slot = async (hour: number, outcome: string) => {
+      for (const minute of [0, 1]) expect((await tick(START + hour * 60 + minute, SCHEDULES)).code).toBe(0);
+      const count = await finishJobs(cwd, outcome);
+      return { count, ...(await tick(START + hour * 60 + 2, SCHEDULES)) };
+    };
+    let runs = 0;
+    for (let day = 0; day < 31; day += 1)
+      for (const hour of [0, 1, 6, 12, 18]) runs += (await slot(day * 24 + hour, 'Complete')).count;
+    expect(runs).toBeGreaterThan(155);
+    expect(received).toEqual([]);
+    expect((await slot(31 * 24, 'Failed')).events).toEqual(['firing often']);
+  },
+  600_000,
+);

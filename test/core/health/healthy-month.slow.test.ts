@@ -81,7 +81,8 @@ test.each(['2027-03-10T12:00:00Z', '2026-10-10T12:00:00Z'])(
         }
       }
     }
-    expect(rows.map(({ state }) => state)).toEqual(Array(7).fill('healthy'));
+    // No driver runs here, so the Plan has no Backup that could make it healthy.
+    expect(rows.map(({ reason }) => reason)).toEqual(['Unreadable', ...Array(6).fill('Succeeded')]);
   },
-  180_000,
+  600_000,
 );

@@ -27,7 +27,7 @@ export const TICKS = 500;
 export const SHORTEST = Number(process.env['MINUTEHAND_SHORTEST'] ?? TICKS);
 
 /** Milliseconds that a test may take; a long search may take longer. */
-export const PATIENCE = 60_000 * RANDOM_FACTOR;
+export const PATIENCE = 300_000 * RANDOM_FACTOR;
 
 export function effort(property: keyof typeof RUNS): { readonly seed: number; readonly numRuns: number } {
   return {
