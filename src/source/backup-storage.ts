@@ -23,7 +23,7 @@ function isStorageSetting([key]: readonly [string, string]): boolean {
 export async function readStorage(
   path: string,
   secret: Readonly<Record<string, string>>,
-  { cwd, env: own }: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
+  { cwd, env: own }: { readonly cwd: string; readonly env: Readonly<Record<string, string | undefined>> },
 ): Promise<StoredFiles> {
   const env = Object.fromEntries([
     ['PATH', process.env['PATH']],

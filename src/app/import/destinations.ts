@@ -94,7 +94,10 @@ async function readSecret(
 export async function readDestination(
   session: Session,
   { directory, namespace, secrets }: Destination,
-  { source, env }: { readonly source?: string | undefined; readonly env: NodeJS.ProcessEnv },
+  {
+    source,
+    env,
+  }: { readonly source?: string | undefined; readonly env: Readonly<Record<string, string | undefined>> },
 ): Promise<StoredFiles> {
   const { readStorage } = await import('#source/backup-storage.ts');
   const host = { cwd: session.ports.cwd, env };

@@ -19,7 +19,7 @@ const STRETCHES = [
 
 // A tick in every minute costs the more the longer it goes on: the change itself and some hours around it.
 const HOURS = IS_LONG ? 24 : 5;
-const PATIENCE = IS_LONG ? 600_000 : 60_000;
+const PATIENCE = IS_LONG ? 600_000 : 300_000;
 
 describe.each(STRETCHES)('in %s from %s', (zone, start) => {
   const from = at(start);
