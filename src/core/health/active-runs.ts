@@ -16,9 +16,9 @@ const HOUR = 3600;
 /** A younger run is not inspected, because most pods start within this time. */
 const START_SECONDS = 60;
 /** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
-const PATIENCE = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
-/** How long a run may be pending while its status names an obstacle. */
-const COMPLAINT_SECONDS = 900;
+const TIMEOUT_SECONDS = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
+/** How long a run may be pending while its status reports an error. */
+const PENDING_ERROR_SECONDS = 900;
 /** How long a working run may take if there is none to compare it with. */
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
@@ -66,7 +66,7 @@ function cannotStart(what: string, since: Instant, now: Instant): Diagnosis {
 }
 
 function withoutPods({ object }: Run, name: string, started: Instant, now: Instant): Diagnosis | undefined {
-  if (now - started < PATIENCE.blocked) return undefined;
+  if (now - started < TIMEOUT_SECONDS.blocked) return undefined;
   // The Job controller sets the start time before it creates a pod.
   const hasNone = ['active', 'failed', 'succeeded'].every((field) => countOf(object, field) === 0);
   return hasNone && memberAt(object.status, 'startTime')
@@ -79,10 +79,15 @@ function byOwnStatus(name: string, track: Track, run: Run, now: Instant): Diagno
   if (!cause) return undefined;
   const since = startOfRun(run) ?? now;
   const message = `${name} has been waiting for ${spanText(now - since)}`;
-  return { reason: now - since >= COMPLAINT_SECONDS ? 'RunPending' : 'RunNotReady', message, since, cause };
+  return {
+    reason: now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady',
+    message,
+    since,
+    cause,
+  };
 }
 
-/** Looks at the pods of a run that does not show that it is working. */
+/** Inspects the pods of an active run, unless its Job reports them as ready. */
 function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
   const { object } = run;
   const started = startOfRun(run) ?? now;
@@ -99,7 +104,7 @@ function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext
 
 function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {
   const { state, since = started, text, logs } = cause;
-  const isStuck = now - since >= PATIENCE[state];
+  const isStuck = now - since >= TIMEOUT_SECONDS[state];
   if (state === 'hung')
     return {
       reason: isStuck ? 'RunTooLong' : 'RunNotReady',
@@ -120,7 +125,7 @@ function judgeRuns(track: Track, outcomes: Outcomes, context: HealthContext): Di
   return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
 }
 
-/** Returns why the active runs are stuck, or else a doubt that they are progressing. */
+/** Returns a stuck diagnosis, or an unknown one if an active run may not be progressing. */
 export function judgeActiveRuns(
   track: Track,
   outcomes: Outcomes,

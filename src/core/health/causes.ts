@@ -11,8 +11,13 @@ import type { Track } from './track.ts';
 
 export type Explained = Pick<Diagnosis, 'cause' | 'logs'>;
 
-/** These warnings also accompany schedules that work, or repeat what health reports anyway. */
-const NOISE: readonly unknown[] = ['UnexpectedJob', 'TooManyMissedTimes', 'UnsupportedSchedule', 'RunStuck'];
+/** Event reasons that are never a cause. Healthy CronJobs can have the first three, and Minutehand emits RunStuck. */
+const IGNORED_REASONS: readonly unknown[] = [
+  'UnexpectedJob',
+  'TooManyMissedTimes',
+  'UnsupportedSchedule',
+  'RunStuck',
+];
 
 /** Reads the error from the status of a Job, BackupJob, RestoreJob, Snapshot or EtcdDefrag. */
 export function statusMessage({ status }: KubeObject): string {
@@ -39,7 +44,8 @@ export function inspectRun(
   const selector = track.podsOf(run);
   if (selector === undefined) return {};
   const namespace = namespaceOf(run.object);
-  const { uid, kind } = { ...run.object, ...run.object.metadata };
+  const { kind } = run.object;
+  const { uid } = run.object.metadata;
   const pods = evidence
     .pods(namespace, selector)
     ?.filter(({ metadata }) => kind !== 'Job' || (metadata.ownerReferences?.[0]?.uid ?? uid) === uid);
@@ -51,7 +57,7 @@ export function inspectRun(
   return { pods, cause: causes.find(({ state }) => state !== 'lingering') ?? causes[0] };
 }
 
-/** Joins the run's own message with what its pods say, or else with its latest warning. */
+/** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(track: Track, run: Run, evidence: Evidence): Explained {
   const { cause } = inspectRun(track, run, evidence);
   const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
@@ -64,7 +70,7 @@ export function latestWarning(object: KubeObject, evidence: Evidence, after = 0)
   const event = warningsAbout(
     evidence.warnings(namespaceOf(object)),
     (name, kind) => name === object.metadata.name && kind === object.kind,
-  ).find((one) => !NOISE.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
+  ).find((one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
   return event && eventText(event);
 }
 

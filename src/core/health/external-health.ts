@@ -56,7 +56,7 @@ function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: Health
   const counted = factsOf(track, context);
   const facts =
     read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
-  // An operator that stops a schedule after a failure has not made it any better.
+  // A schedule that its operator stopped after a failure is failing, not suspended.
   if (entry.schedule.suspended && !(entry.schedule.stopped && facts.consecutiveFailures))
     return { ...facts, ...SUSPENDED };
   if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };

@@ -125,7 +125,7 @@ function containerCause(pod: KubeObject): Cause | undefined {
   return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
 
-/** Undefined if the pod has succeeded, is working, or is starting without a complaint. */
+/** Undefined if the pod has succeeded, is working, or is starting without an error. */
 export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): Cause | undefined {
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
   if (phase === 'Succeeded') return undefined;
@@ -161,7 +161,7 @@ export function isLivePod({ status, metadata }: KubeObject): boolean {
 }
 
 /**
- * The cause of a Job's trouble: that of its pods, live ones and newer ones first. Without a live pod, Warning
+ * Finds a Job's cause in its pods, live and newer ones first. Without a live pod, Warning
  * events count too, because they outlast deleted pods.
  */
 export function jobCause(

@@ -38,7 +38,7 @@ export interface Track {
   /** Why the scheduler starts no run, if that is known. */
   readonly obstacle?: () => string | undefined;
   readonly podsOf: (run: Run) => PodSelector | undefined;
-  /** The run's own account of its trouble. */
+  /** The error message in the run's status. */
   readonly messageOf: (run: Run) => string;
 }
 
