@@ -30,7 +30,7 @@ export default defineConfig({
           setupFiles: ['test/support/reset-zod.ts', 'test/support/seed-properties.ts'],
         },
       },
-      { test: { ...COMMON, name: 'slow', include: SLOW } },
+      { test: { ...COMMON, name: 'slow', include: SLOW, setupFiles: ['test/support/seed-properties.ts'] } },
     ],
   },
 });

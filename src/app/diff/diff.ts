@@ -200,15 +200,17 @@ function readProblems(
   decided: readonly Tick[],
   policyErrors: readonly Diagnostic[],
 ): Pick<Input, 'diagnostics' | 'failedReads'> {
+  const [base, head] = inputs;
+  // `validate` reports the warnings that a repository had before the change.
+  const old = new Set(base.source.kind === 'rendered' ? base.input.diagnostics.map(({ what }) => what) : []);
   const loose = [
     ...policyErrors,
-    ...inputs.flatMap(({ input }) => input.diagnostics),
+    ...inputs.flatMap(({ input }) => input.diagnostics).filter((one) => isError(one) || !old.has(one.what)),
     ...decided.flatMap(({ diagnostics, reconciliation }) => [
       ...diagnostics,
       ...reconciliation.changeSet.diagnostics,
     ]),
   ].filter(({ object, severity }) => object === undefined && severity !== 'note');
-  const [base, head] = inputs;
   const skipped = head.input.diagnostics.filter(({ code }) => code === 'FileSkipped');
   // Without recorded statuses, a list is only unreadable because of a manifest.
   const needsLists = comparison.basis === 'recorded' || comparison.schedules.length > 0;

@@ -9,16 +9,14 @@ import {
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
 import { byEvidence, type UnresolvedChange, unresolvedChanges } from '#core/comparison/unresolved-changes.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
-import { keyText } from '#core/object/key.ts';
-import { listed } from '#core/text/plural.ts';
 import { whyKept, whyPostponed } from '#source/repository/deployment.ts';
 import type { Repository } from '#source/repository/repository.ts';
-import type { Collected, Target, Traced } from '#source/repository/targets.ts';
+import type { Target, Traced } from '#source/repository/targets.ts';
 import type { DiffRequest } from './request.ts';
 import { nameOf, type SideSource } from './side.ts';
+import { changedReferents, missingDependencies, type Pair, prunedNamespaces } from './side-effects.ts';
 
 export interface TargetSides {
   readonly base: SideSource;
@@ -31,7 +29,6 @@ export interface TargetSides {
   readonly undeployed?: (id: string) => Undeployed | undefined;
 }
 
-type Pair = readonly [base: Target, head: Target];
 type Settings = DiffRequest['read'];
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
@@ -105,7 +102,11 @@ function asDeployed(
   return {
     head: {
       ...head,
-      diagnostics: [...head.diagnostics, ...prunedNamespaces([base, head])],
+      diagnostics: [
+        ...head.diagnostics,
+        ...prunedNamespaces([base, head]),
+        ...missingDependencies([base, head]),
+      ],
       objects: [...head.objects, ...left.filter((one) => parents.has(one.delivered.parent))],
     },
     undeployed: (id) => {
@@ -114,29 +115,6 @@ function asDeployed(
       return kept ?? (object && whyPostponed(object, base.deliverers, deliverers));
     },
   };
-}
-
-/** Pruning a Namespace deletes everything in it, whatever Git still declares. */
-function prunedNamespaces([base, head]: Pair): readonly Diagnostic[] {
-  const isNamespace = ({ key }: Collected): boolean => key.kind === 'Namespace';
-  const staying = [...head.objects.map(({ delivered }) => delivered), ...head.collected()];
-  const declared = new Set(
-    head
-      .collected()
-      .filter(isNamespace)
-      .map(({ key }) => key.name),
-  );
-  return base
-    .collected()
-    .filter((one) => isNamespace(one) && !declared.has(one.key.name) && one.isManaged && one.isPruned)
-    .flatMap(({ key: { name }, placeOf }): Diagnostic[] => {
-      const inside = staying.filter(({ key }) => key.namespace === name).map(({ key }) => keyText(key));
-      const what = `the Namespace ${name} is pruned, which deletes ${listed([...new Set(inside)], 3)}`;
-      const fix = 'keep the Namespace in Git, or remove its objects too';
-      return inside.length === 0
-        ? []
-        : [{ code: 'BuildFailed', severity: 'error', place: placeOf([]), what, fix }];
-    });
 }
 
 /** A file that became reachable or unreachable shows up as added or removed schedules instead. */
@@ -196,6 +174,13 @@ export async function repositorySides(
     pairs.length > 1 || head.target ? { target: name } : {};
   const matters = ({ objects, diagnostics, unresolved, collected }: Target): boolean =>
     objects.length + diagnostics.length + buildErrors(unresolved).length > 0 || collected().length > 0;
+  // An overlay can refer to the objects of another one.
+  const holes = after.targets.flatMap(({ unresolved }) => unresolved);
+  const unresolvedIn = ([a, b]: Pair): readonly UnresolvedChange[] => {
+    const referentsIn = ({ objects }: Target) => objects.filter((one) => !isSchedule(one, read));
+    const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], holes);
+    return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
+  };
   return {
     sides: pairs
       .filter((pair, index) => index === 0 || pair.some(matters))
@@ -205,9 +190,7 @@ export async function repositorySides(
         return { ...deployed, ...sources, targets, ...label(targets[1]) };
       }),
     unresolved: distinctChanges([
-      ...pairs.flatMap(([a, b]) =>
-        unresolvedChanges(a.unresolved, b.unresolved).map((one) => ({ ...one, ...label(b) })),
-      ),
+      ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
       ...unresolvedChanges(stillUnreached(before, after), stillUnreached(after, before)),
     ]),
   };

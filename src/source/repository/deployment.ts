@@ -2,8 +2,9 @@
 import type { Undeployed } from '#core/model/undeployed.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { Application, ApplicationSet, Metadata } from './argo-objects.ts';
-import { fields, flag, read } from './declare.ts';
+import { fields, flag, list, read, text } from './declare.ts';
 import type { Delivered, PackagedChart } from './delivery.ts';
 import { Kustomization } from './flux-objects.ts';
 
@@ -20,6 +21,15 @@ const Suspendable = fields({ suspend: flag });
 
 function isSuspended(object: Delivered | undefined): boolean {
   return read(Suspendable, object?.value['spec']).suspend === true;
+}
+
+const Dependent = fields({ dependsOn: list(fields({ namespace: text, name: text })) });
+
+/** The objects of its own kind that a Kustomization or HelmRelease waits for. */
+export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {
+  const { dependsOn = [] } =
+    (key.group.endsWith('.toolkit.fluxcd.io') && Dependent.safeParse(value['spec']).data) || {};
+  return dependsOn.map(({ namespace, name }) => ({ ...key, namespace: namespace || key.namespace, name }));
 }
 
 function stays(why: string): Undeployed {

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
-import { diffIn, type Files, next } from './support.ts';
+import { diff, diffIn, type Files, next } from './support.ts';
 
 const CASES = resolve('test/cases/repositories');
 const EDITS_PER_FIXTURE = IS_LONG ? 60 : 4;
@@ -77,6 +77,22 @@ async function firings(files: Files): Promise<string> {
     schedules.map(({ kind, namespace, name, suspended, slots }) => [kind, namespace, name, suspended, slots]),
   );
 }
+
+it.each([
+  ['is unlisted', 'store/kustomization.yaml', '- repository.yaml', '', 'removed'],
+  ['gets another zone', 'store/repository.yaml', 'America/Denver', 'Asia/Tokyo', 'changed'],
+])('lists a repository that %s while its schedule cannot be rendered', async (_, file, from, to, change) => {
+  const files = filesOf('component-completes-policy');
+  const [, apply] = obstaclesOf(files).find(([path]) => path === 'parts/to-cellar/kustomization.yaml');
+  const { found, guards } = await diff(
+    apply(files),
+    { [file]: files[file].replace(from, to) },
+    '--fail-on',
+    'unresolved-schedule',
+  );
+  expect(found).toEqual([`${change} not-rendered`]);
+  expect(guards).toContain('unresolved-schedule');
+});
 
 const WITH_SCHEDULES = readdirSync(CASES).filter((name) => !/resourceset|helmrelease/.test(name));
 

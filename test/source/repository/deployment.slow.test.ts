@@ -202,3 +202,31 @@ it.each<readonly [string, object, string]>([
     [{ reason: 'build-failed', message: expect.stringContaining(message) }],
   ]);
 });
+
+const waitsFor = (name: string, index: object = {}): Files => ({
+  ...viaFlux({ dependsOn: [{ name }] }, { prune: true, ...index }),
+  'index/store.yaml': flux('store'),
+  'store/empty.yaml': '',
+});
+const NO_STORE = { 'index/store.yaml': '' };
+
+it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
+  ['is removed', waitsFor('store'), NO_STORE, ['error'], 'invalid'],
+  ['is removed with its dependent', waitsFor('store'), { ...NO_STORE, ...NO_APP }, [], 'stops'],
+  ['is never pruned', waitsFor('store', { prune: false }), NO_STORE, [], ''],
+  ['is misspelled', waitsFor('store'), waitsFor('stor'), ['warning'], ''],
+  ['was always outside of the repository', waitsFor('outside'), MOVED, [], ''],
+])('a dependency %s', async (_, base, edits, findings, guards) => {
+  const result = await diff(base, edits);
+  const reported = result.stderr.match(
+    /\b(?:error|warning)\b(?=.*Flux stops applying Kustomization flux-system\/app)/g,
+  );
+  expect([reported ?? [], result.guards.join()]).toEqual([findings, guards]);
+});
+
+it('prints a warning only for the change that causes it', async () => {
+  const base = viaArgo(PRUNING);
+  const broken = { 'index/other.yaml': argo('other', { path: 'absent' }) };
+  expect((await diff(base, broken)).stderr).toContain('absent');
+  expect((await diff({ ...base, ...broken }, MOVED)).stderr).not.toContain('absent');
+});

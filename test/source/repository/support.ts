@@ -68,7 +68,7 @@ export async function next(files: Files, ...flags: string[]) {
 }
 
 export async function diffIn(cwd: string, ...flags: string[]) {
-  const { code, stdout } = await runMinutehand(
+  const { code, stdout, stderr } = await runMinutehand(
     ['diff', '-o', 'json', '--fail-on', 'invalid,stops,unresolved', ...NOW, ...flags],
     { cwd },
   );
@@ -77,7 +77,7 @@ export async function diffIn(cwd: string, ...flags: string[]) {
     ...document.schedules.map(({ change, name }) => `${change} ${name}`),
     ...document.unresolved.map(({ change, reason }) => `${change} ${reason}`),
   ];
-  return { ...document, code, found, guards: document.tripped.map(({ guard }) => guard) };
+  return { ...document, code, stderr, found, guards: document.tripped.map(({ guard }) => guard) };
 }
 
 export async function diff(base: Files, edits: Files, ...flags: string[]) {
