@@ -7,7 +7,7 @@ import { assessCoverage, type CoverageInput } from '#core/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#core/coverage/changes.ts';
 import type { Coverage, CoverageRow } from '#core/coverage/coverage.ts';
 import { gapMeter } from '#core/coverage/longest-gap.ts';
-import { type Installed, removedOperators } from '#core/coverage/operators.ts';
+import { type Installed, removedPrerequisites } from '#core/coverage/prerequisites.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -89,9 +89,9 @@ function repositoryRows(
   const base = rowsOf(sides.base, installed.objects, { unresolved: before.unresolved });
   const objects = [...fresh, ...leftBehind(base.rows, old, fresh, reasonOf)].map(fromCollected);
   const unresolved = [...after.unresolved, ...chartsLeftBehind(before, after)];
-  const whyUninstalled = removedOperators(kinds, installed, { objects, unresolved });
+  const whyBroken = removedPrerequisites(kinds, installed, { objects, unresolved });
   const whyStopped = (key: ObjectKey): string | undefined =>
-    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : whyUninstalled(key);
+    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : whyBroken(key);
   return [base, rowsOf(sides.head, objects, { ...knownFrom(base), unresolved, whyStopped })];
 }
 
@@ -102,7 +102,7 @@ function fileRows(sides: Sides, { read }: DiffRequest, rowsOf: RowReader): Rows 
   });
   const [old, fresh] = [contentOf(sides.inputs[0]), contentOf(sides.inputs[1])];
   const base = rowsOf(sides.base, old.objects, { unresolved: old.unresolved });
-  const whyStopped = removedOperators(scheduleKinds(read), old, fresh);
+  const whyStopped = removedPrerequisites(scheduleKinds(read), old, fresh);
   return [
     base,
     rowsOf(sides.head, fresh.objects, { ...knownFrom(base), unresolved: fresh.unresolved, whyStopped }),

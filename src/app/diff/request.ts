@@ -63,7 +63,13 @@ export async function loadDiffRequest(
   return {
     ports,
     options,
-    read: { ...read, collect: collectedKinds(scheduleKinds(read)) },
+    read: {
+      ...read,
+      collect: [
+        ...collectedKinds(scheduleKinds(read)),
+        ...scheduleKinds(read).flatMap(({ backups }) => backups?.storage?.kinds ?? []),
+      ],
+    },
     now,
     selection: selectionOf(options, read.config),
     statuses,

@@ -39,6 +39,21 @@ export interface BackupSource extends Reservation {
   readonly lastSuccess?: Instant | null | undefined;
 }
 
+/** One side of a change. */
+export interface Declared {
+  readonly ofKind: (kind: string) => readonly KubeObject[];
+  /** Whether the values of an unrendered chart set a key with such a path. */
+  readonly hasValue: (path: RegExp) => boolean;
+}
+
+/** Where the backups of a schedule go. A change that removes its definition stops them. */
+export interface BackupStorage {
+  /** The kinds that `find` reads. `KIND/NAME` limits a common kind to the objects with that text in them. */
+  readonly kinds: readonly string[];
+  /** Names the storage, if this side defines it. */
+  readonly find: (schedule: KubeObject, declared: Declared) => string | undefined;
+}
+
 /** The capability of a kind whose schedules back up data. */
 export interface BackupRules {
   /** The further types that `sources` reads. */
@@ -47,6 +62,7 @@ export interface BackupRules {
   readonly isClusterWide?: boolean;
   /** The name of the operator's chart and image. */
   readonly operator?: string;
+  readonly storage?: BackupStorage;
   /** The name of the trigger that makes backups. Default: all triggers. */
   readonly trigger?: string;
   /** The schedule may be invalid. */

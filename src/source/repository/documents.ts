@@ -118,8 +118,15 @@ export function syntaxError(file: string, checkout: Checkout, workspace: Workspa
   };
 }
 
+/** An item of `collect` is a kind or `KIND/NAME`. */
+export function isCollected(kind: string, text: string, { collect = [] }: Workspace): boolean {
+  return collect.some(
+    (one) => one === kind || (one.startsWith(`${kind}/`) && text.includes(one.slice(kind.length + 1))),
+  );
+}
+
 function isWanted(kind: string, text: string, workspace: Workspace): boolean {
-  return workspace.collect?.includes(kind) === true || canAffectSchedules(kind, text, workspace);
+  return isCollected(kind, text, workspace) || canAffectSchedules(kind, text, workspace);
 }
 
 export function canAffectSchedules(kind: string, text: string, workspace: Workspace): boolean {

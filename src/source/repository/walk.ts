@@ -17,7 +17,14 @@ import {
   type Scope,
 } from './delivery.ts';
 import { type Deliverer, delivererId } from './deployment.ts';
-import { canAffectSchedules, type Document, isKnownKind, LOOKUP_KINDS, parseMap } from './documents.ts';
+import {
+  canAffectSchedules,
+  type Document,
+  isCollected,
+  isKnownKind,
+  LOOKUP_KINDS,
+  parseMap,
+} from './documents.ts';
 import { buildFailed, RepositoryError, recover, Unresolvable } from './errors.ts';
 import { mapAt, memoized, merged, omit, pick, textAt } from './fields.ts';
 import { fluxKustomization, resourceSet } from './flux-kustomization.ts';
@@ -223,7 +230,7 @@ async function accept(source: Source, walk: Walk): Promise<void> {
   for (const document of output.documents) {
     const { kind, file, text } = document;
     if (file !== undefined && walk.isExcluded(file)) continue;
-    if (walk.workspace.collect?.includes(kind)) {
+    if (isCollected(kind, text, walk.workspace)) {
       // A script that Flux cannot substitute must not hide the object.
       const plain = { ...source, output: { ...output, variables: undefined } };
       const found = attempt(() => deliver(document, source, walk));

@@ -9,8 +9,11 @@ import {
   cronJob,
   database,
   deployment,
+  k8up,
+  longhorn,
   manifest,
   release,
+  scheduledBackup,
   storageClass,
   velero,
   volsync,
@@ -183,4 +186,99 @@ test.each<[string, Record<string, string>, Record<string, string>, string | unde
   );
   expect(json.coverage).toEqual(change && [expect.objectContaining({ change })]);
   expect(code).toBe(change === 'lost' || change === 'source' ? 3 : 0);
+});
+
+const inLonghorn = { namespace: 'longhorn-system' };
+const secret = (name: string) => ({ ...manifest('v1', 'Secret', name, {}), spec: undefined });
+const external = manifest('external-secrets.io/v1', 'ExternalSecret', 'other', { target: { name: 'r' } });
+const location = manifest('velero.io/v1', 'BackupStorageLocation', 's3', {}, { namespace: 'velero' });
+const targetIn = (url: string) => ({
+  ...manifest('v1', 'ConfigMap', 'longhorn-default-resource', {}, inLonghorn),
+  data: { 'default-resource.yaml': `backup-target: ${url}\nbackup-target-credential-secret: s3\n` },
+});
+const longhornChart = (backupTarget: string) =>
+  release({ defaultBackupStore: { backupTarget } }, { name: 'longhorn', ...inLonghorn });
+const veleroChart = (backupStorageLocation: object[]) =>
+  release({ configuration: { backupStorageLocation } }, { name: 'velero', namespace: 'velero' });
+const ON_LONGHORN = [claim(), storageClass('driver.longhorn.io'), longhorn()];
+const ON_VELERO = [...FILES, velero({ defaultVolumesToFsBackup: true, storageLocation: 's3' })];
+const PLUGIN = { name: 'barman-cloud.cloudnative-pg.io' };
+const WITH_PLUGIN = [
+  database({ plugins: [{ ...PLUGIN, parameters: { barmanObjectName: 's3' } }] }),
+  scheduledBackup({ method: 'plugin', pluginConfiguration: PLUGIN }),
+];
+const store = manifest('barmancloud.cnpg.io/v1', 'ObjectStore', 's3', {});
+
+test.each<readonly [string, object[], base: object[], head: object[], storage: string | undefined]>([
+  ['the Secret of VolSync is removed', [claim(), volsync()], [external], [], 'the Secret r'],
+  [
+    'VolSync names another Secret',
+    [claim(), secret('r')],
+    [volsync()],
+    [volsync({ restic: { repository: 'typo' } })],
+    'the Secret r',
+  ],
+  ['an ExternalSecret replaces the Secret', [claim(), volsync()], [secret('r')], [external], undefined],
+  ['another Secret is removed', [claim(), volsync()], [secret('other')], [], undefined],
+  [
+    'the password of K8up is removed',
+    [
+      claim(annotated({ 'k8up.io/backup': 'true' })),
+      k8up({}, { backend: { repoPasswordSecretRef: { name: 'r' } } }),
+    ],
+    [secret('r')],
+    [],
+    'the Secret r',
+  ],
+  ['the ObjectStore is removed', WITH_PLUGIN, [store], [], 'the ObjectStore s3'],
+  [
+    'the plugin is replaced by the built-in method',
+    [],
+    [...WITH_PLUGIN, store],
+    [database(), scheduledBackup()],
+    undefined,
+  ],
+  ['the location of Velero is removed', ON_VELERO, [location], [], 'the BackupStorageLocation s3'],
+  [
+    'the location leaves the values',
+    ON_VELERO,
+    [veleroChart([{ bucket: 'b' }])],
+    [veleroChart([])],
+    'the BackupStorageLocation s3',
+  ],
+  ['the location moves into the values', ON_VELERO, [location], [veleroChart([{ bucket: 'b' }])], undefined],
+  [
+    'the target of Longhorn leaves the values',
+    ON_LONGHORN,
+    [longhornChart('s3://b')],
+    [longhornChart('')],
+    'the backup target',
+  ],
+  [
+    'the target leaves the rendered chart',
+    ON_LONGHORN,
+    [targetIn('s3://b')],
+    [targetIn('')],
+    'the backup target',
+  ],
+  [
+    'the target moves',
+    ON_LONGHORN,
+    [longhornChart('s3://b')],
+    [longhornChart(''), targetIn('nfs://c')],
+    undefined,
+  ],
+])('diff: %s', async (_, both, base, head, storage) => {
+  const files = {
+    ...inDirectory('base', repository([...both, ...base])),
+    ...inDirectory('head', repository([...both, ...head])),
+  };
+  const flags = ['--repo', 'head', '--base', 'base', '--entry', 'cluster', '--fail-on', 'unprotected'];
+  const { json, code } = await run(files, 'diff', ...flags);
+  expect(json.coverage).toEqual(
+    storage && [
+      expect.objectContaining({ change: 'lost', message: expect.stringContaining(`it used ${storage},`) }),
+    ],
+  );
+  expect(code).toBe(storage ? 3 : 0);
 });

@@ -24,6 +24,24 @@ function methodReservation(schedule: KubeObject, cluster: KubeObject): Reservati
 
 export const CLOUD_NATIVE_PG_RULES: BackupRules = {
   operator: 'cloudnative-pg',
+  storage: {
+    kinds: ['ObjectStore'],
+    find: (schedule, { ofKind }) => {
+      const named = (kind: string, name: unknown): KubeObject | undefined =>
+        ofKind(kind).find(
+          ({ metadata }) => metadata.namespace === schedule.metadata.namespace && metadata.name === name,
+        );
+      const cluster = named(DATABASE.kind, readPath(schedule, 'spec.cluster.name'));
+      if (cluster === undefined) return undefined;
+      // Only the Barman Cloud plugin keeps its storage in another object.
+      const plugins = readPath(schedule, 'spec.method') === 'plugin' ? valuesAt(cluster, 'spec.plugins') : [];
+      const [name] = plugins.flatMap(
+        (one) => textMember(memberAt(one, 'parameters'), 'barmanObjectName') ?? [],
+      );
+      if (name === undefined) return 'the storage of its Cluster';
+      return named('ObjectStore', name) && `the ObjectStore ${name}`;
+    },
+  },
   types: [],
   sources: (schedule, { find }) => {
     const name = readPath(schedule, 'spec.cluster.name');

@@ -12,7 +12,7 @@ import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { findOperator, isTrue, valuesAt } from './cluster-facts.ts';
+import { findOperator, isTrue, secretAt, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';
 const SKIP_SETTING = 'BACKUP_SKIP_WITHOUT_ANNOTATION';
@@ -44,6 +44,10 @@ function claimReservation(claim: KubeObject, fallback: Reservation): Reservation
 
 export const K8UP_RULES: BackupRules = {
   operator: 'k8up',
+  storage: secretAt(
+    'spec.backup.backend.repoPasswordSecretRef.name',
+    'spec.backend.repoPasswordSecretRef.name',
+  ),
   types: [POD],
   trigger: 'backup',
   sources: (schedule, inventory) => {

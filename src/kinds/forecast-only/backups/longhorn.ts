@@ -6,7 +6,7 @@ import {
   type Inventory,
   isUncertain,
 } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -18,6 +18,7 @@ type Selection = Omit<BackupSource, 'key'> | undefined;
 
 const DRIVER = 'driver.longhorn.io';
 const SOURCE_LABEL = 'recurring-job.longhorn.io/source';
+const TARGET_LINE = /^\W*backup-target"?: *["']?\w/m;
 const JOB_LABEL = /^recurring-job(?:-group)?\.longhorn\.io\//;
 
 /** Converts the parameter `recurringJobSelector`. Undefined if it is not a JSON list. */
@@ -83,6 +84,19 @@ function select(job: KubeObject, claim: KubeObject, inventory: Inventory): Selec
 
 export const LONGHORN_RULES: BackupRules = {
   operator: 'longhorn',
+  storage: {
+    kinds: ['BackupTarget', 'Setting', 'ConfigMap/longhorn-default-'],
+    find: (_, { ofKind, hasValue }) => {
+      const isDefined =
+        ofKind('BackupTarget').some((one) => readPath(one, 'spec.backupTargetURL')) ||
+        ofKind('Setting').some((one) => one.metadata.name === 'backup-target' && readPath(one, 'value')) ||
+        ofKind('ConfigMap').some((one) =>
+          Object.values(textMembers(readPath(one, 'data')) ?? {}).some((text) => TARGET_LINE.test(text)),
+        ) ||
+        hasValue(/\.backupTarget$/);
+      return isDefined ? 'the backup target' : undefined;
+    },
+  },
   types: [VOLUME, STORAGE_CLASS, PERSISTENT_VOLUME],
   isClusterWide: true,
   sources: (job, inventory) => {

@@ -15,6 +15,7 @@ import { findOperator, PERSISTENT_VOLUME, STORAGE_CLASS, valuesAt } from './clus
 import { SNAPSHOT_CLASS, volumeReservation } from './velero-volumes.ts';
 
 const NAMESPACE = resourceType('', 'v1', 'Namespace', 'namespaces', { namespaced: false });
+const LOCATION = 'BackupStorageLocation';
 const EXCLUDE_LABEL = 'velero.io/exclude-from-backup';
 const CLAIM_NAMES = ['persistentvolumeclaims', 'persistentvolumeclaim', 'pvc'];
 const VOLUME_NAMES = ['persistentvolumes', 'persistentvolume', 'pv'];
@@ -107,6 +108,16 @@ function selectionOf(
 
 export const VELERO_RULES: BackupRules = {
   operator: 'velero',
+  storage: {
+    kinds: [LOCATION],
+    find: (schedule, { ofKind, hasValue }) => {
+      const name = readPath(schedule, 'spec.template.storageLocation');
+      const isDefined =
+        ofKind(LOCATION).some(({ metadata }) => !name || metadata.name === name) ||
+        hasValue(/\.backupStorageLocation\b.*\.bucket$/);
+      return isDefined ? `the ${LOCATION} ${name || 'default'}` : undefined;
+    },
+  },
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
   isClusterWide: true,
   sources: (schedule, inventory) => {

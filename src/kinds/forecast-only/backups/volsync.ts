@@ -1,6 +1,7 @@
 import { readPath } from '#api/forecast/paths.ts';
 import { type BackupRules, CLAIM, keyIn, type Reservation } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { secretAt } from './cluster-facts.ts';
 
 /** A widely used fork adds the mover `kopia`. */
 const VERSIONED_MOVERS = ['restic', 'kopia'];
@@ -22,6 +23,7 @@ function moverReservation(source: KubeObject): Reservation {
 
 export const VOLSYNC_RULES: BackupRules = {
   operator: 'volsync',
+  storage: secretAt(...VERSIONED_MOVERS.map((mover) => `spec.${mover}.repository`)),
   types: [],
   sources: (source) => {
     const name = readPath(source, 'spec.sourcePVC');
