@@ -63,7 +63,8 @@ test('the README is under 10 kB and links to every page in docs/', () => {
 });
 
 test('the README shows real output', async () => {
-  const [, command = '', shown] =
-    /npx minutehand (.*)\n```\n\n```text\n([^`]+)/.exec(read('README.md')) ?? [];
-  expect((await runMinutehand(command.split(' '))).stdout).toContain(shown);
+  const samples = [...read('README.md').matchAll(/npx minutehand (.*)\n```\n\n```text\n([^`]+)/g)];
+  expect(samples).toHaveLength(2);
+  for (const [, command, shown] of samples)
+    expect((await runMinutehand(command.split(' '))).stdout).toContain(shown);
 });
