@@ -47,10 +47,9 @@ function flush(stream: NodeJS.WriteStream): Promise<unknown> {
 const REPOSITORY_NEW_SPACE_BYTES = 16 * 1024 * 1024;
 
 /** V8 sizes its heap for the machine. For large inputs, slower growth roughly halves the peak memory. */
-function limitHeapGrowth(): void {
+function limitHeapGrowth(readsRepository: boolean): void {
   const { getHeapSpaceStatistics, setFlagsFromString } = process.getBuiltinModule('node:v8');
   const stopGrowth = (): void => setFlagsFromString('--semi-space-growth-factor=1');
-  const readsRepository = process.argv.some((one) => /^--repo(?:=|$)/.test(one));
   setFlagsFromString(`--heap-growing-percent=${readsRepository ? 50 : 25}`);
   if (!readsRepository) {
     stopGrowth();
@@ -75,14 +74,14 @@ async function writeText(path: string, text: string): Promise<void> {
   await writeWholeFile(resolve(path), text);
 }
 
-function processIo(): Io {
+function processIo(onLargeList: () => void): Io {
   const onPrompt = (text: string): boolean => process.stderr.write(`note: ${escapeText(text)}\n`);
   return {
     ...nodePorts({
       cwd: process.cwd(),
       env: process.env,
       stop: stop.signal,
-      onLargeList: limitHeapGrowth,
+      onLargeList,
       onPrompt,
     }),
     stdout: outputTo(process.stdout),
@@ -100,8 +99,12 @@ function processIo(): Io {
 
 /** Runs the command line and exits the process. */
 export async function runProgram(argv: readonly string[]): Promise<never> {
-  if (argv.some((word) => /^--repo(=|$)/.test(word))) limitHeapGrowth();
-  const done = await runCli(argv, processIo());
+  const readsRepository = argv.some((word) => /^--repo(=|$)/.test(word));
+  if (readsRepository) limitHeapGrowth(true);
+  const done = await runCli(
+    argv,
+    processIo(() => limitHeapGrowth(readsRepository)),
+  );
   await Promise.all([flush(process.stdout), flush(process.stderr)]);
   // Exit without waiting for heap teardown, keep-alive connections or DNS lookups.
   process.exit(outputFailed && done === 0 ? OUTPUT_FAILED_CODE : done);

@@ -75,7 +75,7 @@ function comparable(target: Target, other: Target, others: readonly Target[], re
     return all.filter((one) => present.has(one.lineage[0]) || !isHidden(one));
   };
   const delivering = new Set(
-    other.objects.filter((one) => isSchedule(one, read)).flatMap((one) => one.lineage),
+    own.size === 0 ? [] : other.objects.filter((one) => isSchedule(one, read)).flatMap((one) => one.lineage),
   );
   const deliverers = deliverersOf(other, others);
   return {
@@ -177,7 +177,8 @@ export async function repositorySides(
   // An overlay can refer to the objects of another one.
   const holes = after.targets.flatMap(({ unresolved }) => unresolved);
   const unresolvedIn = ([a, b]: Pair): readonly UnresolvedChange[] => {
-    const referentsIn = ({ objects }: Target) => objects.filter((one) => !isSchedule(one, read));
+    const referentsIn = ({ objects }: Target) =>
+      holes.length === 0 ? [] : objects.filter((one) => !isSchedule(one, read));
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], holes);
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };

@@ -1,6 +1,7 @@
 import { CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { gapIn, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
+import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -49,7 +50,7 @@ export function linksOf(kinds: readonly BaseKind[], observed: Observed, inventor
 
 /** Whether a name with variables can turn out to be `name`. A variable's marker has no recognizable end. */
 function mayEqual(pattern: string, name: string): boolean {
-  return name.startsWith(pattern.replace(/(?:unknown-variable-|\$\{|\.\.PLACEHOLDER_|ENC\[).*/s, ''));
+  return name.startsWith(pattern.split(UNCERTAIN_TEXT)[0] ?? '');
 }
 
 /** Returns a function that says why the input may lack a backup of an object. */

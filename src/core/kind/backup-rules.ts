@@ -1,4 +1,5 @@
 import type { Referents } from '#core/model/referents.ts';
+import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -75,7 +76,7 @@ export function keyIn({ group, kind }: ResourceType, namespace: string | undefin
 
 /** Whether the value contains a variable that was not substituted, or encrypted text. */
 export function isUncertain(value: Json | undefined): boolean {
-  return /unknown-variable-|\$\{\w|\.\.PLACEHOLDER_|ENC\[AES256_GCM,/.test(JSON.stringify(value ?? null));
+  return UNCERTAIN_TEXT.test(JSON.stringify(value ?? null));
 }
 
 /** Manifests may leave out an object that the cluster has. */
