@@ -4,6 +4,7 @@ import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { lineage } from '#source/repository/delivery.ts';
 import { dependenciesOf, whyKept } from '#source/repository/deployment.ts';
@@ -11,6 +12,13 @@ import { mentionsCron } from '#source/repository/documents.ts';
 import type { Collected, Target } from '#source/repository/targets.ts';
 
 export type Pair = readonly [base: Target, head: Target];
+
+/** An input that is unresolved for one of these reasons can hold Flux objects. */
+const HIDING_REASONS = ['resource-set', 'other-repository', 'plugin', 'build-failed', 'unknown-variable'];
+
+function sourcesIn({ collected }: Target): readonly Collected[] {
+  return collected().filter(({ key }) => key.kind === 'GitRepository');
+}
 
 /** Pruning a Namespace deletes everything in it, whatever Git still declares. */
 export function prunedNamespaces([base, head]: Pair): readonly Diagnostic[] {
@@ -35,34 +43,45 @@ export function prunedNamespaces([base, head]: Pair): readonly Diagnostic[] {
     });
 }
 
-/** Flux stops applying an object whose `dependsOn` names one that does not exist. */
+/** Flux stops applying an object whose source or `dependsOn` names one that does not exist. */
 export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
   const open = new Set(head.unresolved.map(({ id }) => id));
-  const present = new Set([...head.deliverers.values()].map(({ key }) => keyId(key)));
-  const old = new Map([...base.deliverers.values()].map((one) => [keyId(one.key), one]));
-  const wasNamed = new Set([...old.values()].flatMap(dependenciesOf).map(keyId));
-  const isMissing = (key: ObjectKey): boolean => {
-    const id = keyId(key);
-    const former = old.get(id);
-    if (present.has(id) || open.has(id)) return false;
-    // A name that the base used without declaring it is created outside of the repository.
-    if (former === undefined) return !wasNamed.has(id);
-    return !lineage(former).some((one) => open.has(one)) && !whyKept(former, head.deliverers);
-  };
+  const declared = [...head.deliverers.values(), ...sourcesIn(head)].map(({ key }) => key);
+  const present = new Set(declared.map(keyId));
+  const isGone = new Map([
+    ...sourcesIn(base).map(({ key, isPruned }) => [keyId(key), isPruned] as const),
+    ...[...base.deliverers.values()].map(
+      (one) =>
+        [keyId(one.key), !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.deliverers)] as const,
+    ),
+  ]);
+  // A name that the base used without declaring it is created outside of the repository.
+  const wasNamed = new Set([...base.deliverers.values()].flatMap(dependenciesOf).map(keyId));
+  const isMissing = (id: string): boolean =>
+    !present.has(id) && !open.has(id) && (isGone.get(id) ?? !wasNamed.has(id));
+  const hiding = head.unresolved.filter(({ reason }) => HIDING_REASONS.includes(reason));
   return [...head.deliverers.values()].flatMap((waiting) =>
     dependenciesOf(waiting)
-      .filter(isMissing)
+      .filter((key) => isMissing(keyId(key)))
       .map((key): Diagnostic => {
-        const what = `Flux stops applying ${keyText(waiting.key)}, which depends on ${keyText(key)},`;
-        const fix = 'correct its spec.dependsOn';
-        return old.has(keyId(key))
-          ? { code: 'BuildFailed', severity: 'error', what: `${what} because that is removed`, fix }
-          : {
-              code: 'Unresolved',
-              severity: 'warning',
-              what: `${what} unless that exists outside of this repository`,
-              fix,
-            };
+        const state = isGone.has(keyId(key)) ? 'is removed' : 'was not found in the repository';
+        const what = `Flux does not apply ${keyText(waiting.key)} without ${keyText(key)}, which ${state}`;
+        const meant = nearestName(
+          key.name,
+          declared.filter(({ kind }) => kind === key.kind).map(({ name }) => name),
+          5,
+        );
+        const fix =
+          meant && meant !== key.name
+            ? `did you mean ${meant}?`
+            : 'correct its name or namespace, or add that object';
+        const isCertain =
+          isGone.has(keyId(key)) ||
+          meant !== undefined ||
+          hiding.every(({ id }) => id === keyId(waiting.key));
+        return isCertain
+          ? { code: 'BuildFailed', severity: 'error', what, fix }
+          : { code: 'Unresolved', severity: 'warning', what, fix };
       }),
   );
 }

@@ -23,13 +23,26 @@ function isSuspended(object: Delivered | undefined): boolean {
   return read(Suspendable, object?.value['spec']).suspend === true;
 }
 
-const Dependent = fields({ dependsOn: list(fields({ namespace: text, name: text })) });
+const Dependent = fields({
+  dependsOn: list(fields({ namespace: text, name: text })),
+  sourceRef: fields({ kind: text, namespace: text, name: text }),
+});
 
-/** The objects of its own kind that a Kustomization or HelmRelease waits for. */
+/** The Git source of a Kustomization, and the objects of its own kind that it or a HelmRelease waits for. */
 export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {
-  const { dependsOn = [] } =
-    (key.group.endsWith('.toolkit.fluxcd.io') && Dependent.safeParse(value['spec']).data) || {};
-  return dependsOn.map(({ namespace, name }) => ({ ...key, namespace: namespace || key.namespace, name }));
+  const spec = key.group.endsWith('.toolkit.fluxcd.io') ? Dependent.safeParse(value['spec']).data : undefined;
+  if (spec === undefined) return [];
+  const { kind, name } = spec.sourceRef;
+  // Flux creates its own source.
+  const sources =
+    kind === 'GitRepository' && name !== 'flux-system'
+      ? [{ group: 'source.toolkit.fluxcd.io', ...spec.sourceRef }]
+      : [];
+  return [...spec.dependsOn, ...sources].map((one) => ({
+    ...key,
+    ...one,
+    namespace: one.namespace || key.namespace,
+  }));
 }
 
 function stays(why: string): Undeployed {

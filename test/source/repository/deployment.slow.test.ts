@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { cronJob } from '#test/support/repository-files.ts';
-import { argo, CHART, diff, type Files, flux, next, release, SOURCE } from './support.ts';
+import { argo, CHART, diff, type Files, flux, manifest, next, release, SOURCE } from './support.ts';
 
 const JOB = cronJob('job', '0 1 * * *');
 const annotated = (annotations: object): string =>
@@ -208,18 +208,43 @@ const waitsFor = (name: string, index: object = {}): Files => ({
   'index/store.yaml': flux('store'),
   'store/empty.yaml': '',
 });
+const SET = manifest('fluxcd.controlplane.io/v1', 'ResourceSet', 'set', { spec: {} });
 const NO_STORE = { 'index/store.yaml': '' };
 
 it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
   ['is removed', waitsFor('store'), NO_STORE, ['error'], 'invalid'],
   ['is removed with its dependent', waitsFor('store'), { ...NO_STORE, ...NO_APP }, [], 'stops'],
   ['is never pruned', waitsFor('store', { prune: false }), NO_STORE, [], ''],
-  ['is misspelled', waitsFor('store'), waitsFor('stor'), ['warning'], ''],
+  [
+    'is misspelled next to a ResourceSet',
+    { ...waitsFor('store'), 'store/empty.yaml': SET },
+    viaFlux({ dependsOn: [{ name: 'stroe' }] }, { prune: true }),
+    ['error'],
+    'invalid',
+  ],
+  ['is misspelled', waitsFor('store'), waitsFor('stor'), ['error'], 'invalid'],
+  [
+    'may come from a ResourceSet',
+    {
+      ...waitsFor('store'),
+      'store/empty.yaml': SET,
+    },
+    viaFlux({ dependsOn: [{ name: 'new' }] }, { prune: true }),
+    ['warning'],
+    '',
+  ],
+  [
+    'is a misspelled source',
+    viaFlux({}),
+    viaFlux({ sourceRef: { ...SOURCE, name: 'flux-sytem' } }),
+    ['error'],
+    'invalid,unresolved',
+  ],
   ['was always outside of the repository', waitsFor('outside'), MOVED, [], ''],
 ])('a dependency %s', async (_, base, edits, findings, guards) => {
   const result = await diff(base, edits);
   const reported = result.stderr.match(
-    /\b(?:error|warning)\b(?=.*Flux stops applying Kustomization flux-system\/app)/g,
+    /\b(?:error|warning)\b(?=.*Flux does not apply Kustomization flux-system\/app)/g,
   );
   expect([reported ?? [], result.guards.join()]).toEqual([findings, guards]);
 });
