@@ -6,8 +6,9 @@ import type { ComparedSide } from '#core/comparison/lookup.ts';
 import { assessCoverage, type CoverageInput } from '#core/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#core/coverage/changes.ts';
 import type { Coverage, CoverageRow } from '#core/coverage/coverage.ts';
+import type { Installed } from '#core/coverage/declared.ts';
 import { gapMeter } from '#core/coverage/longest-gap.ts';
-import { type Installed, removedPrerequisites } from '#core/coverage/prerequisites.ts';
+import { type BrokenSchedule, brokenSchedules } from '#core/coverage/prerequisites.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -33,7 +34,7 @@ type RowReader = (
   objects: readonly SourcedObject[],
   more?: Partial<CoverageInput>,
 ) => Coverage;
-type Rows = readonly [base: Coverage, head: Coverage];
+type Rows = readonly [base: Coverage, head: Coverage, broken?: readonly BrokenSchedule[]];
 
 const NO_DATA: Coverage = { rows: [], missingSources: [], unresolved: [] };
 
@@ -89,10 +90,17 @@ function repositoryRows(
   const base = rowsOf(sides.base, installed.objects, { unresolved: before.unresolved });
   const objects = [...fresh, ...leftBehind(base.rows, old, fresh, reasonOf)].map(fromCollected);
   const unresolved = [...after.unresolved, ...chartsLeftBehind(before, after)];
-  const whyBroken = removedPrerequisites(kinds, installed, { objects, unresolved });
+  const broken = brokenSchedules(kinds, installed, {
+    objects: [...objects, ...(after.uncompared?.() ?? []).map(fromCollected)],
+    unresolved,
+  });
   const whyStopped = (key: ObjectKey): string | undefined =>
-    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : whyBroken(key);
-  return [base, rowsOf(sides.head, objects, { ...knownFrom(base), unresolved, whyStopped })];
+    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : broken.get(keyId(key))?.why;
+  return [
+    base,
+    rowsOf(sides.head, objects, { ...knownFrom(base), unresolved, whyStopped }),
+    [...broken.values()],
+  ];
 }
 
 function fileRows(sides: Sides, { read }: DiffRequest, rowsOf: RowReader): Rows {
@@ -102,10 +110,12 @@ function fileRows(sides: Sides, { read }: DiffRequest, rowsOf: RowReader): Rows 
   });
   const [old, fresh] = [contentOf(sides.inputs[0]), contentOf(sides.inputs[1])];
   const base = rowsOf(sides.base, old.objects, { unresolved: old.unresolved });
-  const whyStopped = removedPrerequisites(scheduleKinds(read), old, fresh);
+  const broken = brokenSchedules(scheduleKinds(read), old, fresh);
+  const whyStopped = (key: ObjectKey): string | undefined => broken.get(keyId(key))?.why;
   return [
     base,
     rowsOf(sides.head, fresh.objects, { ...knownFrom(base), unresolved: fresh.unresolved, whyStopped }),
+    [...broken.values()],
   ];
 }
 
@@ -170,8 +180,11 @@ export async function changedCoverage(
       : [NO_DATA, NO_DATA];
   };
   const changes: CoverageChange[] = [];
-  for (const sides of all)
-    for (const one of coverageChanges(...(await rowsOfSides(sides))))
+  for (const sides of all) {
+    const [base, head, broken = []] = await rowsOfSides(sides);
+    const selected = broken.filter(({ object }) => isSelected(object, selection));
+    for (const one of coverageChanges(base, head, selected))
       if (one.change !== 'new' || sides.base.complete) changes.push({ ...one, target: sides.target });
+  }
   return changes;
 }

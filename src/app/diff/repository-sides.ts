@@ -82,6 +82,7 @@ function comparable(target: Target, other: Target, others: readonly Target[], re
     ...target,
     objects: visible(target.objects, () => other.objects),
     collected: (head = deliverers) => visible(target.collected(head), other.collected),
+    uncompared: () => (open.size === 0 ? [] : target.collected().filter(isHidden)),
     unresolved: target.unresolved
       .filter((one) => open.has(one.id) || !isHidden(one))
       .map((one) => (delivering.has(one.id) && !open.has(one.id) ? { ...one, holdsSchedule: true } : one)),

@@ -13,6 +13,7 @@ import { invalidOptions } from '#app/result.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
 import type { Guard } from '#core/comparison/comparison.ts';
 import type { Acknowledgement } from '#core/comparison/guard.ts';
+import { SECRET_KINDS } from '#core/kind/backup-rules.ts';
 import { scheduleKinds } from '#core/kind/types-of.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { SideSource } from './side.ts';
@@ -67,7 +68,9 @@ export async function loadDiffRequest(
       ...read,
       collect: [
         ...collectedKinds(scheduleKinds(read)),
-        ...scheduleKinds(read).flatMap(({ backups }) => backups?.storage?.kinds ?? []),
+        ...scheduleKinds(read).flatMap(({ backups }) => backups?.needs?.kinds ?? []),
+        ...SECRET_KINDS,
+        'GitRepository',
       ],
     },
     now,

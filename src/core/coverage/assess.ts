@@ -3,6 +3,7 @@ import {
   CLAIM,
   DATA_TYPES,
   DATABASE,
+  type Declared,
   isUncertain,
   keyIn,
   type Reservation,
@@ -25,8 +26,9 @@ import {
   worstCoverageFirst,
 } from './coverage.ts';
 import { type Data, declaredData, fromTemplate, itemsAt } from './data.ts';
+import { declaredIn } from './declared.ts';
 import { evidentlyCreates, type Hidden, mayCreate, reaches, toHidden } from './hidden.ts';
-import { inventoryOf } from './inventory.ts';
+import { inventoryOf, WORKLOAD_TYPES } from './inventory.ts';
 import { type Assessment, judgeData } from './judge.ts';
 import { blindSpots, linksOf, type PlacedLink, whyUnread } from './links.ts';
 import { type GapMeter, gapMeter } from './longest-gap.ts';
@@ -233,7 +235,12 @@ export function assessCoverage(input: CoverageInput, gapOf: GapMeter = gapMeter(
     ...DATA_TYPES.flatMap((type) => objectsOf(observed, type)).map(({ object }) => keyId(keyOf(object))),
   ]);
   const data = withData(declared, [...mounted, ...expected]);
-  const links = linksOf(kinds, observed, inventoryOf(observed, data, isLive));
+  const workloads = WORKLOAD_TYPES.flatMap((type) => objectsOf(observed, type));
+  let installed: Declared | undefined;
+  const links = linksOf(kinds, observed, inventoryOf(observed, data, isLive), () => {
+    installed ??= declaredIn({ objects: workloads, unresolved: input.unresolved });
+    return installed;
+  });
   const { possible, missing } = absentSources(links, data, hidden, known, input);
   const selected = withData(data, possible).filter(({ owner, claims }) =>
     (owner ? [owner] : claims).some(isSelected),

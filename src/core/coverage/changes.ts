@@ -2,16 +2,18 @@ import { keyId, keyText } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Coverage, type CoverageRow, isCertain } from './coverage.ts';
 import { describeBackups } from './judge.ts';
+import type { BrokenSchedule } from './prerequisites.ts';
 
 /**
  * - `lost`: it loses its last backup.
  * - `source`: it is deleted, but a backup still names it.
+ * - `broken`: a schedule loses something that it needs, and no row of data shows that. The row is the schedule.
  * - `gap`: it exceeds its gap, or exceeds it further.
  * - `invalid`: one of its annotations becomes invalid.
  * - `longer`: its gap grows, but exceeds no limit.
  * - `new`: new data without a backup.
  */
-export const COVERAGE_CHANGES = ['lost', 'source', 'gap', 'invalid', 'longer', 'new'] as const;
+export const COVERAGE_CHANGES = ['lost', 'source', 'broken', 'gap', 'invalid', 'longer', 'new'] as const;
 
 export interface CoverageChange extends CoverageRow {
   readonly change: (typeof COVERAGE_CHANGES)[number];
@@ -95,12 +97,30 @@ function lostSources(base: Coverage, head: Coverage): readonly CoverageChange[] 
   });
 }
 
+function asBroken({ key, place, why }: BrokenSchedule): CoverageChange {
+  const backups = [{ schedule: key, obstacle: why }];
+  return {
+    key,
+    place,
+    change: 'broken',
+    state: 'unprotected',
+    reason: 'BackupInactive',
+    message: why,
+    claims: [],
+    backups,
+  };
+}
+
 function idsOf({ key, volume = '', claims }: CoverageRow): readonly string[] {
   return [`${keyId(key)} ${volume}`, ...claims.map((name) => `${key.namespace}/${name}`)];
 }
 
 /** Lists the data of the head that is worse off than in the base. A claim may move into or out of a StatefulSet. */
-export function coverageChanges(base: Coverage, head: Coverage): readonly CoverageChange[] {
+export function coverageChanges(
+  base: Coverage,
+  head: Coverage,
+  broken: readonly BrokenSchedule[] = [],
+): readonly CoverageChange[] {
   const old = new Map(base.rows.flatMap((row) => idsOf(row).map((id) => [id, row] as const)));
   const sources = lostSources(base, head);
   const reported = new Set(sources.map(({ key }) => keyId(key)));
@@ -113,12 +133,17 @@ export function coverageChanges(base: Coverage, head: Coverage): readonly Covera
       .find(Boolean);
     return (before ? changeOf(before, row) : asNew(row, deleted)) ?? [];
   });
-  return [...sources, ...others];
+  const changes = [...sources, ...others];
+  const shown = new Set(
+    changes.filter(isLoss).flatMap(({ backups }) => backups.map(({ schedule }) => keyId(schedule))),
+  );
+  return [...changes, ...broken.filter(({ key }) => !shown.has(keyId(key))).map(asBroken)];
 }
 
 const CHANGE_TEXTS: Readonly<Record<CoverageChange['change'], string>> = {
   lost: 'it loses its last backup',
   source: 'its backup loses its source',
+  broken: 'its backups will fail',
   gap: 'it exceeds its backup gap',
   invalid: 'its backup can no longer be checked',
   longer: 'its longest backup gap grows',

@@ -1,9 +1,9 @@
-import { CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import { CLAIM, type Declared, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { gapIn, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
-import type { ObjectKey, Place } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Judgement } from './coverage.ts';
 import { type Hidden, reaches } from './hidden.ts';
@@ -30,21 +30,43 @@ function unreadDetails({ backups }: BaseKind, observed: Observed, namespace: str
   return backups?.types.map((type) => whyUnread(observed, type, namespace)).find(Boolean);
 }
 
+/** An operator that backs up other namespaces reads schedules only in its own. */
+function misplacement(
+  { backups }: BaseKind,
+  { metadata }: KubeObject,
+  declared: () => Declared,
+): string | undefined {
+  if (!backups?.isClusterWide || backups.operator === undefined) return undefined;
+  const homes = declared()
+    .program(backups.operator)
+    .map(({ namespace }) => namespace);
+  return homes.length === 0 || homes.some((home) => !home || home === metadata.namespace)
+    ? undefined
+    : `${backups.operator} is installed in the namespace ${homes[0]}`;
+}
+
 /** Finds the sources of every backup schedule. */
-export function linksOf(kinds: readonly BaseKind[], observed: Observed, inventory: Inventory): PlacedLink[] {
+export function linksOf(
+  kinds: readonly BaseKind[],
+  observed: Observed,
+  inventory: Inventory,
+  declared: () => Declared,
+): PlacedLink[] {
   return kinds.flatMap((kind) =>
-    objectsOf(observed, kind.resource).flatMap(({ object, placeOf }) =>
-      (kind.backups?.sources(object, inventory) ?? []).map((source) => {
+    objectsOf(observed, kind.resource).flatMap(({ object, placeOf }) => {
+      const elsewhere = misplacement(kind, object, declared);
+      return (kind.backups?.sources(object, inventory) ?? []).map((source) => {
         const unread = unreadDetails(kind, observed, source.key.namespace);
         return {
           ...source,
+          ...(elsewhere && { doubt: elsewhere }),
           ...(unread && { obstacle: undefined, doubt: unread }),
           schedule: keyOf(object),
           trigger: kind.backups?.trigger,
           place: () => placeOf?.([]),
         };
-      }),
-    ),
+      });
+    }),
   );
 }
 

@@ -1,79 +1,86 @@
-import type { BackupRules, Declared } from '#core/kind/backup-rules.ts';
+/** Finds the backup schedules that a change breaks without editing them. */
+import {
+  type BackupRules,
+  type Declared,
+  type Part,
+  type Requirements,
+  toPart,
+} from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
-import { typeId } from '#core/model/observed.ts';
-import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import { itemsAt } from './data.ts';
-import { toHidden } from './hidden.ts';
+import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
+import { isOfType } from '#core/object/resource.ts';
+import { declaredIn, type Installed } from './declared.ts';
 
-export interface Installed {
-  readonly objects: readonly SourcedObject[];
-  readonly unresolved: readonly UnresolvedInput[];
+export interface BrokenSchedule {
+  readonly key: ObjectKey;
+  readonly object: KubeObject;
+  readonly place: Place | undefined;
+  readonly why: string;
 }
 
-/** The names of the charts and images, such as `longhorn` for `longhornio/longhorn-manager:v1`. */
-function programsOf({ objects, unresolved }: Installed): ReadonlySet<string> {
-  const images = objects
-    .flatMap(({ object }) => itemsAt(object.spec, 'template', 'spec', 'containers'))
-    .flatMap((container) => textMember(container, 'image') ?? []);
-  const charts = unresolved.flatMap((one) => toHidden(one).chartNames ?? one.object?.name ?? []);
-  return new Set(
-    [...images, ...charts].map((name) =>
-      name.replace(/^.*\/|(?:-(?:manager|controller|operator))?(?:[:@].*)?$/g, ''),
-    ),
-  );
-}
+const SECRET_FIELD = /secret|credential|valuesFrom/i;
 
-function storageFinder({
-  objects,
-  unresolved,
-}: Installed): (key: ObjectKey, rules: BackupRules) => string | undefined {
-  const byKind = Map.groupBy(
-    objects.map(({ object }) => object),
-    ({ kind }) => kind,
-  );
-  const declared: Declared = {
-    ofKind: (kind) => byKind.get(kind) ?? [],
-    hasValue: (path) =>
-      unresolved.some(({ content }) =>
-        leavesOf(content).some(({ label, value }) => value && path.test(label)),
-      ),
-  };
-  return (key, { storage }) => {
-    const schedule =
-      storage &&
-      declared
-        .ofKind(key.kind)
-        .find((one) => one.metadata.name === key.name && keyId(keyOf(one)) === keyId(key));
-    return schedule && storage.find(schedule, declared);
+function requirementsOf(
+  schedule: KubeObject,
+  { operator, needs }: BackupRules,
+  side: Declared,
+): Requirements {
+  return {
+    ...(operator && { operator: { what: `its operator ${operator}`, parts: side.program(operator) } }),
+    ...needs?.of(schedule, side),
   };
 }
 
-/** Returns a function that says whether a change removes the operator or the storage of a schedule. */
-export function removedPrerequisites(
+/** A Secret that the part names and that only the base has. A line of embedded YAML counts as a field. */
+function removedSecret({ namespace, content }: Part, base: Declared, head: Declared): string | undefined {
+  const leaves = leavesOf(content);
+  const isVisible = ({ metadata }: KubeObject): boolean =>
+    !namespace ||
+    namespace === metadata.namespace ||
+    leaves.some(({ value }) => value === metadata.namespace);
+  return leaves
+    .flatMap(({ label, value }) =>
+      String(value)
+        .split('\n')
+        .filter((line) => SECRET_FIELD.test(label + line)),
+    )
+    .map((line) => /([\w.-]+)["']?\s*$/.exec(line.slice(-300))?.[1] ?? '')
+    .find((name) => base.secrets(name).some(isVisible) && !head.secrets(name).some(isVisible));
+}
+
+/** A requirement that the base does not meet either may be met outside of the manifests. */
+export function brokenSchedules(
   kinds: readonly BaseKind[],
-  base: Installed,
-  head: Installed,
-): (schedule: ObjectKey) => string | undefined {
-  const [before, after] = [programsOf(base), programsOf(head)];
-  const [oldStorage, newStorage] = [storageFinder(base), storageFinder(head)];
-  const rulesByType = new Map(kinds.map(({ resource, backups }) => [typeId(resource), backups]));
-  const whyStopped = (schedule: ObjectKey): string | undefined => {
-    const rules = rulesByType.get(typeId(schedule));
-    if (rules === undefined) return undefined;
-    const { operator } = rules;
-    if (operator && before.has(operator) && !after.has(operator))
-      return `its operator ${operator} is removed`;
-    const storage = newStorage(schedule, rules) === undefined ? oldStorage(schedule, rules) : undefined;
-    return storage && `it used ${storage}, and the change leaves it without storage`;
+  baseInput: Installed,
+  headInput: Installed,
+): ReadonlyMap<string, BrokenSchedule> {
+  const schedules = kinds.flatMap(({ resource, backups: rules }) =>
+    rules
+      ? headInput.objects.filter(({ object }) => isOfType(object, resource)).map((one) => ({ ...one, rules }))
+      : [],
+  );
+  if (schedules.length === 0) return new Map();
+  const [base, head] = [declaredIn(baseInput), declaredIn(headInput)];
+  const formers = new Map(baseInput.objects.map(({ object }) => [keyId(keyOf(object)), object]));
+  const whyBroken = (schedule: KubeObject, former: KubeObject, rules: BackupRules): string | undefined => {
+    const [old, fresh] = [requirementsOf(former, rules, base), requirementsOf(schedule, rules, head)];
+    for (const [role, { what, parts }] of Object.entries(fresh))
+      if (what && parts.length === 0 && old[role]?.parts.length)
+        return `${what} ${what === old[role].what ? 'is removed or turned off' : 'is not in the manifests'}`;
+    for (const part of [toPart(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
+      const secret = removedSecret(part, base, head);
+      if (secret) return `the Secret ${secret} is removed, but ${part.name} still names it`;
+    }
+    return undefined;
   };
-  // One schedule can back up thousands of claims.
-  const reasons = new Map<string, string | undefined>();
-  return (schedule) => {
-    const id = keyId(schedule);
-    if (!reasons.has(id)) reasons.set(id, whyStopped(schedule));
-    return reasons.get(id);
-  };
+  return new Map(
+    schedules.flatMap(({ object, placeOf, rules }) => {
+      const key = keyOf(object);
+      const former = formers.get(keyId(key));
+      const why = former && whyBroken(object, former, rules);
+      return why ? [[keyId(key), { key, object, place: placeOf?.([]), why }] as const] : [];
+    }),
+  );
 }

@@ -1,7 +1,10 @@
 import type { Referents } from '#core/model/referents.ts';
 import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
+import { textMember } from '#core/object/canonical.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
@@ -40,19 +43,37 @@ export interface BackupSource extends Reservation {
   readonly lastSuccess?: Instant | null | undefined;
 }
 
-/** One side of a change. */
-export interface Declared {
-  readonly ofKind: (kind: string) => readonly KubeObject[];
-  /** Whether the values of an unrendered chart set a key with such a path. */
-  readonly hasValue: (path: RegExp) => boolean;
+/** An object, or the values of an unrendered chart. */
+export interface Part {
+  /** For messages. */
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly content: Json;
 }
 
-/** Where the backups of a schedule go. A change that removes its definition stops them. */
-export interface BackupStorage {
-  /** The kinds that `find` reads. `KIND/NAME` limits a common kind to the objects with that text in them. */
+/** What one set of manifests declares. */
+export interface Declared {
+  readonly ofKind: (kind: string) => readonly KubeObject[];
+  /** The Secrets of this name in all namespaces, and the objects that generate one. */
+  readonly secrets: (name: string) => readonly KubeObject[];
+  /** The running workloads and the charts with this image or chart name. */
+  readonly program: (name: string) => readonly Part[];
+  /** The unrendered charts whose values set a key with such a path. */
+  readonly withValue: (path: RegExp) => readonly Part[];
+}
+
+/**
+ * What a schedule needs, by role. A change breaks the schedule if it leaves a role without parts, or removes a Secret
+ * that a part names. A role without `what` may be empty.
+ */
+export type Requirements = Readonly<
+  Record<string, { readonly what?: string; readonly parts: readonly Part[] }>
+>;
+
+export interface BackupNeeds {
+  /** The further kinds that `of` reads. `KIND/TEXT` limits a common kind to the objects that contain the text. */
   readonly kinds: readonly string[];
-  /** Names the storage, if this side defines it. */
-  readonly find: (schedule: KubeObject, declared: Declared) => string | undefined;
+  readonly of: (schedule: KubeObject, declared: Declared) => Requirements;
 }
 
 /** The capability of a kind whose schedules back up data. */
@@ -63,11 +84,21 @@ export interface BackupRules {
   readonly isClusterWide?: boolean;
   /** The name of the operator's chart and image. */
   readonly operator?: string;
-  readonly storage?: BackupStorage;
+  readonly needs?: BackupNeeds;
   /** The name of the trigger that makes backups. Default: all triggers. */
   readonly trigger?: string;
   /** The schedule may be invalid. */
   readonly sources: (schedule: KubeObject, inventory: Inventory) => readonly BackupSource[];
+}
+
+export const SECRET_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret'];
+
+export function secretNameOf({ metadata, spec }: KubeObject): string {
+  return textMember(memberAt(spec, 'target'), 'name') ?? metadata.name;
+}
+
+export function toPart(object: KubeObject, content: Json = object.spec ?? null): Part {
+  return { name: keyText(keyOf(object)), namespace: object.metadata.namespace, content };
 }
 
 export function keyIn({ group, kind }: ResourceType, namespace: string | undefined, name: string): ObjectKey {

@@ -4,12 +4,17 @@ import {
   type BackupRules,
   type BackupSource,
   CLAIM,
+  type Declared,
   type Inventory,
   isUncertain,
   keyIn,
+  type Requirements,
   type Reservation,
+  toPart,
 } from '#core/kind/backup-rules.ts';
+import { leavesOf } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { membersOf } from './fan-out.ts';
 import { findRepository, type Policy, whyUnusable } from './policy.ts';
@@ -86,8 +91,25 @@ function targetSources(
   });
 }
 
+/** A missing policy or repository shows in the sources, so only their Secrets matter here. */
+function requirements({ metadata: { namespace }, spec }: KubeObject, { ofKind }: Declared): Requirements {
+  const policy = textMember(memberAt(spec, 'policyRef'), 'name');
+  const policies = ofKind(POLICY.kind).filter(
+    ({ metadata }) => metadata.namespace === namespace && metadata.name === (policy ?? metadata.name),
+  );
+  const values = new Set(policies.flatMap((one) => leavesOf(one.spec ?? null)).map(({ value }) => value));
+  const repositories = [
+    ...ofKind(REPOSITORY.kind).filter(
+      ({ metadata }) => metadata.namespace === namespace || values.has(metadata.namespace ?? ''),
+    ),
+    ...ofKind(CLUSTER_REPOSITORY.kind),
+  ].filter(({ metadata }) => values.has(metadata.name));
+  return { repositories: { parts: repositories.map((one) => toPart(one)) } };
+}
+
 export const SNAPSHOT_RULES: BackupRules = {
   operator: 'kopiur',
+  needs: { kinds: [], of: requirements },
   types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const policy = textMember(memberAt(spec, 'policyRef'), 'name');

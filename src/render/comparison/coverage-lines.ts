@@ -17,6 +17,7 @@ export function coverageHeadline({ coverage = [] }: Comparison): readonly string
   const sentences = [
     [count('lost'), 'volume or database loses its backup', 'volumes or databases lose their backup'],
     [count('source'), 'backup loses its source', 'backups lose their source'],
+    [count('broken'), 'backup schedule will fail', 'backup schedules will fail'],
     [
       count('gap'),
       'volume or database exceeds its backup gap',

@@ -46,7 +46,9 @@ export const HelmRelease = fields({
   chartRef: ifSet(Reference),
   releaseName: text,
   values: data,
-  valuesFrom: list(fields({ ...reference, valuesKey: text, targetPath: text, literal: flag })),
+  valuesFrom: list(
+    fields({ ...reference, valuesKey: text, targetPath: text, literal: flag, optional: flag }),
+  ),
   postRenderers: list(fields({ kustomize: fields(edits) })),
 });
 export type HelmRelease = z.output<typeof HelmRelease>;

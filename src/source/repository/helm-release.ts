@@ -120,7 +120,8 @@ function valuesFrom(
     else result.values.push(value ?? '');
     const hidden = (): string =>
       digest(referenceText(reference), lookUp(reference, scope.find)?.document.text ?? '');
-    return { targetPath, data: value === undefined ? hidden() : comparableText(value) };
+    const required = reference.kind === 'Secret' && !entry.optional && { secret: reference.name };
+    return { targetPath, ...required, data: value === undefined ? hidden() : comparableText(value) };
   });
   return result;
 }

@@ -34,6 +34,8 @@ export interface Target {
   readonly objects: readonly (SourcedObject & Traced & { readonly delivered: Delivered })[];
   /** @param head the Flux and Argo CD objects that decide `isPruned` (default: its own) */
   readonly collected: (head?: Deliverers) => readonly Collected[];
+  /** In a diff, the collected objects that are left out because the other side could not render them. */
+  readonly uncompared?: () => readonly Collected[];
   readonly deliverers: Deliverers;
   readonly unresolved: readonly (UnresolvedInput & Traced)[];
   readonly diagnostics: readonly Diagnostic[];

@@ -10,8 +10,10 @@ import {
   database,
   deployment,
   k8up,
+  kopiur,
   longhorn,
   manifest,
+  operator,
   release,
   scheduledBackup,
   storageClass,
@@ -189,7 +191,12 @@ test.each<[string, Record<string, string>, Record<string, string>, string | unde
 });
 
 const inLonghorn = { namespace: 'longhorn-system' };
-const secret = (name: string) => ({ ...manifest('v1', 'Secret', name, {}), spec: undefined });
+const secret = (name: string, namespace = 'shop') => ({
+  ...manifest('v1', 'Secret', name, {}, { namespace }),
+  spec: undefined,
+});
+const agentChart = (deployNodeAgent: boolean) =>
+  release({ deployNodeAgent }, { name: 'velero', namespace: 'velero' });
 const external = manifest('external-secrets.io/v1', 'ExternalSecret', 'other', { target: { name: 'r' } });
 const location = manifest('velero.io/v1', 'BackupStorageLocation', 's3', {}, { namespace: 'velero' });
 const targetIn = (url: string) => ({
@@ -209,14 +216,14 @@ const WITH_PLUGIN = [
 ];
 const store = manifest('barmancloud.cnpg.io/v1', 'ObjectStore', 's3', {});
 
-test.each<readonly [string, object[], base: object[], head: object[], storage: string | undefined]>([
-  ['the Secret of VolSync is removed', [claim(), volsync()], [external], [], 'the Secret r'],
+test.each<readonly [string, object[], base: object[], head: object[], cause: string | undefined]>([
+  ['the Secret of VolSync is removed', [claim(), volsync()], [external], [], 'its Secret r is removed'],
   [
     'VolSync names another Secret',
     [claim(), secret('r')],
     [volsync()],
     [volsync({ restic: { repository: 'typo' } })],
-    'the Secret r',
+    'its Secret typo is not in the manifests',
   ],
   ['an ExternalSecret replaces the Secret', [claim(), volsync()], [secret('r')], [external], undefined],
   ['another Secret is removed', [claim(), volsync()], [secret('other')], [], undefined],
@@ -228,9 +235,9 @@ test.each<readonly [string, object[], base: object[], head: object[], storage: s
     ],
     [secret('r')],
     [],
-    'the Secret r',
+    'its Secret r is removed',
   ],
-  ['the ObjectStore is removed', WITH_PLUGIN, [store], [], 'the ObjectStore s3'],
+  ['the ObjectStore is removed', WITH_PLUGIN, [store], [], 'its ObjectStore s3 is removed'],
   [
     'the plugin is replaced by the built-in method',
     [],
@@ -238,13 +245,13 @@ test.each<readonly [string, object[], base: object[], head: object[], storage: s
     [database(), scheduledBackup()],
     undefined,
   ],
-  ['the location of Velero is removed', ON_VELERO, [location], [], 'the BackupStorageLocation s3'],
+  ['the location of Velero is removed', ON_VELERO, [location], [], 'BackupStorageLocation s3 is removed'],
   [
     'the location leaves the values',
     ON_VELERO,
     [veleroChart([{ bucket: 'b' }])],
     [veleroChart([])],
-    'the BackupStorageLocation s3',
+    'BackupStorageLocation s3 is removed',
   ],
   ['the location moves into the values', ON_VELERO, [location], [veleroChart([{ bucket: 'b' }])], undefined],
   [
@@ -252,14 +259,14 @@ test.each<readonly [string, object[], base: object[], head: object[], storage: s
     ON_LONGHORN,
     [longhornChart('s3://b')],
     [longhornChart('')],
-    'the backup target',
+    'its backup target is removed',
   ],
   [
     'the target leaves the rendered chart',
     ON_LONGHORN,
     [targetIn('s3://b')],
     [targetIn('')],
-    'the backup target',
+    'its backup target is removed',
   ],
   [
     'the target moves',
@@ -267,6 +274,85 @@ test.each<readonly [string, object[], base: object[], head: object[], storage: s
     [longhornChart('s3://b')],
     [longhornChart(''), targetIn('nfs://c')],
     undefined,
+  ],
+  [
+    'the credentials of the location are removed',
+    [...ON_VELERO, { ...location, spec: { credential: { name: 'keys' } } }],
+    [secret('keys', 'velero')],
+    [],
+    'the Secret keys is removed, but BackupStorageLocation velero/s3 still names it',
+  ],
+  [
+    'a namesake of those credentials is removed',
+    [...ON_VELERO, { ...location, spec: { credential: { name: 'keys' } } }],
+    [secret('keys')],
+    [],
+    undefined,
+  ],
+  [
+    'the location becomes read-only',
+    ON_VELERO,
+    [location],
+    [{ ...location, spec: { accessMode: 'ReadOnly' } }],
+    'writable BackupStorageLocation s3',
+  ],
+  ['the node agent is turned off', ON_VELERO, [agentChart(true)], [agentChart(false)], 'the node agent'],
+  [
+    'the credentials of Longhorn are removed',
+    [...ON_LONGHORN, targetIn('s3://b')],
+    [secret('s3', 'longhorn-system')],
+    [],
+    'the Secret s3 is removed',
+  ],
+  [
+    'the plugin is removed',
+    WITH_PLUGIN,
+    [release({}, { name: 'plugin-barman-cloud' })],
+    [],
+    'the plugin barman-cloud',
+  ],
+  [
+    'the plugin loses its parameter',
+    [WITH_PLUGIN[1]],
+    [WITH_PLUGIN[0]],
+    [database({ plugins: [PLUGIN] })],
+    'no parameter barmanObjectName',
+  ],
+  [
+    'the operator is scaled to zero',
+    [claim(), volsync()],
+    [OPERATOR],
+    [{ ...OPERATOR, spec: { ...OPERATOR.spec, values: { replicaCount: 0 } } }],
+    'its operator volsync',
+  ],
+  [
+    'the password of Kopiur is removed',
+    [
+      claim(),
+      ...kopiur().slice(0, 2),
+      { ...kopiur()[2], spec: { encryption: { passwordSecretRef: { name: 'r' } } } },
+    ],
+    [secret('r')],
+    [],
+    'the Secret r is removed, but Repository shop/nas',
+  ],
+  [
+    'Longhorn moves away from its job',
+    ON_LONGHORN,
+    [longhornChart('s3://b')],
+    [{ ...longhornChart('s3://b'), metadata: { name: 'longhorn', namespace: 'longhorn' } }],
+    'longhorn is installed in the namespace longhorn',
+  ],
+  [
+    'the values of the operator are removed',
+    [
+      claim(),
+      volsync(),
+      { ...OPERATOR, spec: { ...OPERATOR.spec, valuesFrom: [{ kind: 'Secret', name: 'values' }] } },
+    ],
+    [secret('values', 'volsync')],
+    [],
+    'the Secret values is removed, but HelmRelease',
   ],
 ])('diff: %s', async (_, both, base, head, storage) => {
   const files = {
@@ -276,9 +362,44 @@ test.each<readonly [string, object[], base: object[], head: object[], storage: s
   const flags = ['--repo', 'head', '--base', 'base', '--entry', 'cluster', '--fail-on', 'unprotected'];
   const { json, code } = await run(files, 'diff', ...flags);
   expect(json.coverage).toEqual(
-    storage && [
-      expect.objectContaining({ change: 'lost', message: expect.stringContaining(`it used ${storage},`) }),
-    ],
+    storage && [expect.objectContaining({ change: 'lost', message: expect.stringContaining(storage) })],
   );
   expect(code).toBe(storage ? 3 : 0);
+});
+
+test('diff reports a broken backup whose data is not in the manifests', async () => {
+  const schedule = velero({ storageLocation: 's3' });
+  const files = {
+    ...inDirectory('base', repository([schedule, location])),
+    ...inDirectory('head', repository([schedule])),
+  };
+  const flags = ['--repo', 'head', '--base', 'base', '--entry', 'cluster', '--fail-on', 'unprotected'];
+  const { json, code } = await run(files, 'diff', ...flags);
+  expect([code, json.coverage]).toMatchObject([3, [{ change: 'broken', kind: 'Schedule', name: 'all' }]]);
+  expect((await run(files, 'diff', ...flags, '-n', 'shop')).code).toBe(0);
+});
+
+test('an operator is not removed when only the head can render its chart', async () => {
+  const local = {
+    ...OPERATOR,
+    spec: {
+      chart: {
+        spec: {
+          chart: './chart',
+          sourceRef: { kind: 'GitRepository', name: 'flux-system', namespace: 'flux-system' },
+        },
+      },
+    },
+  };
+  const files = {
+    ...inDirectory('base', repository([claim(), volsync(), OPERATOR])),
+    ...inDirectory('head', {
+      ...repository([claim(), volsync(), local]),
+      'chart/Chart.yaml': 'apiVersion: v2\nname: volsync\nversion: 1.0.0\n',
+      'chart/templates/all.yaml': stringify(operator('volsync', {})),
+    }),
+  };
+  const flags = ['--repo', 'head', '--base', 'base', '--entry', 'cluster', '--fail-on', 'unprotected'];
+  const { json, code } = await run(files, 'diff', ...flags);
+  expect([code, json.coverage, json.broken]).toEqual([0, undefined, []]);
 });

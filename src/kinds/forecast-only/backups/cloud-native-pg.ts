@@ -1,9 +1,30 @@
 import { readPath } from '#api/forecast/paths.ts';
-import { type BackupRules, DATABASE, isUncertain, keyIn, type Reservation } from '#core/kind/backup-rules.ts';
+import {
+  type BackupRules,
+  DATABASE,
+  type Declared,
+  isUncertain,
+  keyIn,
+  type Requirements,
+  type Reservation,
+  toPart,
+} from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { valuesAt } from './cluster-facts.ts';
+
+const BARMAN = 'barman-cloud.cloudnative-pg.io';
+
+function pluginOf(cluster: KubeObject, name: string): Json | undefined {
+  return valuesAt(cluster, 'spec.plugins').find(
+    (one) => textMember(one, 'name') === name && memberAt(one, 'enabled') !== false,
+  );
+}
+
+function objectStoreOf(cluster: KubeObject): string | undefined {
+  return textMember(memberAt(pluginOf(cluster, BARMAN), 'parameters'), 'barmanObjectName');
+}
 
 /** The operator fails a Backup whose method the Cluster does not configure. */
 function methodReservation(schedule: KubeObject, cluster: KubeObject): Reservation {
@@ -16,32 +37,31 @@ function methodReservation(schedule: KubeObject, cluster: KubeObject): Reservati
     return readPath(cluster, `spec.backup.${method}`)
       ? {}
       : { obstacle: `the Cluster has no spec.backup.${method}` };
-  const isEnabled = valuesAt(cluster, 'spec.plugins').some(
-    (one) => textMember(one, 'name') === plugin && memberAt(one, 'enabled') !== false,
-  );
-  return isEnabled ? {} : { obstacle: `the Cluster does not enable the plugin ${plugin}` };
+  const settings = pluginOf(cluster, plugin);
+  if (settings === undefined) return { obstacle: `the Cluster does not enable the plugin ${plugin}` };
+  return plugin === BARMAN && objectStoreOf(cluster) === undefined
+    ? { doubt: `the plugin ${plugin} has no parameter barmanObjectName` }
+    : {};
+}
+
+function requirements(schedule: KubeObject, { ofKind, program }: Declared): Requirements {
+  const named = (kind: string, name: unknown): readonly KubeObject[] =>
+    ofKind(kind).filter(
+      ({ metadata }) => metadata.namespace === schedule.metadata.namespace && metadata.name === name,
+    );
+  const [cluster] = named(DATABASE.kind, readPath(schedule, 'spec.cluster.name'));
+  if (cluster === undefined) return {};
+  const store = readPath(schedule, 'spec.method') === 'plugin' && objectStoreOf(cluster);
+  if (!store) return { settings: { parts: [toPart(cluster, readPath(cluster, 'spec.backup') ?? null)] } };
+  return {
+    plugin: { what: `the plugin ${BARMAN}`, parts: program('plugin-barman-cloud') },
+    store: { what: `its ObjectStore ${store}`, parts: named('ObjectStore', store).map((one) => toPart(one)) },
+  };
 }
 
 export const CLOUD_NATIVE_PG_RULES: BackupRules = {
   operator: 'cloudnative-pg',
-  storage: {
-    kinds: ['ObjectStore'],
-    find: (schedule, { ofKind }) => {
-      const named = (kind: string, name: unknown): KubeObject | undefined =>
-        ofKind(kind).find(
-          ({ metadata }) => metadata.namespace === schedule.metadata.namespace && metadata.name === name,
-        );
-      const cluster = named(DATABASE.kind, readPath(schedule, 'spec.cluster.name'));
-      if (cluster === undefined) return undefined;
-      // Only the Barman Cloud plugin keeps its storage in another object.
-      const plugins = readPath(schedule, 'spec.method') === 'plugin' ? valuesAt(cluster, 'spec.plugins') : [];
-      const [name] = plugins.flatMap(
-        (one) => textMember(memberAt(one, 'parameters'), 'barmanObjectName') ?? [],
-      );
-      if (name === undefined) return 'the storage of its Cluster';
-      return named('ObjectStore', name) && `the ObjectStore ${name}`;
-    },
-  },
+  needs: { kinds: ['ObjectStore'], of: requirements },
   types: [],
   sources: (schedule, { find }) => {
     const name = readPath(schedule, 'spec.cluster.name');

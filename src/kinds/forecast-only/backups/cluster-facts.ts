@@ -1,5 +1,5 @@
 import { fieldsAt, readPath } from '#api/forecast/paths.ts';
-import type { BackupStorage, Inventory } from '#core/kind/backup-rules.ts';
+import type { Declared, Inventory, Requirements } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -16,22 +16,18 @@ export function valuesAt(object: KubeObject, path: string): readonly Json[] {
   return fieldsAt(object, `${path}[]`).map(({ value }) => value);
 }
 
-const SECRET_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret'];
-
-/** Storage that is described by the Secret named at one of these paths. */
-export function secretAt(...paths: readonly string[]): BackupStorage {
-  return {
-    kinds: SECRET_KINDS,
-    find: (schedule, { ofKind }) => {
-      const name = paths.map((path) => readPath(schedule, path)).find(Boolean);
-      const isDefined = SECRET_KINDS.flatMap(ofKind).some(
-        (one) =>
-          one.metadata.namespace === schedule.metadata.namespace &&
-          (readPath(one, 'spec.target.name') ?? one.metadata.name) === name,
-      );
-      return isDefined ? `the Secret ${name}` : undefined;
-    },
-  };
+/** The Secret that the schedule names at the first of these paths that is set. */
+export function secretAt(
+  schedule: KubeObject,
+  { secrets }: Declared,
+  paths: readonly string[],
+): Requirements {
+  const name = paths.map((path) => readPath(schedule, path)).find(Boolean);
+  if (typeof name !== 'string') return {};
+  const parts = secrets(name)
+    .filter(({ metadata }) => metadata.namespace === schedule.metadata.namespace)
+    .map(({ metadata }) => ({ name, namespace: metadata.namespace, content: null }));
+  return { secret: { what: `its Secret ${name}`, parts } };
 }
 
 export interface Storage {

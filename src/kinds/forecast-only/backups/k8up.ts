@@ -7,6 +7,7 @@ import {
   type Inventory,
   isUncertain,
   type Reservation,
+  toPart,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -15,6 +16,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import { findOperator, isTrue, secretAt, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';
+const BACKENDS = ['spec.backup.backend', 'spec.backend'];
 const SKIP_SETTING = 'BACKUP_SKIP_WITHOUT_ANNOTATION';
 
 /** The operator's setting decides about claims without the annotation. */
@@ -44,10 +46,20 @@ function claimReservation(claim: KubeObject, fallback: Reservation): Reservation
 
 export const K8UP_RULES: BackupRules = {
   operator: 'k8up',
-  storage: secretAt(
-    'spec.backup.backend.repoPasswordSecretRef.name',
-    'spec.backend.repoPasswordSecretRef.name',
-  ),
+  needs: {
+    kinds: [],
+    of: (schedule, declared) => ({
+      ...secretAt(
+        schedule,
+        declared,
+        BACKENDS.map((path) => `${path}.repoPasswordSecretRef.name`),
+      ),
+      backend: {
+        what: 'its backend',
+        parts: BACKENDS.some((path) => readPath(schedule, path)) ? [toPart(schedule)] : [],
+      },
+    }),
+  },
   types: [POD],
   trigger: 'backup',
   sources: (schedule, inventory) => {

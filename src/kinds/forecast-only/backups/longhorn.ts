@@ -3,8 +3,11 @@ import {
   type BackupRules,
   type BackupSource,
   CLAIM,
+  type Declared,
   type Inventory,
   isUncertain,
+  type Requirements,
+  toPart,
 } from '#core/kind/backup-rules.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -19,6 +22,7 @@ type Selection = Omit<BackupSource, 'key'> | undefined;
 const DRIVER = 'driver.longhorn.io';
 const SOURCE_LABEL = 'recurring-job.longhorn.io/source';
 const TARGET_LINE = /^\W*backup-target"?: *["']?\w/m;
+const BACKUP_TASK = /^backup(?:-force-create)?$/;
 const JOB_LABEL = /^recurring-job(?:-group)?\.longhorn\.io\//;
 
 /** Converts the parameter `recurringJobSelector`. Undefined if it is not a JSON list. */
@@ -82,27 +86,31 @@ function select(job: KubeObject, claim: KubeObject, inventory: Inventory): Selec
   return { lastSuccess: timeAt(volume, 'status.lastBackupAt') ?? null };
 }
 
+function requirements(job: KubeObject, { ofKind, withValue }: Declared): Requirements {
+  if (!BACKUP_TASK.test(String(readPath(job, 'spec.task')))) return {};
+  const dataOf = (one: KubeObject): Readonly<Record<string, string>> =>
+    textMembers(readPath(one, 'data')) ?? {};
+  const objects = [
+    ...ofKind('BackupTarget').filter((one) => readPath(one, 'spec.backupTargetURL')),
+    ...ofKind('Setting').filter((one) => one.metadata.name === 'backup-target' && readPath(one, 'value')),
+    ...ofKind('ConfigMap').filter((one) => Object.values(dataOf(one)).some((text) => TARGET_LINE.test(text))),
+  ];
+  const parts = [
+    ...objects.map((one) => toPart(one, [one.spec ?? null, dataOf(one)])),
+    ...withValue(/\.backupTarget$/),
+  ];
+  return { target: { what: 'its backup target', parts } };
+}
+
 export const LONGHORN_RULES: BackupRules = {
   operator: 'longhorn',
-  storage: {
-    kinds: ['BackupTarget', 'Setting', 'ConfigMap/longhorn-default-'],
-    find: (_, { ofKind, hasValue }) => {
-      const isDefined =
-        ofKind('BackupTarget').some((one) => readPath(one, 'spec.backupTargetURL')) ||
-        ofKind('Setting').some((one) => one.metadata.name === 'backup-target' && readPath(one, 'value')) ||
-        ofKind('ConfigMap').some((one) =>
-          Object.values(textMembers(readPath(one, 'data')) ?? {}).some((text) => TARGET_LINE.test(text)),
-        ) ||
-        hasValue(/\.backupTarget$/);
-      return isDefined ? 'the backup target' : undefined;
-    },
-  },
+  needs: { kinds: ['BackupTarget', 'Setting', 'ConfigMap/longhorn-default-'], of: requirements },
   types: [VOLUME, STORAGE_CLASS, PERSISTENT_VOLUME],
   isClusterWide: true,
   sources: (job, inventory) => {
     const task = String(readPath(job, 'spec.task'));
     const isLocal = /^snapshot(?:-force-create)?$/.test(task);
-    if (!isLocal && !/^backup(?:-force-create)?$/.test(task) && !isUncertain(task)) return [];
+    if (!isLocal && !BACKUP_TASK.test(task) && !isUncertain(task)) return [];
     return inventory.list(CLAIM).flatMap((claim) => {
       const selection = select(job, claim, inventory);
       if (selection === undefined || (isLocal && selection.doubt)) return [];

@@ -74,8 +74,9 @@ export function volumeReservation(claim: KubeObject, context: Context): Reservat
   if (readPath(schedule, 'spec.template.resourcePolicy'))
     return { doubt: 'its volume policies are not evaluated' };
   const storage = storageOf(claim, inventory);
-  if (storage.volume?.metadata.labels?.['velero.io/exclude-from-backup'] === 'true' || !hasVolumes)
-    return { doubt: 'it leaves out the PersistentVolume' };
+  if (storage.volume?.metadata.labels?.['velero.io/exclude-from-backup'] === 'true')
+    return { doubt: 'the label velero.io/exclude-from-backup excludes the PersistentVolume' };
+  if (!hasVolumes) return { doubt: 'it leaves out the PersistentVolume' };
   const files = copiesFiles(context);
   if (files) return fileReservation(claim, storage);
   if (readPath(schedule, 'spec.template.snapshotVolumes') === false)
@@ -85,9 +86,10 @@ export function volumeReservation(claim: KubeObject, context: Context): Reservat
           doubt:
             'it takes no snapshots, and file system backup depends on a pod or server setting that is not known',
         };
-  const hasCsi =
-    serverArgs?.some((arg) => arg.includes('EnableCSI')) && hasSnapshotClass(storage.driver, inventory);
-  return hasCsi
-    ? {}
-    : { doubt: 'no CSI snapshot support was found for the volume; a provider plugin may save it' };
+  const unless = (missing: string): Reservation => ({
+    doubt: `${missing} was found; a provider plugin may save the volume`,
+  });
+  if (!serverArgs?.some((arg) => arg.includes('EnableCSI')))
+    return unless('no Velero server with the feature EnableCSI');
+  return hasSnapshotClass(storage.driver, inventory) ? {} : unless('no VolumeSnapshotClass for its driver');
 }

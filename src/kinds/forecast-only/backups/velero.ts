@@ -4,9 +4,12 @@ import { POD } from '#api/resources.ts';
 import {
   type BackupRules,
   CLAIM,
+  type Declared,
   type Inventory,
   isUncertain,
+  type Requirements,
   type Reservation,
+  toPart,
 } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -106,18 +109,33 @@ function selectionOf(
   };
 }
 
+function requirements(schedule: KubeObject, { ofKind, program, withValue }: Declared): Requirements {
+  const setting = (name: string) => readPath(schedule, `spec.template.${name}`);
+  const name = setting('storageLocation');
+  const locations = ofKind(LOCATION)
+    .filter((one) => (!name || one.metadata.name === name) && readPath(one, 'spec.accessMode') !== 'ReadOnly')
+    .map((one) => toPart(one));
+  const usesAgent =
+    setting('snapshotMoveData') ||
+    setting('defaultVolumesToFsBackup') ||
+    setting('snapshotVolumes') === false;
+  const agents = program('velero').filter(({ content }) =>
+    JSON.stringify(content).includes('"node-agent","server"'),
+  );
+  return {
+    location: {
+      what: name ? `its writable ${LOCATION} ${name}` : `a writable ${LOCATION}`,
+      parts: [...locations, ...withValue(/\.backupStorageLocation\b.*\.bucket$/)],
+    },
+    ...(usesAgent && {
+      agent: { what: 'the node agent', parts: [...agents, ...withValue(/\.deployNodeAgent$/)] },
+    }),
+  };
+}
+
 export const VELERO_RULES: BackupRules = {
   operator: 'velero',
-  storage: {
-    kinds: [LOCATION],
-    find: (schedule, { ofKind, hasValue }) => {
-      const name = readPath(schedule, 'spec.template.storageLocation');
-      const isDefined =
-        ofKind(LOCATION).some(({ metadata }) => !name || metadata.name === name) ||
-        hasValue(/\.backupStorageLocation\b.*\.bucket$/);
-      return isDefined ? `the ${LOCATION} ${name || 'default'}` : undefined;
-    },
-  },
+  needs: { kinds: [LOCATION], of: requirements },
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
   isClusterWide: true,
   sources: (schedule, inventory) => {

@@ -23,7 +23,15 @@ function moverReservation(source: KubeObject): Reservation {
 
 export const VOLSYNC_RULES: BackupRules = {
   operator: 'volsync',
-  storage: secretAt(...VERSIONED_MOVERS.map((mover) => `spec.${mover}.repository`)),
+  needs: {
+    kinds: [],
+    of: (source, declared) =>
+      secretAt(
+        source,
+        declared,
+        VERSIONED_MOVERS.map((mover) => `spec.${mover}.repository`),
+      ),
+  },
   types: [],
   sources: (source) => {
     const name = readPath(source, 'spec.sourcePVC');
