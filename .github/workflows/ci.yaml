@@ -54,3 +54,28 @@ jobs:
           docker run --rm --read-only --volume "$PWD/examples:/examples:ro" minutehand plan -f /examples/etcd-defrag
           docker build --tag pipeline --target pipeline .
           docker run --rm pipeline sh -ec 'minutehand --version; git version; kustomize version; helm version'
+
+  node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - uses: azure/setup-helm@v4
+      # Also installs kind and kubectl.
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: kind
+          kubeconfig: ${{ runner.temp }}/kubeconfig
+      # The node pulls the other images in test/node/images.ts.
+      - run: |
+          docker build --tag localhost/minutehand:e2e .
+          kind load docker-image localhost/minutehand:e2e
+      - run: npm ci
+      - run: npm run test:node
+        env:
+          MINUTEHAND_TEST_KUBECONFIG: ${{ runner.temp }}/kubeconfig

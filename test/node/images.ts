@@ -1,0 +1,9 @@
+/** The images that the suite runs. The database and rclone images are those that the strategies name. */
+export const IMAGES = {
+  /** The cluster must already have this image, built from the Dockerfile. */
+  minutehand: 'localhost/minutehand:e2e',
+  busybox: 'docker.io/library/busybox:1.37',
+  postgres: 'docker.io/library/postgres:17',
+  redis: 'docker.io/library/redis:7.4',
+  rclone: 'docker.io/rclone/rclone:1.73',
+} as const;

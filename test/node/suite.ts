@@ -1,0 +1,27 @@
+import { afterEach, beforeAll, describe } from 'vitest';
+import { defineBackups } from './scenarios/backups.ts';
+import { createBrokenSchedules, defineFailures } from './scenarios/failures.ts';
+import { defineHandover } from './scenarios/handover.ts';
+import { defineManagedJobs } from './scenarios/managed-jobs.ts';
+import { defineTickPods } from './scenarios/tick-pods.ts';
+import { describeCluster } from './support/cluster.ts';
+import { POSTGRESQL, REDIS } from './support/databases.ts';
+import { install } from './support/installation.ts';
+
+/* The scenarios share one installation and run in turn, because an emulated node can start few pods at a time. */
+
+beforeAll(install);
+afterEach(async ({ task }) => {
+  if (task.result?.state === 'fail') console.log(await describeCluster());
+});
+
+describe('tick pods', defineTickPods);
+describe('a handed-over CronJob', defineHandover);
+describe('with broken schedules nearby', () => {
+  // A pod that cannot start counts as stuck after five minutes. The other scenarios use that time.
+  beforeAll(createBrokenSchedules);
+  describe('managed Jobs', defineManagedJobs);
+  describe('PostgreSQL', () => defineBackups(POSTGRESQL));
+  describe('Redis', () => defineBackups(REDIS));
+  describe('notifications', defineFailures);
+});
