@@ -24,21 +24,24 @@ function countReady(pods: readonly Pod[]): number {
   return pods.filter(({ ready }) => ready).length;
 }
 
+type FindCause = () => string | undefined;
+
 /** A deadline, or too many restarts, deletes the pods and with them the only record of the cause. */
 function withCause(
   { spec }: Pass,
   verdict: Verdict | undefined,
-  cause: string | undefined,
+  findCause: FindCause | undefined,
 ): Verdict | undefined {
   const isLost = verdict?.reason === 'DeadlineExceeded' || spec.restartPolicy === 'OnFailure';
-  if (cause === undefined || verdict?.ending !== 'failure' || verdict.recorded || !isLost) return verdict;
-  return { ...verdict, message: `${verdict.message}: ${cause}` };
+  if (verdict?.ending !== 'failure' || verdict.recorded || !isLost) return verdict;
+  const cause = findCause?.();
+  return cause === undefined ? verdict : { ...verdict, message: `${verdict.message}: ${cause}` };
 }
 
 /** Tallies the pods, decides the outcome, adjusts the number of pods and counts the finished ones. */
-export function decidePass(pass: Pass, takenNames: ReadonlySet<string>, cause?: string): PassDecisions {
+export function decidePass(pass: Pass, takenNames: ReadonlySet<string>, findCause?: FindCause): PassDecisions {
   const tally = tallyOf(pass);
-  const decided = withCause(pass, verdictOf(pass, tally), cause);
+  const decided = withCause(pass, verdictOf(pass, tally), findCause);
   const managed = decided === undefined ? managePods(pass, tally, takenNames) : UNMANAGED;
   const stopped = decided === undefined || pass.deleting ? [] : pass.active;
   const gone = [...managed.removals, ...stopped];

@@ -84,7 +84,7 @@ function stateOf({ spec }: Pass, { verdict }: PassDecisions, after: JobStatus): 
 function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): Evaluation {
   const { job, pods, now, takenNames = new Set() } = input;
   const pass = openPass({ job, pods, now, spec, status });
-  const decisions = decidePass(pass, takenNames, input.cause);
+  const decisions = decidePass(pass, takenNames, input.findCause);
   const { managed, stopped, verdict, count } = decisions;
   const next = nextStatus(pass, decisions);
   return {

@@ -17,8 +17,8 @@ export interface EvaluationInput {
   readonly pods: readonly KubeObject[];
   readonly now: Instant;
   readonly settings: EvaluationSettings;
-  /** Why no pod is working. A failure that deletes the pods keeps it in its message. */
-  readonly cause?: string | undefined;
+  /** Returns the pods' problem. A failure that deletes the pods keeps it in its message. */
+  readonly findCause?: () => string | undefined;
   /** Names of other pods in the namespace. */
   readonly takenNames?: ReadonlySet<string>;
 }

@@ -1,4 +1,5 @@
 import { isSuspect, troubleOf } from '#api/job-trouble.ts';
+import { jobCause } from '#core/health/pod-cause.ts';
 import { MANAGED_BY } from '#api/managed-by.ts';
 import { JOB } from '#api/resources.ts';
 import type { OrderInput, OrderPlan, OrderState } from '#core/kind/driver.ts';
@@ -107,7 +108,9 @@ export function planJob(
   const { object: job } = source;
   const cause =
     isSuspect(job, now) || isConditionTrue(job.status, 'Failed') ? troubleOf(job, pods, live) : undefined;
-  const evaluation = evaluateJob({ job, pods, now, cause: cause?.text, settings: { managedBy: MANAGED_BY } });
+  // A restarted container can be ready again when the Job reaches its limit.
+  const findCause = () => (cause ?? jobCause(job.metadata.name, pods, []))?.text;
+  const evaluation = evaluateJob({ job, pods, now, findCause, settings: { managedBy: MANAGED_BY } });
   return {
     type: JOB,
     source,

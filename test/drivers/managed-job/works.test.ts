@@ -97,6 +97,32 @@ describe('managed Jobs as orders', () => {
   });
 });
 
+describe('a failure that deletes a restarted pod keeps the cause', () => {
+  const template = { spec: { restartPolicy: 'OnFailure', containers: [{ name: 'main', image: 'work:1' }] } };
+  const running = { running: { startedAt: OLD } };
+  const backingOff = { waiting: { reason: 'CrashLoopBackOff' } };
+
+  test.each([
+    ['the pod is ready again', { backoffLimit: 1 }, { startTime: OLD, ready: 1 }, running],
+    ['the Job is only seconds old', { backoffLimit: 1 }, { startTime: '2026-10-28T07:59:45Z' }, backingOff],
+    ['the deadline passes', { activeDeadlineSeconds: 60 }, { startTime: OLD, ready: 1 }, running],
+  ])('if %s', (_when, limit, status, state) => {
+    const lastState = { terminated: { exitCode: 137, reason: 'OOMKilled' } };
+    const containerStatuses = [{ name: 'main', restartCount: 1, state, lastState }];
+    const objects = made({ template }, OLD).map((pod) => ({
+      ...pod,
+      status: { phase: 'Running', containerStatuses },
+    }));
+    const [work] = worksOf({
+      jobs: [job({ template, ...limit }, { status })],
+      pods: { state: 'read', objects },
+    });
+    expect(JSON.stringify(work?.steps)).toMatch(
+      /(backoff limit|deadline): container main exited with 137 \(OOMKilled\)/,
+    );
+  });
+});
+
 describe('pods whose Job is gone', () => {
   const pods: Referred = { state: 'read', objects: made({ parallelism: 2 }, OLD) };
 
