@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
@@ -13,6 +14,9 @@ import { installPackages } from './emulated/packages.ts';
 
 const VARIABLE = 'MINUTEHAND_TEST_KUBECONFIG';
 const args = process.argv.slice(2);
+const folder = await mkdtemp(join(tmpdir(), 'minutehand-node-'));
+/** Ends the cluster and the tests and removes the directory when this process ends, even by SIGKILL. */
+const guard = guardProcesses(folder);
 
 function report(text: string): void {
   console.log(`[${Math.round(process.uptime())} s] ${text}`);
@@ -23,7 +27,7 @@ function reject(problem: string): never {
   process.exit(1);
 }
 
-/** Returns the kubeconfig. The guard ends the cluster and removes its files when this process ends, however it ends. */
+/** Returns the path of the kubeconfig. */
 async function startEmulatedCluster(): Promise<string> {
   const isPossible = process.platform === 'linux' && process.arch === 'x64' && process.getuid?.() === 0;
   if (!isPossible || !findProgram('apt-get') || !findProgram('micromamba'))
@@ -33,8 +37,6 @@ async function startEmulatedCluster(): Promise<string> {
   report('Installing packages');
   const packages = await installPackages();
   process.env['PATH'] = `${packages.bin}${delimiter}${process.env['PATH']}`;
-  const folder = await mkdtemp(join(tmpdir(), 'minutehand-node-'));
-  const guard = guardProcesses(folder);
   const start: Start = (program, words) => startProcess(guard, folder, basename(program), program, words);
   report(`Starting the control plane, with logs in ${folder}`);
   const plane = await startControlPlane(start, folder, packages);
@@ -44,20 +46,28 @@ async function startEmulatedCluster(): Promise<string> {
   return plane.kubeconfig;
 }
 
-if (args.includes('--serve')) {
-  report(
-    `Press Ctrl-C to stop the node. To use it:\n${VARIABLE}=${await startEmulatedCluster()} npm run test:node`,
-  );
-} else {
-  const kubeconfig = resolve(process.env[VARIABLE] || (await startEmulatedCluster()));
+/** Returns the exit code of vitest. */
+async function runSuite(kubeconfig: string): Promise<number> {
+  if (!existsSync(kubeconfig)) reject(`${kubeconfig} does not exist. Correct ${VARIABLE}.`);
   for (const program of ['kubectl', 'helm'])
     if (!findProgram(program)) reject(`${program} was not found. Put it on the PATH.`);
-  const { exitCode = 1 } = await execa('vitest', ['run', '--config', 'test/node/vitest.config.ts', ...args], {
-    env: { [VARIABLE]: kubeconfig },
+  // These variables would take precedence over the kubeconfig.
+  for (const name of Object.keys(process.env)) if (name.startsWith('HELM_KUBE')) delete process.env[name];
+  const vitest = execa('vitest', ['run', '--config', 'test/node/vitest.config.ts', ...args], {
+    env: { [VARIABLE]: kubeconfig, TMPDIR: folder, KUBECACHEDIR: folder, KUBECTL_KUBERC: 'false' },
     preferLocal: true,
     stdio: 'inherit',
     reject: false,
   });
+  guard.watch(vitest);
+  return (await vitest).exitCode ?? 1;
+}
+
+if (args.includes('--serve')) {
+  const kubeconfig = await startEmulatedCluster();
+  report(`Press Ctrl-C to stop the node. To use it:\n${VARIABLE}=${kubeconfig} npm run test:node`);
+} else {
+  const code = await runSuite(resolve(process.env[VARIABLE] || (await startEmulatedCluster())));
   report('The suite has ended');
-  process.exit(exitCode);
+  process.exit(code);
 }

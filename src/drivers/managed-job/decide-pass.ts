@@ -39,7 +39,11 @@ function withCause(
 }
 
 /** Tallies the pods, decides the outcome, adjusts the number of pods and counts the finished ones. */
-export function decidePass(pass: Pass, takenNames: ReadonlySet<string>, findCause?: FindCause): PassDecisions {
+export function decidePass(
+  pass: Pass,
+  takenNames: ReadonlySet<string>,
+  findCause?: FindCause,
+): PassDecisions {
   const tally = tallyOf(pass);
   const decided = withCause(pass, verdictOf(pass, tally), findCause);
   const managed = decided === undefined ? managePods(pass, tally, takenNames) : UNMANAGED;

@@ -31,8 +31,10 @@ export function defineHandover(): void {
     await suspendTicks(false);
     await eventually('two slots have run', async () => (await runs()).length >= 2);
     await suspendTicks(true);
-    for (const { name, creator, end } of await runs()) {
-      expect({ creator, end }).toEqual({ creator: 'minutehand', end: 'Complete' });
+    const all = await runs();
+    const first = all[0]?.minute ?? 0;
+    for (const [index, { name, ...run }] of all.entries()) {
+      expect(run).toEqual({ minute: first + index, creator: 'minutehand', end: 'Complete' });
       expect(await kubectl(`logs job/${name}`)).toBe('reported');
     }
     const { status } = await get('cronjob/report');
@@ -43,7 +45,7 @@ export function defineHandover(): void {
   });
 
   test('stops helm uninstall, which names it', async () => {
-    await expect(helm('uninstall')).rejects.toThrow(new RegExp(`${SHOP}\\W+report`));
+    await expect(helm('uninstall')).rejects.toThrow(new RegExp(`${SHOP} +CronJob +report`));
     expect(await kubectl(`get cronjob/minutehand -o name -n ${SYSTEM}`)).toBe('cronjob.batch/minutehand');
   });
 

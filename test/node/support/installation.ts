@@ -1,4 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,10 +8,11 @@ import { buildBundle } from '#test/support/build-bundle.ts';
 import { apply, endOf, eventually, get, KUBECONFIG, kubectl, list, SHOP, SYSTEM } from './cluster.ts';
 import { startReceiver } from './servers.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'minutehand-e2e-'));
+/** main.ts gives each run its own temporary directory. */
+const folder = tmpdir();
 const BUNDLE = join(folder, 'minutehand.mjs');
 const CONFIG = join(folder, 'config.yaml');
-const ACCOUNT = join(folder, 'kubeconfig');
+const ACCOUNT = join(folder, 'account-kubeconfig');
 
 /** Runs a helm command on the release. */
 export async function helm(command: string, ...args: readonly string[]): Promise<string> {
@@ -57,7 +57,7 @@ async function prepareHostTicks(): Promise<void> {
 }
 
 /** Replaces the namespaces and the release of an earlier run, and leaves the tick's CronJob suspended. */
-export async function install(): Promise<() => void> {
+export async function install(): Promise<void> {
   await helm('uninstall', '--ignore-not-found', '--no-hooks');
   await kubectl(`delete namespace ${SYSTEM} ${SHOP} --ignore-not-found --timeout=5m`);
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
@@ -80,5 +80,4 @@ export async function install(): Promise<() => void> {
   await helm('install', 'charts/minutehand', '--values', join(folder, 'values.yaml'));
   await kubectl('wait crd --all --for=condition=Established');
   await prepareHostTicks();
-  return () => rmSync(folder, { recursive: true });
 }

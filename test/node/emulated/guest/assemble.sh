@@ -27,6 +27,7 @@ cp usr/bin/busybox images/busybox/bin
 chroot images/busybox /bin/busybox --install -s /bin
 cp -a images/busybox images/rclone
 cp "$bin/rclone" images/rclone/bin
+install -D lib64/ld-linux-x86-64.so.2 images/rclone/lib64/ld-linux-x86-64.so.2
 # As in the official image, the strategies' user 999 has no entry.
 printf '%s\n' root:x:0:0::/root:/bin/sh rclone:x:1009:1009::/home/rclone:/bin/sh >images/rclone/etc/passwd
 
