@@ -18,8 +18,10 @@ function work<T>(application: string, what: string, ask: () => Promise<T>): Prom
 
 export function defineBackups(database: Database): void {
   const { name } = database;
-  const own = (kind: string) =>
-    list(`${kind} -l backups.cozystack.io/plan=${name} --sort-by=.metadata.creationTimestamp`);
+  const isOwn = ({ spec }: { spec: { applicationRef: { name: string } } }) =>
+    spec.applicationRef.name === name;
+  const own = async (kind: string) =>
+    (await list(`${kind} --sort-by=.metadata.creationTimestamp`)).filter(isOwn);
   const annotate = (...pairs: string[]) => kubectl(['annotate', '--overwrite', `plan/${name}`, ...pairs]);
   const hasEnded = (run?: { status?: { phase?: string } }) =>
     /Succeeded|Failed/.test(run?.status?.phase ?? '');
