@@ -11,6 +11,7 @@ import { inLanes } from '#store/in-lanes.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
+import { endConditions } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import {
@@ -120,7 +121,7 @@ function recorded(minute: number) {
 
 function completed(): JsonObject {
   const time = timeOf(currentMinute());
-  const conditions = ['SuccessCriteriaMet', 'Complete'].map((type) => ({ type, status: 'True' }));
+  const conditions = endConditions(true).map((type) => ({ type, status: 'True' }));
   return { startTime: time, completionTime: time, succeeded: 1, conditions };
 }
 
@@ -253,14 +254,29 @@ async function handBackDuringTick(verb: Write['verb']): Promise<void> {
   await expectTakenOver(namespace, slot);
 }
 
-async function handBackInFirstSlot(): Promise<void> {
-  const slot = currentMinute() + 5;
-  const { handBack } = await handOver('first-slot', slot, '* * * * *');
-  const { code, stderr } = await reconcile('first-slot', slot, async ({ verb }) => {
-    if (verb === 'apply') await handBack();
-  });
-  expect(code).toBe(3);
-  expect(stderr).toMatch(/the\s+CronJob\s+is\s+not\s+handed\s+over/);
+/** The tick's writes are the empty status, the Job and the status. */
+async function handBackInFirstSlot(writes: number, isKilled: boolean): Promise<void> {
+  const namespace = `first-slot-${writes}-${isKilled}`;
+  // The controller does not reach this slot during the test.
+  const slot = currentMinute() + 10;
+  const { where, handBack } = await handOver(namespace, slot, '* * * * *');
+  if (isKilled) {
+    await killedTick(namespace, slot, writes);
+    await handBack();
+    await tick(namespace, slot);
+  } else {
+    let left = writes;
+    await tick(namespace, slot, async () => {
+      if (left-- === 0) await handBack();
+    });
+  }
+  const started = writes === 0 ? [] : [`a-${slot}`];
+  expect(await created(JOB, namespace)).toEqual(started);
+  expect((await read(server, where)).status).toMatchObject(
+    writes === 0
+      ? { lastScheduleTime: timeOf(slot - 1) }
+      : { lastScheduleTime: timeOf(slot), active: [{ name: started[0] }] },
+  );
 }
 
 /** The status writes of an operator. */
@@ -372,7 +388,16 @@ describeOnServer(
       handBackDuringTick,
       60_000,
     );
-    test('with an error if the hand-back interrupts the very first slot', handBackInFirstSlot, 60_000);
+    test.each([
+      [0, false],
+      [1, false],
+      [2, false],
+      [2, true],
+    ])(
+      'if the hand-back follows %i writes for the very first slot (killed: %s)',
+      handBackInFirstSlot,
+      60_000,
+    );
     test('for 30 CronJobs with kube-controller-manager', besideBuiltInController, 240_000);
   },
   { also: ['kube-controller-manager'], ownerReferencesPermissionEnforcement: true },

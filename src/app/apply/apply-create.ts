@@ -1,28 +1,51 @@
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
+import type { ScheduleKind } from '#core/kind/kind.ts';
 import { asUnrecorded, mayLoseRuns } from '#core/kind/unrecorded.ts';
-import type { CreateChange } from '#core/model/change.ts';
+import { isOurs } from '#core/kind/writer.ts';
+import { type CreateChange, preconditionOf } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { isRunOfSlot } from '#core/run/ownership.ts';
 import type { WriteFailure } from '#store/port.ts';
 import { failWrite, type Progress, recordChange, report } from './apply-progress.ts';
 
-/** The schedule's entry, if it starts runs that its native controller could delete before the slot is recorded. */
-function entryAtRisk({ store, reconciliation, schedule }: Progress): Entry | undefined {
+const MAX_CLAIMS = 3;
+
+/** The schedule's entry, if it is handed over and starts runs while its native controller is running. */
+function handedOverEntry({ store, reconciliation, schedule }: Progress): Entry | undefined {
   const entry = decidedEntry(reconciliation, schedule.key);
   if (entry?.decision.state !== 'fire' || 'backfill' in schedule || store.mergePatch === undefined)
     return undefined;
-  return mayLoseRuns(entry) && isHandedOver(entry.kind, entry.schedule.object) ? entry : undefined;
+  return isHandedOver(entry.kind, entry.schedule.object) ? entry : undefined;
 }
 
-/** After a hand-back, the native controller may already have started the slot and deleted its run. */
-export async function isHandedBack(progress: Progress): Promise<boolean> {
-  const entry = entryAtRisk(progress);
-  if (entry === undefined) return false;
-  const read = await progress.store.get(entry.kind.resource, progress.schedule.key);
-  return read.state === 'found' && !isHandedOver(entry.kind, read.object);
+/** After a hand-back, the admission policy lets a tick record its run only if Minutehand is a manager of the status. */
+function needsClaim({ rules }: ScheduleKind, { metadata }: KubeObject): boolean {
+  return rules.handover?.activeField !== undefined && !metadata.managedFields?.some(isOurs);
+}
+
+/**
+ * Rereads the schedule if the native controller could have started the slot and deleted its run. Before the first
+ * run after a handover, it also applies an empty status, which makes Minutehand a manager and changes no value.
+ */
+export async function confirmHandover(progress: Progress): Promise<'proceed' | 'handedBack'> {
+  const { store, schedule } = progress;
+  const entry = handedOverEntry(progress);
+  if (entry === undefined) return 'proceed';
+  const { kind } = entry;
+  if (!mayLoseRuns(entry) && !needsClaim(kind, entry.schedule.object)) return 'proceed';
+  for (let attempt = 0; attempt < MAX_CLAIMS; attempt += 1) {
+    const read = await store.get(kind.resource, schedule.key);
+    if (read.state !== 'found') break;
+    if (!isHandedOver(kind, read.object)) return 'handedBack';
+    if (!needsClaim(kind, read.object)) break;
+    // Without the precondition, this write could erase the status that another tick has just applied.
+    const claim = await store.applyStatus(kind.resource, schedule.key, preconditionOf(read.object), {});
+    if (claim.ok || claim.failure.kind !== 'conflict') break;
+  }
+  return 'proceed';
 }
 
 /** Creates runs one at a time. One failed target does not stop the others. */
@@ -47,8 +70,9 @@ export async function applyCreates(
 }
 
 async function applyCreate(progress: Progress, change: CreateChange): Promise<CreateOutcome> {
-  const entry = entryAtRisk(progress);
-  const object = entry === undefined ? change.object : asUnrecorded(change.object, entry);
+  const entry = handedOverEntry(progress);
+  const object =
+    entry !== undefined && mayLoseRuns(entry) ? asUnrecorded(change.object, entry) : change.object;
   const result = await progress.store.create(change.type, object);
   if (result.ok) {
     recordChange(progress, change, 'done');

@@ -15,7 +15,7 @@ import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { inLanes } from '#store/in-lanes.ts';
 import type { Store } from '#store/port.ts';
 import { applyAnnotate } from './apply-annotate.ts';
-import { applyCreates, isHandedBack } from './apply-create.ts';
+import { applyCreates, confirmHandover } from './apply-create.ts';
 import { applyDelete } from './apply-delete.ts';
 import { applyEvent } from './apply-event.ts';
 import { applyOrder } from './apply-order.ts';
@@ -235,7 +235,8 @@ function isShortLived({ reconciliation, schedule }: Progress, creates: readonly 
 async function* applySchedule(progress: Progress, schedule: ScheduleChanges): AsyncGenerator<void, Verdict> {
   const { reconciliation } = progress;
   if (progress.stopReason() !== undefined) return skip(progress, schedule);
-  if (await isHandedBack(progress)) return skip(progress, schedule, 'unnecessary', HANDED_BACK);
+  if ((await confirmHandover(progress)) === 'handedBack')
+    return skip(progress, schedule, 'unnecessary', HANDED_BACK);
   const victims = await deleteReplacedRuns(progress, deletesOf(schedule, true));
   const creates = await applyCreates(progress, victims);
   const isUrgent = isShortLived(progress, creates);
