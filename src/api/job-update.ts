@@ -32,15 +32,19 @@ function refused(field: FieldPath, value: Json, fault: Pick<Fault, 'detail' | 'f
   return issueAt(['spec', ...field], { kind: 'invalid', ...fault, ...(isShown ? { value } : {}) });
 }
 
-function immutable(field: FieldPath, value: Json): Issue {
-  const fix = 'revert the change, or create a Job with a different name';
+function immutable(field: FieldPath, value: Json, note = ''): Issue {
+  const fix = `revert the change, or create a Job with a different name${note}`;
   return refused(field, value, { detail: 'field is immutable', fix });
 }
 
 function fixedFields(old: JsonObject, fresh: JsonObject): readonly Issue[] {
   return FIXED.flatMap(([field, unset]) => {
     const [before, after] = [old[field] ?? unset, fresh[field] ?? unset];
-    return meansTheSame(field, before, after) ? [] : [immutable([field], after)];
+    if (meansTheSame(field, before, after)) return [];
+    // A stored Job has a selector, and may have lost managedBy when it was created.
+    const mayBeDropped = field === 'managedBy' && before === null && old.selector !== undefined;
+    const note = mayBeDropped ? '; Kubernetes before 1.32 drops this field, so remove it there' : '';
+    return [immutable([field], after, note)];
   });
 }
 

@@ -7,6 +7,7 @@ import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { areServed, mustKubectl } from './support/install-policies.ts';
+import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
@@ -16,8 +17,8 @@ const names = async (types: string) => (await kubectl(`get ${types} -A -o name`)
 const release = async () => ['--kubeconfig', (await sharedServer()).kubeconfig, '--namespace=ops', 'trial'];
 let days = 0;
 
-async function install(values: string): Promise<void> {
-  await helmChart(
+async function install(values: string): Promise<string> {
+  return helmChart(
     ['upgrade', '--install', '--create-namespace', '--set=serviceAccount.name=ticker', ...(await release())],
     values,
   );
@@ -110,7 +111,13 @@ monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, names
     expect(await names('etcddefrags,snapshots,backupjobs,pods')).toEqual([]);
   });
 
-  test.each(MODE_SETTINGS)('%s works with only its own permissions', async (setting) => {
+  test('Helm warns if the server is too old for managed Jobs', async () => {
+    const notes = await install(modeValues('off', { managedJobs: 'manage' }));
+    expect(notes.includes('need Kubernetes 1.32')).toBe(isOlderThan(SINCE.managedBy));
+  });
+
+  test.for(MODE_SETTINGS)('%s works with only its own permissions', async (setting, context) => {
+    if (setting === 'managedJobs') needsKubernetes(context, SINCE.managedBy);
     await install(modeValues('off', { [setting]: 'manage' }));
     const type = CREATES[setting] ?? '';
     const before = await names(type);

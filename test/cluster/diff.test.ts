@@ -6,6 +6,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
+import { needsKubernetes, SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { createNamespace, MERGE, must, pathOf } from './world/api.ts';
 import { runHere, tickAt } from './world/command-line.ts';
@@ -198,7 +199,16 @@ spec:
       expect(code).toBe(3);
     });
 
-    test('a managed Job that is there and altered so is invalid, and as it stands it is not', async () => {
+    test('a stored Job that gains managedBy is invalid, with a note about older servers', async () => {
+      const manifest = managedJob('plain', 3);
+      await writeFile(join(folder, 'job.yaml'), manifest.replace(/ +managedBy.*\n/, ''));
+      await kubectl('apply', '--server-side', '-f', join(folder, 'job.yaml'));
+      const { stdout } = await diff({ 'a.yaml': manifest }, '-f', 'a.yaml');
+      expect(stdout.replace(/\s+/g, ' ')).toContain('Kubernetes before 1.32 drops this field');
+    });
+
+    test('a managed Job that is there and altered so is invalid, and as it stands it is not', async (context) => {
+      needsKubernetes(context, SINCE.managedBy);
       await writeFile(join(folder, 'job.yaml'), managedJob('kept', 3));
       await kubectl('apply', '--server-side', '-f', join(folder, 'job.yaml'));
       const asked = (limit: number): Promise<CliResult> =>

@@ -25,6 +25,7 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
+import { endConditions } from './support/server-version.ts';
 import { startTick, type Ticker } from './support/tick-process.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -78,7 +79,7 @@ const placeOf = (type: ResourceType, { metadata: { name } }: KubeObject) => ({
 /** Ends the Jobs so long ago that every time to live is over, and waits for the real controllers to delete them. */
 async function endJobs(server: ApiServer, succeeds: boolean): Promise<void> {
   const time = formatInstant(instant(Math.floor(Date.now() / 1000) - 7200));
-  const types = succeeds ? ['SuccessCriteriaMet', 'Complete'] : ['FailureTarget', 'Failed'];
+  const types = endConditions(succeeds);
   const conditions = types.map((type) => ({ type, status: 'True', lastTransitionTime: time }));
   const status = { startTime: time, conditions, ...(succeeds && { completionTime: time, succeeded: 1 }) };
   const running = (await runsOf(server, JOB)).filter((job) => !(job.status as JsonObject)['conditions']);

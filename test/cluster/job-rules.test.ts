@@ -10,8 +10,9 @@ import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { decideOne } from '#test/kinds/support/decide-one.ts';
 import type { ApiServer } from './support/api-server.ts';
-import { refusalWords } from './support/refusal-words.ts';
+import { comparable, refusalWords } from './support/refusal-words.ts';
 import { request } from './support/request.ts';
+import { needsJobFields } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
 const INDEXED = { completionMode: 'Indexed', completions: 4 };
@@ -171,20 +172,18 @@ describeOnServer('what the API says of a Job, validate says offline', () => {
   async function post(type: ResourceType, body: KubeObject) {
     const path = resourcePath(type, { namespace: 'default' }, { dryRun: 'All' });
     const answer = await request(server, 'POST', path, { body });
-    return { ...answer, said: new Set(refusalWords(answer)) };
+    return { ...answer, said: comparable(refusalWords(answer)) };
   }
 
-  test.each(ROWS.map((row) => [row[0], row] as const))(
-    '%s',
-    async (_what, [, spec, pod = {}, name = 'it']) => {
-      const job = jobOf(spec, pod, name);
-      const { status, body, said } = await post(JOB, job);
-      const told = MANAGED_JOBS.check(job).map(toldOf);
-      expect(new Set(told)).toEqual(said);
-      // What a server took, with all that it adds, is refused by nobody here.
-      if (status === 201) expect(validateJob(body as unknown as KubeObject)).toEqual([]);
-    },
-  );
+  test.for(ROWS)('%s', async ([, spec, pod = {}, name = 'it'], context) => {
+    needsJobFields(context, spec);
+    const job = jobOf(spec, pod, name);
+    const { status, body, said } = await post(JOB, job);
+    const told = MANAGED_JOBS.check(job).map(toldOf);
+    expect(comparable(told)).toEqual(said);
+    // What a server took, with all that it adds, is refused by nobody here.
+    if (status === 201) expect(validateJob(body as unknown as KubeObject)).toEqual([]);
+  });
 
   test.each(CRON_JOBS.map((row) => [row[0], row] as const))(
     'in a CronJob: %s',
@@ -197,7 +196,7 @@ describeOnServer('what the API says of a Job, validate says offline', () => {
       const inTemplate = [...said].map((word) =>
         word.replace(/^spec/, 'spec.jobTemplate.spec').replace(/-29684340\b/g, '-MINUTES'),
       );
-      expect(new Set(changeSet.diagnostics.map(toldOf))).toEqual(new Set(inTemplate));
+      expect(comparable(changeSet.diagnostics.map(toldOf))).toEqual(new Set(inTemplate));
       expect(changeSet.schedules[0]?.verdict.code).toBe(status === 201 ? 'fired' : 'invalid');
       for (const { schedule } of entries.values()) {
         for (const { build } of schedule.manualRuns(slot).runs)

@@ -9,8 +9,9 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { issueLines } from '#test/api/issue-lines.ts';
 import { jobWith, UPDATE_ROWS } from '#test/api/job-update-rows.ts';
 import type { ApiServer } from './support/api-server.ts';
-import { refusalWords } from './support/refusal-words.ts';
+import { comparable, refusalWords } from './support/refusal-words.ts';
 import { type Answer, request } from './support/request.ts';
+import { needsJobFields, needsKubernetes } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
 /** These rows depend on image volumes or on mutable resources of suspended Jobs, which Kubernetes 1.34 lacks. */
@@ -54,15 +55,15 @@ describeOnServer('what the API says of a change of a Job, diff says offline', ()
 
   test.for(UPDATE_ROWS.map((row, index) => [row.what, index, row] as const))(
     '%s',
-    async ([what, index, { old, fresh, says, status }], { skip }) => {
-      const { body } = await request(server, 'GET', '/version');
-      skip(NEEDS_1_36.includes(what) && Number(body['minor']) < 36, 'needs Kubernetes 1.36');
+    async ([what, index, { old, fresh, says, status }], context) => {
+      if (NEEDS_1_36.includes(what)) needsKubernetes(context, 36);
+      needsJobFields(context, [old, fresh]);
       const name = `update-${index}`;
       const after = jobWith(fresh, name);
       const before = await stored(jobWith(old, name), status);
       const answer = await apply(after, { dryRun: 'All' });
       const rules = validateJob(after).map(({ what }) => what);
-      expect(new Set(refusalWords(answer))).toEqual(new Set([...says, ...rules]));
+      expect(comparable(refusalWords(answer))).toEqual(comparable([...says, ...rules]));
       expect(answer.status).toBe(says.length === 0 ? 200 : 422);
       // As where the cluster is the base: what it holds, with all that it adds, and the manifest applied to that.
       const judged = (manifest: KubeObject): readonly string[] =>

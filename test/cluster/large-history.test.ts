@@ -9,6 +9,7 @@ import { planWorld, SLOT } from '#test/bench/history-worlds.ts';
 import { accountOf } from '#test/bench/scale.section.ts';
 import { makeAccount } from './roles/accounts.ts';
 import { request } from './support/request.ts';
+import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { createNamespace, must } from './world/api.ts';
@@ -67,7 +68,8 @@ describeOnServer('a history above the size limit', () => {
     await seed(server, BACKUP_JOB, [running, WORLD.runOf(unrecorded, SLOT)]);
   }, 180_000);
 
-  test('keeps a hold and finds an unrecorded run without paging, with or without the get verb', async () => {
+  test('keeps a hold and finds an unrecorded run without paging, with or without the get verb', async (context) => {
+    needsKubernetes(context, SINCE.selectableFields);
     for (const account of [writer, reader]) expect(await expectFullDecision(account)).toEqual([]);
   });
 
@@ -88,13 +90,9 @@ describeOnServer('a history above the size limit', () => {
   test('gives the same decision if the CRD has no selectable fields', async () => {
     const server = await sharedServer();
     const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/backupjobs.${BACKUP_JOB.group}`;
-    await must(
-      server,
-      'PATCH',
-      crd,
-      [{ op: 'remove', path: '/spec/versions/0/selectableFields' }],
-      'application/json-patch+json',
-    );
+    const patch = [{ op: 'remove', path: '/spec/versions/0/selectableFields' }];
+    if (!isOlderThan(SINCE.selectableFields))
+      await must(server, 'PATCH', crd, patch, 'application/json-patch+json');
     const path = resourcePath(BACKUP_JOB, { namespace: '' }, { fieldSelector: 'status.phase=Failed' });
     await until(
       'the selector is rejected',

@@ -7,6 +7,7 @@ import { requestsOf } from './roles/requests.ts';
 import { rightsOf, rightText, without } from './roles/rights.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
+import { SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchMetadata } from './world/api.ts';
 import { runHere } from './world/command-line.ts';
@@ -110,5 +111,5 @@ describeOnServer(
       },
     );
   },
-  { ownerReferencesPermissionEnforcement: true },
+  { since: SINCE.managedBy, ownerReferencesPermissionEnforcement: true },
 );

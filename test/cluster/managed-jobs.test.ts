@@ -10,6 +10,7 @@ import { jobBody, SPECS } from './managed-jobs/manifests.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import type { ApiBody } from './support/request.ts';
 import { request } from './support/request.ts';
+import { SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, MERGE, must, pathOf, read, remove } from './world/api.ts';
@@ -198,7 +199,7 @@ describeOnServer(
       expect(written).toEqual([]);
     });
   },
-  { also: ['kube-controller-manager'] },
+  { since: SINCE.managedBy, also: ['kube-controller-manager'] },
 );
 
 const FINALIZER = 'batch.kubernetes.io/job-tracking';
@@ -254,5 +255,5 @@ describeOnServer(
       }
     }, 60_000);
   },
-  { also: ['kube-controller-manager'] },
+  { since: SINCE.managedBy, also: ['kube-controller-manager'] },
 );

@@ -12,6 +12,7 @@ import { type Receiver, startReceiver } from '#test/support/receiver.ts';
 import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { mustKubectl } from './support/install-policies.ts';
+import { endConditions } from './support/server-version.ts';
 import { startTick } from './support/tick-process.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -72,7 +73,7 @@ async function tenant(namespace: string, urls: Readonly<Record<string, string>>)
   /** Does the Job controller's work for the unfinished Jobs. */
   async function finish(succeeds: boolean): Promise<void> {
     const time = formatInstant(now);
-    const types = succeeds ? ['SuccessCriteriaMet', 'Complete'] : ['FailureTarget', 'Failed'];
+    const types = endConditions(succeeds);
     const conditions = types.map((type) => ({ type, status: 'True', lastTransitionTime: time }));
     const status = { startTime: time, conditions, ...(succeeds && { completionTime: time }) };
     for (const job of JSON.parse(await kubectl(`get jobs -n ${namespace} -o json`)).items)

@@ -7,6 +7,7 @@ import { defrag, defragPolicy, NAMESPACE, snapshot, snapshotSchedule } from '#te
 import { RULE_CASES } from '#test/policies/rule-cases.ts';
 import { installPolicies, isWarned, mustKubectl, POLICIES, takesEffect } from './support/install-policies.ts';
 import { request } from './support/request.ts';
+import { needsKubernetes, SINCE } from './support/server-version.ts';
 import { tryAttempt } from './support/try-attempt.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -99,14 +100,20 @@ describeOnServer('policies/ on a real API server', () => {
       expect(isWarned(refused, one)).toBe(true);
       return;
     }
-    expect({ status: refused.status, message: refused.body.message }).toEqual({
+    // Older servers word this limit differently.
+    const message = refused.body.message?.replace(
+      /may not be longer than (\d+)/,
+      'may not be more than $1 bytes',
+    );
+    expect({ status: refused.status, message }).toEqual({
       status: 422,
       message: expect.stringContaining(one.says),
     });
     expect(refused.body.message).toContain(one.field ?? '');
   });
 
-  test('are applied a second time without a difference', async () => {
+  test('are applied a second time without a difference', async (context) => {
+    needsKubernetes(context, SINCE.selectableFields);
     const server = await sharedServer();
     await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
     const { code, stdout } = await server.kubectl(['diff', '--server-side', '-k', POLICIES]);
@@ -167,7 +174,8 @@ describeOnServer('policies/ on a real API server', () => {
     ]);
   });
 
-  test('show the columns of runs, and select them by phase', async () => {
+  test('show the columns of runs, and select them by phase', async (context) => {
+    needsKubernetes(context, SINCE.selectableFields);
     const marks = { annotations: { 'minutehand.dev/slot': '2026-01-01T03:00:00Z' } };
     const runs = [
       named(defrag({ metadata: marks }), 'ended'),
@@ -247,7 +255,8 @@ describeOnServer('policies/ on a real API server', () => {
     );
   });
 
-  test('let a schedule that breaks a rule of its definition be told', async () => {
+  test('let a schedule that breaks a rule of its definition be told', async (context) => {
+    needsKubernetes(context, SINCE.statusRatcheting);
     const server = await sharedServer();
     const aimless = named(snapshotSchedule({}, { policyRef: null }), 'aimless');
     const rules = '/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations';

@@ -94,6 +94,15 @@ for name in ${BINARIES.join(' ')}; do echo prebuilt >$2/bin/$name; /bin/chmod 75
     expect(setUp({ MINUTEHAND_CACHE: cache, PATH: `${go}:${micromamba}` }).end).toBe(0);
     const origin = (name: string) => readFile(join(cache, 'cluster/bin', name), 'utf8');
     expect([await origin('kube-apiserver'), await origin('etcd')]).toEqual(['prebuilt\n', 'compiled\n']);
+
+    const selected = { MINUTEHAND_CACHE: cache, MINUTEHAND_TEST_KUBERNETES: '1.30.3' };
+    const { end, stderr } = setUp({ ...selected, PATH: go });
+    expect([end, stderr]).toEqual([1, expect.stringMatching(/^Kubernetes 1\.30\.3 could not be installed/)]);
+    const { lines } = setUp({ ...selected, PATH: micromamba });
+    expect(lines.slice(0, 2).map((line) => line.split(/\s+/)[1])).toEqual([
+      join(cache, 'cluster/bin/etcd'),
+      join(cache, 'cluster/conda-1.30.3/bin/kube-apiserver'),
+    ]);
   });
 
   test('lies where XDG_CACHE_HOME says, or else at home', async () => {

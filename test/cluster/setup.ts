@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:f
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Assets, Binary } from './support/assets.ts';
-import { BINARIES, kubernetesVersion, missingReason, readAssets } from './support/assets.ts';
+import { BINARIES, kubernetesVersion, missingReason, OF_KUBERNETES, readAssets } from './support/assets.ts';
 
 const MODULES: Readonly<Record<Binary, { readonly folder: string; readonly package: string }>> = {
   etcd: { folder: 'etcd', package: 'go.etcd.io/etcd/server/v3' },
@@ -136,12 +136,22 @@ async function built(assets: Assets, binary: Binary): Promise<string> {
 
 /** Links the Kubernetes programs from conda-forge if micromamba is installed. Its etcd is too old to use. */
 function installPrebuilt(assets: Assets): void {
-  const missing = BINARIES.filter((name) => MODULES[name].folder === 'kubernetes' && !assets.has.has(name));
+  const missing = OF_KUBERNETES.filter((name) => !assets.has.has(name));
   if (missing.length === 0) return;
-  const prefix = join(assets.folder, '..', 'conda');
-  const packages = ['kubernetes-server', 'kubernetes-client'].map((name) => `${name}=${PREBUILT_VERSION}`);
+  const { version } = assets;
+  const prefix = join(assets.folder, '..', version === undefined ? 'conda' : `conda-${version}`);
+  const packages = ['kubernetes-server', 'kubernetes-client'].map(
+    (name) => `${name}=${version ?? PREBUILT_VERSION}`,
+  );
   const args = ['create', '--yes', '--quiet', '--prefix', prefix, '--channel', 'conda-forge', ...packages];
-  if (spawnSync('micromamba', args, { stdio: ['ignore', 'ignore', 'inherit'] }).status !== 0) return;
+  const { status } = spawnSync('micromamba', args, { stdio: ['ignore', 'ignore', 'inherit'] });
+  if (status !== 0 && version !== undefined) {
+    throw new SetupFailure(
+      `Kubernetes ${version} could not be installed. Install micromamba, and set MINUTEHAND_TEST_KUBERNETES to a version that "micromamba search -c conda-forge kubernetes-server" lists.`,
+    );
+  }
+  // The tests run a selected release from its prefix.
+  if (status !== 0 || version !== undefined) return;
   mkdirSync(assets.folder, { recursive: true });
   for (const name of missing) {
     rmSync(assets.path(name), { force: true });

@@ -6,6 +6,7 @@ import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { inLanes } from '#store/in-lanes.ts';
 import { request } from './support/request.ts';
+import { SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import {
@@ -96,53 +97,57 @@ async function declare(selectable: boolean): Promise<void> {
   });
 }
 
-describeOnServer('ticks of a cluster with more BackupJobs that succeeded than a page holds', () => {
-  beforeAll(async () => {
-    const server = await sharedServer();
-    sent = sentTo(server);
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
-    await createNamespace(server, NAMESPACE);
-    const names = Array.from({ length: ENDED }, (_, index) => `over-${String(index).padStart(4, '0')}`);
-    await inLanes(names, LANES, (name) => createOver(name, 'Succeeded'));
-    await createOver('broken', 'Failed');
-    await createPlan();
-  });
+describeOnServer(
+  'ticks of a cluster with more BackupJobs that succeeded than a page holds',
+  () => {
+    beforeAll(async () => {
+      const server = await sharedServer();
+      sent = sentTo(server);
+      await install(server, await readDefinitions(OUR_DEFINITIONS));
+      await createNamespace(server, NAMESPACE);
+      const names = Array.from({ length: ENDED }, (_, index) => `over-${String(index).padStart(4, '0')}`);
+      await inLanes(names, LANES, (name) => createOver(name, 'Succeeded'));
+      await createOver('broken', 'Failed');
+      await createPlan();
+    });
 
-  const before = quiet(instant(SLOT - 3600));
-  test('list those alone that are not, as long as no Plan owes anything', async () => {
-    expect(await tick(before)).toEqual([SELECTED]);
-  });
+    const before = quiet(instant(SLOT - 3600));
+    test('list those alone that are not, as long as no Plan owes anything', async () => {
+      expect(await tick(before)).toEqual([SELECTED]);
+    });
 
-  test('list all of a namespace where one does, and start the slot once', async () => {
-    const server = await sharedServer();
-    const inNamespace = resourcePath(BACKUP_JOB, { namespace: NAMESPACE });
-    expect(await tick(NOW)).toEqual([SELECTED, inNamespace, `${inNamespace}, a further page`]);
-    const run = namesOf(await listAll(server, BACKUP_JOB, NAMESPACE)).filter((name) =>
-      name.startsWith('nightly'),
-    );
-    expect(run).toHaveLength(1);
-    // Over at once, and its status lost: only the run tells, and it is not among those that the first list has.
-    const [name = ''] = run;
-    await patchStatus(server, { type: BACKUP_JOB, namespace: NAMESPACE, name }, { phase: 'Succeeded' });
-    await patchStatus(
-      server,
-      { type: PLAN, namespace: NAMESPACE, name: 'nightly' },
-      { lastScheduleTime: null },
-    );
-    expect(await tick(instant(NOW + 60))).toHaveLength(3);
-    expect(
-      namesOf(await listAll(server, BACKUP_JOB, NAMESPACE)).filter((one) => one.startsWith('nightly')),
-    ).toEqual(run);
-    const { status } = await read(server, { type: PLAN, namespace: NAMESPACE, name: 'nightly' });
-    expect(status).toMatchObject({ lastScheduleTime: formatInstant(SLOT) });
-  });
+    test('list all of a namespace where one does, and start the slot once', async () => {
+      const server = await sharedServer();
+      const inNamespace = resourcePath(BACKUP_JOB, { namespace: NAMESPACE });
+      expect(await tick(NOW)).toEqual([SELECTED, inNamespace, `${inNamespace}, a further page`]);
+      const run = namesOf(await listAll(server, BACKUP_JOB, NAMESPACE)).filter((name) =>
+        name.startsWith('nightly'),
+      );
+      expect(run).toHaveLength(1);
+      // Over at once, and its status lost: only the run tells, and it is not among those that the first list has.
+      const [name = ''] = run;
+      await patchStatus(server, { type: BACKUP_JOB, namespace: NAMESPACE, name }, { phase: 'Succeeded' });
+      await patchStatus(
+        server,
+        { type: PLAN, namespace: NAMESPACE, name: 'nightly' },
+        { lastScheduleTime: null },
+      );
+      expect(await tick(instant(NOW + 60))).toHaveLength(3);
+      expect(
+        namesOf(await listAll(server, BACKUP_JOB, NAMESPACE)).filter((one) => one.startsWith('nightly')),
+      ).toEqual(run);
+      const { status } = await read(server, { type: PLAN, namespace: NAMESPACE, name: 'nightly' });
+      expect(status).toMatchObject({ lastScheduleTime: formatInstant(SLOT) });
+    });
 
-  test('list all of them where the definition does not let them be selected, and say nothing of it', async () => {
-    await declare(false);
-    const now = quiet(instant(NOW + 3600));
-    expect(await tick(now)).toEqual([`${SELECTED}, 400`, ORDERS, `${ORDERS}, a further page`]);
-    await declare(true);
-    expect(await tick(now)).toEqual([SELECTED]);
-    expect(await tick(daysAfter(NOW, 1))).toHaveLength(3);
-  });
-});
+    test('list all of them where the definition does not let them be selected, and say nothing of it', async () => {
+      await declare(false);
+      const now = quiet(instant(NOW + 3600));
+      expect(await tick(now)).toEqual([`${SELECTED}, 400`, ORDERS, `${ORDERS}, a further page`]);
+      await declare(true);
+      expect(await tick(now)).toEqual([SELECTED]);
+      expect(await tick(daysAfter(NOW, 1))).toHaveLength(3);
+    });
+  },
+  { since: SINCE.selectableFields },
+);

@@ -18,6 +18,7 @@ import {
 } from '#test/core/simulation/support/schedules.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { endConditions } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchStatus } from './world/api.ts';
 import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
@@ -75,8 +76,10 @@ async function finishRuns(namespace: HealthState, slot: number) {
           .status as JsonObject),
       };
       // The API server accepts a finished Job only with this condition.
-      const interim = { type: end === 'failed' ? 'FailureTarget' : 'SuccessCriteriaMet', status: 'True' };
-      if (type.kind === 'Job') status['conditions'] = [interim, ...(status['conditions'] as Json[])];
+      const interim = endConditions(end !== 'failed')
+        .slice(0, -1)
+        .map((type) => ({ type, status: 'True' }));
+      if (type.kind === 'Job') status['conditions'] = [...interim, ...(status['conditions'] as Json[])];
       await patchStatus(server, { type, namespace, name: object.metadata.name }, status);
     }
   }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ApiBody } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
+import { isOlderThan, needsKubernetes, SINCE } from '#test/cluster/support/server-version.ts';
 import { sharedServer } from '#test/cluster/support/with-server.ts';
 import { applyStatus, createProbe, GROUP_PATH, probe, probePath } from './probe.ts';
 
@@ -65,7 +66,8 @@ export function listAnswers(): void {
       expect(namespaces.body.items?.filter((item) => 'kind' in item || 'apiVersion' in item)).toEqual([]);
     });
 
-    test('selects by a field that the definition declares selectable, and refuses any other', async () => {
+    test('selects by a field that the definition declares selectable, and refuses any other', async (context) => {
+      needsKubernetes(context, SINCE.selectableFields);
       const server = await sharedServer();
       await createProbe(server, 'selected');
       await applyStatus(server, 'selected', { phase: 'Odd' });
@@ -94,10 +96,10 @@ export function listAnswers(): void {
       expect(names(second.body)).toEqual(['b']);
       expect(second.body.metadata?.resourceVersion).toBe(first.body.metadata?.resourceVersion);
 
-      // etcd has forgotten that revision, but the server itself still remembers it.
+      // etcd has forgotten that revision, but from 1.34 on the server's cache still has it.
       await server.compact();
       const third = await request(server, 'GET', `${path}?limit=1&continue=${token}`);
-      expect([third.status, names(third.body)]).toEqual([200, ['b']]);
+      expect([third.status, names(third.body)]).toEqual(isOlderThan(34) ? [410, []] : [200, ['b']]);
 
       const old = encodeURIComponent(withRevision(first.body.metadata?.continue, 2));
       const gone = await request(server, 'GET', `${path}?limit=1&continue=${old}`);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
+import { needsKubernetes, SINCE } from '#test/cluster/support/server-version.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { sharedServer } from '#test/cluster/support/with-server.ts';
 import {
@@ -93,7 +94,8 @@ async function installPolicy(server: Endpoint): Promise<void> {
 
 export function validationAnswers(): void {
   describe('rules of a definition', () => {
-    test('forgive what they would refuse today where it did not change', async () => {
+    test('forgive what they would refuse today where it did not change', async (context) => {
+      needsKubernetes(context, SINCE.statusRatcheting);
       const server = await sharedServer();
       const apply = await tightened(server, 'Ratchet', { specRules: [RULE] });
       const applied = await apply({ lastSlot: 'a' });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#api/backups/resources.ts';
 import { JOB, POD } from '#api/resources.ts';
+import { needsKubernetes, SINCE } from '#test/cluster/support/server-version.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { create, patchStatus, read } from '#test/cluster/world/api.ts';
@@ -205,7 +206,8 @@ function defineJobsOfBackups() {
 }
 
 function defineManagedJobs() {
-  test('a managed Job names a volume that does not mount, also after its deadline', async () => {
+  test('a managed Job names a volume that does not mount, also after its deadline', async (context) => {
+    needsKubernetes(context, SINCE.managedBy);
     await writeFile(join(site.server.folder, 'config.yaml'), 'managedJobs: manage\n');
     await site.kubectl(
       'create clusterrolebinding managed --clusterrole=minutehand-managed-jobs --serviceaccount=shop:minutehand-reconcile',

@@ -2,6 +2,7 @@ import { JOB, POD } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import { create, listAll, patchStatus } from '#test/cluster/world/api.ts';
 import { type Claims, type PodSpec, runContainers, type Secrets } from './container.ts';
 
@@ -46,7 +47,7 @@ async function runJob(
       containerStatuses: spec.containers.map(statusOf),
     },
   );
-  const types = failure ? ['FailureTarget', 'Failed'] : ['SuccessCriteriaMet', 'Complete'];
+  const types = endConditions(!failure);
   const cause = failure
     ? { reason: 'BackoffLimitExceeded', message: 'Job has reached the specified backoff limit' }
     : { reason: 'CompletionsReached', message: 'Reached expected number of succeeded pods' };

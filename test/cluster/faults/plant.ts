@@ -1,6 +1,7 @@
 import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import { APPLY, type CreateBody, create, MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
 import { TYPES } from '#test/scenarios/support/scenario-store.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
@@ -32,21 +33,18 @@ function fieldsOf({ fieldsV1 }: ManagedFieldsEntry): readonly string[] {
   return Object.keys(Object(fieldsV1?.['f:status'])).map((mark) => mark.slice('f:'.length));
 }
 
-/** The Job controller says first that a Job is about to end, and a server insists on it. */
-const ANNOUNCED: Readonly<Record<string, string>> = {
-  Complete: 'SuccessCriteriaMet',
-  Failed: 'FailureTarget',
-};
-
 function statusOf({ kind, status }: KubeObject): JsonObject {
   const all = Object(status);
   const conditions: readonly JsonObject[] = all.conditions ?? [];
-  const end = conditions.find(({ type }) => kind === 'Job' && String(type) in ANNOUNCED);
+  const end = conditions.find(({ type }) => kind === 'Job' && (type === 'Complete' || type === 'Failed'));
   if (end === undefined) return all;
   const { lastTransitionTime: time } = end;
-  const announced = { ...end, type: ANNOUNCED[String(end['type'])] ?? '' };
+  // The server requires the condition that precedes the end.
+  const announced = endConditions(end['type'] === 'Complete')
+    .slice(0, -1)
+    .map((type) => ({ ...end, type }));
   const completion = end['type'] === 'Complete' ? { completionTime: time } : {};
-  return { startTime: time, ...completion, ...all, conditions: [announced, ...conditions] };
+  return { startTime: time, ...completion, ...all, conditions: [...announced, ...conditions] };
 }
 
 /** Each of the managers that the object names writes what it owns; where none is named, one did all of it. */

@@ -1,5 +1,6 @@
 import { JOB } from '#api/resources.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import {
   isFinished,
   type Job,
@@ -71,7 +72,7 @@ export async function cronJob(site: Site, options: CronJobOptions = {}): Promise
   for (const slot of successes) {
     const completionTime = site.time(slot + takes);
     const met = { status: 'True', reason: 'CompletionsReached', lastTransitionTime: completionTime };
-    const conditions = ['SuccessCriteriaMet', 'Complete'].map((type) => ({ type, ...met }));
+    const conditions = endConditions(true).map((type) => ({ type, ...met }));
     await storeJob(site, slot, { succeeded: 1, ready: 0, completionTime, conditions });
     lastSuccessfulTime = completionTime;
   }

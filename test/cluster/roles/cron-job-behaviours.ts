@@ -3,6 +3,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import { cronJob } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
 import type { Behaviour } from './behaviour.ts';
@@ -47,7 +48,7 @@ function complete(): JsonObject {
     startTime: time,
     completionTime: time,
     succeeded: 1,
-    conditions: [condition('SuccessCriteriaMet'), condition('Complete')],
+    conditions: endConditions(true).map(condition),
   };
 }
 

@@ -15,6 +15,8 @@ export type Binary = (typeof BINARIES)[number];
 /** KUBEBUILDER_ASSETS of other projects hold these three; the others are extras. */
 export const REQUIRED: readonly Binary[] = ['etcd', 'kube-apiserver', 'kubectl'];
 
+export const OF_KUBERNETES: readonly Binary[] = ['kube-apiserver', 'kubectl', 'kube-controller-manager'];
+
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface AssetFolder {
@@ -24,6 +26,8 @@ export interface AssetFolder {
 }
 
 export interface Assets extends AssetFolder {
+  /** The release from conda-forge that MINUTEHAND_TEST_KUBERNETES selects. */
+  readonly version: string | undefined;
   readonly has: ReadonlySet<Binary>;
   path(binary: Binary): string;
 }
@@ -52,8 +56,12 @@ function assetFolder(environment: Environment = process.env): AssetFolder {
 
 export function readAssets(environment: Environment = process.env): Assets {
   const folder = assetFolder(environment);
-  const path = (binary: Binary) => join(folder.folder, binary);
-  return { ...folder, has: new Set(BINARIES.filter((binary) => isExecutable(path(binary)))), path };
+  const version = folder.given ? undefined : first(environment['MINUTEHAND_TEST_KUBERNETES']);
+  const path = (binary: Binary) =>
+    version === undefined || !OF_KUBERNETES.includes(binary)
+      ? join(folder.folder, binary)
+      : join(folder.folder, '..', `conda-${version}`, 'bin', binary);
+  return { ...folder, version, has: new Set(BINARIES.filter((binary) => isExecutable(path(binary)))), path };
 }
 
 /** Why no server can be started; undefined where all that is needed is there. */
@@ -61,5 +69,6 @@ export function missingReason(assets: Assets, needed: readonly Binary[] = REQUIR
   const missing = needed.filter((binary) => !assets.has.has(binary));
   if (missing.length === 0) return undefined;
   const where = assets.given ? 'KUBEBUILDER_ASSETS' : 'the cache';
-  return `no ${missing.join(', ')} in ${where}, ${assets.folder}`;
+  const release = assets.version === undefined ? '' : ` for Kubernetes ${assets.version}`;
+  return `no ${missing.join(', ')}${release} in ${where}, ${assets.folder}`;
 }

@@ -1,4 +1,5 @@
 import type { Answer } from './request.ts';
+import { isOlderThan } from './server-version.ts';
 
 interface Cause {
   readonly field?: string;
@@ -21,4 +22,11 @@ function wordOf({ field = '', message = '' }: Cause): string {
 /** What a server says of an object that it does not take, each reason in one line. */
 export function refusalWords({ status, body }: Answer): readonly string[] {
   return status === 422 ? (body.details?.causes ?? []).map(wordOf) : [];
+}
+
+/** Before 1.34, a server prints values in Go's syntax, so only the field and the type of error are compared. */
+export function comparable(words: Iterable<string>): ReadonlySet<string> {
+  return new Set(
+    [...words].map((word) => (isOlderThan(34) ? word.replace(/(: Invalid value): .*/s, '$1') : word)),
+  );
 }

@@ -3,6 +3,7 @@ import type { ApiServer, ApiServerOptions } from './api-server.ts';
 import { startApiServer } from './api-server.ts';
 import type { Binary } from './assets.ts';
 import { missingReason, REQUIRED, readAssets } from './assets.ts';
+import { isOlderThan } from './server-version.ts';
 
 const START_TIMEOUT = 120_000;
 
@@ -25,6 +26,8 @@ async function stopSharedServer(): Promise<void> {
 export interface ServerNeeds extends ApiServerOptions {
   /** Beside etcd, kube-apiserver and kubectl. */
   readonly also?: readonly Binary[];
+  /** The oldest minor version of Kubernetes on which the tests run. */
+  readonly since?: number;
 }
 
 /**
@@ -32,7 +35,7 @@ export interface ServerNeeds extends ApiServerOptions {
  * they become one skipped test whose name says what to do.
  */
 export function describeOnServer(name: string, define: () => void, needs: ServerNeeds = {}): void {
-  const { also = [], ...options } = needs;
+  const { also = [], since, ...options } = needs;
   const reason = missingReason(readAssets(), [...REQUIRED, ...also]);
   if (reason !== undefined) {
     const missing =
@@ -40,6 +43,10 @@ export function describeOnServer(name: string, define: () => void, needs: Server
     const skipped = `${name}: needs ${missing}: run npm run cluster:setup (${reason})`;
     console.warn(`SKIPPED ${skipped}`);
     test.skip(skipped);
+    return;
+  }
+  if (since !== undefined && isOlderThan(since)) {
+    describe.skip(`${name} (needs Kubernetes 1.${since})`, define);
     return;
   }
   // Outside the group: a file with several groups has one server.

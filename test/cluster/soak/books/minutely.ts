@@ -5,6 +5,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import type { Dice } from '#test/cluster/soak/dice.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import { isEnded } from '#test/properties/support/cluster.ts';
 import { activeOf, expect, member, secondsOf } from '#test/properties/support/expected.ts';
 import { endOf, outlived } from '#test/properties/support/ledger.ts';
@@ -81,9 +82,9 @@ function endedJob(run: KubeObject, at: number, succeeded: boolean): Json {
         startTime,
         completionTime: lastTransitionTime,
         succeeded: 1,
-        conditions: [condition('SuccessCriteriaMet'), condition('Complete')],
+        conditions: endConditions(true).map(condition),
       }
-    : { startTime, failed: 1, conditions: [condition('FailureTarget'), condition('Failed')] };
+    : { startTime, failed: 1, conditions: endConditions(false).map(condition) };
 }
 
 function endedDefrag(_run: KubeObject, at: number, succeeded: boolean): Json {
