@@ -3,6 +3,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import { TRUE_EXPRESSIONS } from '#test/admission/true-expressions.ts';
 import { rule, TRUE_RULES } from '#test/admission/true-rules.ts';
 import { request } from './support/request.ts';
+import { needsKubernetes } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
@@ -66,7 +67,9 @@ describeOnServer('an expression on a real API server', () => {
     await until('the policies are in force', async () => ((await refusal(last)) === '' ? undefined : true));
   }, 120_000);
 
-  test.each(CASES.slice(0, -1))('$expression', async ({ name }) => {
+  test.for(CASES.slice(0, -1))('$expression', async ({ name, expression }, context) => {
+    if (/isIP|isCIDR|\b(ip|cidr)\(/.test(expression)) needsKubernetes(context, 31);
+    if (/semver|format\(\[dyn/i.test(expression)) needsKubernetes(context, 34);
     expect(problems.get(name)).toBeUndefined();
     expect(await refusal(name)).toBe('');
   });

@@ -1,6 +1,7 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { APPLY, must } from '#test/cluster/world/api.ts';
 import type { ClusterObject } from '#test/examples/cluster-files.ts';
 import { mustKubectl } from './must-kubectl.ts';
 
@@ -70,6 +71,11 @@ function isSchedule({ kind }: ClusterObject): boolean {
   return KINDS.some(({ resource }) => resource.kind === kind);
 }
 
+function statusPath({ apiVersion, kind, metadata: { namespace = 'default', name } }: ClusterObject): string {
+  const plural = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
+  return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/${namespace}/${plural}/${name}/status`;
+}
+
 function listOf(items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }
@@ -79,10 +85,9 @@ async function apply(
   server: ApiServer,
   items: readonly object[],
   manager: string,
-  ...flags: readonly string[]
 ): Promise<readonly ClusterObject[]> {
   if (items.length === 0) return [];
-  const args = ['apply', '--server-side', `--field-manager=${manager}`, '-o', 'json', '-f', '-', ...flags];
+  const args = ['apply', '--server-side', `--field-manager=${manager}`, '-o', 'json', '-f', '-'];
   const answer = JSON.parse(await mustKubectl(server, args, listOf(items))) as {
     readonly items?: readonly ClusterObject[];
   } & ClusterObject;
@@ -137,8 +142,9 @@ export async function plant(
     [FIELD_MANAGER, withStatus.filter(isSchedule)],
     [OPERATOR, withStatus.filter((object) => !isSchedule(object))],
   ] as const) {
-    // Without a spec, which kubectl misses and this request has no business with.
-    await apply(server, owned.map(statusOf), manager, '--subresource=status', '--validate=false');
+    // An older kubectl cannot apply a subresource.
+    for (const object of owned)
+      await must(server, 'PATCH', `${statusPath(object)}?fieldManager=${manager}`, statusOf(object), APPLY);
   }
   return planted;
 }
