@@ -1,8 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
+import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { FIRST_TYPES } from '#test/support/cluster-lists.ts';
 import type { AuditEntry } from './support/audit-log.ts';
+import { isOlderThan, SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createAll, createNamespace } from './world/api.ts';
 import { runHere, runProcess, tickAt } from './world/command-line.ts';
@@ -29,6 +31,11 @@ function pathsOf(requests: readonly AuditEntry[]): readonly string[] {
 /** One list of each type over all namespaces, and what came besides. */
 function expected(further: readonly string[] = []): readonly string[] {
   return [...FIRST_TYPES.map((type) => resourcePath(type, { namespace: '' })), ...further].sort();
+}
+
+/** An older server rejects the field selector, and the tick repeats that list without it. */
+function retried(): readonly string[] {
+  return isOlderThan(SINCE.selectableFields) ? [resourcePath(BACKUP_JOB, { namespace: '' })] : [];
 }
 
 async function createSchedules(): Promise<void> {
@@ -76,7 +83,7 @@ describeOnServer('an idle tick', () => {
     const requests = await sent.next();
     expect(requests.filter(isWrite).map(lineOf)).toEqual([]);
     const policies = resourcePath(POLICY, { namespace: '' });
-    expect(pathsOf(requests)).toEqual(expected(Array(FURTHER_PAGES).fill(policies)));
+    expect(pathsOf(requests)).toEqual(expected([...Array(FURTHER_PAGES).fill(policies), ...retried()]));
     console.log(
       `an idle tick over ${SCHEDULES} schedules: ${requests.length} requests ` +
         `(${FIRST_TYPES.length} types, ${FURTHER_PAGES} further pages), no write`,
@@ -102,7 +109,9 @@ describeOnServer('an idle tick', () => {
     );
     const pages = Array(FURTHER_PAGES).fill(resourcePath(POLICY, { namespace: '' }));
     const lists = first.filter(({ verb }) => verb === 'list');
-    expect(pathsOf(lists)).toEqual(expected([resourcePath(DEFRAG, { namespace: CELLARS }), ...pages]));
+    expect(pathsOf(lists)).toEqual(
+      expected([resourcePath(DEFRAG, { namespace: CELLARS }), ...pages, ...retried()]),
+    );
 
     const dayLater = tickAt(server.kubeconfig, daysAfter(NOW, 1), '--events=off');
     expect((await runHere(dayLater)).code).toBe(0);
