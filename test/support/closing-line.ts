@@ -11,6 +11,8 @@ function count(modules: readonly TestModule[]): Counts {
   for (const module of modules) {
     // A file that does not even load has no tests, and must not look like success.
     if (module.children.size === 0 || module.errors().length > 0) counts.failed += 1;
+    // A failed hook of a describe block fails none of its tests.
+    for (const suite of module.children.allSuites()) if (suite.errors().length > 0) counts.failed += 1;
     for (const test of module.children.allTests()) {
       const { state } = test.result();
       // Vitest reports an expected failure as passed. It is a known bug, so it counts as skipped here.
