@@ -47,6 +47,10 @@ export function defineHandover(): void {
   test('stops helm uninstall, which names it', async () => {
     await expect(helm('uninstall')).rejects.toThrow(new RegExp(`${SHOP} +CronJob +report`));
     expect(await kubectl(`get cronjob/minutehand -o name -n ${SYSTEM}`)).toBe('cronjob.batch/minutehand');
+    // The documented way to keep the release. Until then, an upgrade fails.
+    const { version } = JSON.parse(await helm('status', '--output=json'));
+    await helm('rollback', String(version));
+    await suspendTicks(true);
   });
 
   test('continues under the CronJob controller after a hand-back', async () => {

@@ -17,7 +17,7 @@ const ACCOUNT = join(folder, 'account-kubeconfig');
 /** Runs a helm command on the release. */
 export async function helm(command: string, ...args: readonly string[]): Promise<string> {
   const cluster = ['--kubeconfig', KUBECONFIG, '--namespace', SYSTEM];
-  return (await execa('helm', [command, 'minutehand', ...args, ...cluster], { all: true })).all;
+  return (await execa('helm', [command, 'minutehand', ...args, ...cluster])).stdout;
 }
 
 export async function suspendTicks(suspend: boolean): Promise<void> {
