@@ -57,6 +57,7 @@ describeOnServer('what the API says of a change of a Job, diff says offline', ()
     '%s',
     async ([what, index, { old, fresh, says, status }], context) => {
       if (NEEDS_1_36.includes(what)) needsKubernetes(context, 36);
+      if (what.startsWith('resources of the pod that')) needsKubernetes(context, 34);
       needsJobFields(context, [old, fresh]);
       const name = `update-${index}`;
       const after = jobWith(fresh, name);

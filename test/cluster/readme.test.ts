@@ -174,7 +174,11 @@ describeOnServer(
       async () => {
         const kinds = await names('crd');
         await run(remove);
-        expect(await names('cronjobs,jobs,pods,validatingadmissionpolicies')).toEqual(['']);
+        // With Kubernetes 1.30, kubectl prints an empty list of policies as <unknown>.
+        const left = await names('cronjobs,jobs,pods,validatingadmissionpolicies');
+        expect(
+          left.filter((name) => name !== '' && !name.endsWith('list.admissionregistration.k8s.io/<unknown>')),
+        ).toEqual([]);
         expect((await names('clusterroles,clusterrolebindings')).filter(isOurs)).toEqual([]);
         expect(await names('etcddefragpolicies,etcddefrags')).toHaveLength(2);
         expect(await names('crd')).toEqual(kinds);

@@ -1,6 +1,7 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { endConditions } from '#test/cluster/support/server-version.ts';
 import { APPLY, must } from '#test/cluster/world/api.ts';
 import type { ClusterObject } from '#test/examples/cluster-files.ts';
 import { mustKubectl } from './must-kubectl.ts';
@@ -76,6 +77,16 @@ function statusPath({ apiVersion, kind, metadata: { namespace = 'default', name 
   return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/${namespace}/${plural}/${name}/status`;
 }
 
+/** Removes the condition that an older server rejects. */
+function acceptable(object: ClusterObject): ClusterObject {
+  if (object.kind !== 'Job' || endConditions(true).includes('SuccessCriteriaMet')) return object;
+  return JSON.parse(JSON.stringify(object), (key, value) =>
+    key === 'conditions'
+      ? value.filter(({ type }: { type: string }) => type !== 'SuccessCriteriaMet')
+      : value,
+  );
+}
+
 function listOf(items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }
@@ -136,7 +147,7 @@ export async function plant(
   server: ApiServer,
   objects: readonly ClusterObject[],
 ): Promise<readonly ClusterObject[]> {
-  const planted = await applyOwnersFirst(server, objects);
+  const planted = await applyOwnersFirst(server, objects.map(acceptable));
   const withStatus = planted.filter(({ status }) => status !== undefined);
   for (const [manager, owned] of [
     [FIELD_MANAGER, withStatus.filter(isSchedule)],
