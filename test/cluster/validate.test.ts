@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ACCEPTED, documentWith, REJECTED } from '#test/source/yaml/kubectl-rows.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { needsKubernetes } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { manifestOf } from './validate/cron-jobs.ts';
 
@@ -56,7 +57,9 @@ async function compare(rows: readonly string[], ...flags: readonly string[]): Pr
 }
 
 describeOnServer('validate and kubectl apply --dry-run=server', () => {
-  test('agree on valid CronJobs and common mistakes', async () => {
+  test('agree on valid CronJobs and common mistakes', async (context) => {
+    // An older server also rejects fields that it does not know yet.
+    needsKubernetes(context, 34);
     const verdicts = await compare([...ROWS, ...NEVER_RUN]);
     const valid = verdicts.filter((one) => one.serverAccepts);
     const invalid = verdicts.filter((one) => !one.serverAccepts);
