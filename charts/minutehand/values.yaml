@@ -29,12 +29,8 @@ config:
 handover: []
 
 # The namespaces in which the account may create Jobs and pods, for handed-over or managed CronJobs, the Job
-# driver and managed Jobs. Each must exist. Empty means all of config.namespaces.
+# driver and managed Jobs. Each must exist. Empty means all of config.namespaces, which includes kube-system by default.
 workloadNamespaces: []
-
-# Without either list, an admission policy rejects the account's Jobs and pods in kube-system and the other
-# kube-* namespaces. True allows them, and so does config.cronJob: manage.
-allowSystemNamespaces: false
 
 # Reads the health of every schedule after each tick, and grants the list permissions for that.
 # A write that one tenant's quota rejects then no longer fails the tick. Notifications switch this on.

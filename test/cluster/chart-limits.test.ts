@@ -5,7 +5,7 @@ import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
+import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
@@ -88,11 +88,6 @@ async function attempt(method: string, path: string, body?: object): Promise<str
 
 const creating = (namespace: string, owner?: string) =>
   attempt('POST', resourcePath(JOB, { namespace }), job(namespace, 'new', owner, MARKS));
-const untilCreating = (result: string) =>
-  until(
-    `a Job in kube-system is ${result}`,
-    async () => (await creating('kube-system', 'CronJob')) === result || undefined,
-  );
 const jobPath = (namespace: string, name: string) => pathOf({ type: JOB, namespace, name });
 
 async function setUp(): Promise<void> {
@@ -115,40 +110,10 @@ function handoverLimits(): void {
     expect(await attempt('DELETE', jobPath('orchard', 'running'))).toBe('cron-job-deletes');
   });
 
-  test('without a list of namespaces, the account creates no Job or pod in a system namespace', async () => {
-    const values = 'handover: [cronJob]\nconfig: {managedJobs: manage}';
-    expect(await install(values, { 'kube-system': true })).toContain('except kube-system');
-    await untilCreating('system-namespaces');
-    expect(await creating('kube-public', 'CronJob')).toBe('system-namespaces');
-    expect(await creating('orchard', 'CronJob')).toBe('allowed');
+  test('without a list of namespaces, Helm warns that the account can create Jobs anywhere', async () => {
+    expect(await install('handover: [cronJob]', { 'kube-system': true })).toContain('including kube-system');
+    expect(await creating('kube-system', 'CronJob')).toBe('allowed');
     expect(await attempt('DELETE', jobPath('kube-system', 'running'))).toBe('handover');
-    const metadata = {
-      ...job('kube-system', 'pod', undefined, MARKS).metadata,
-      labels: { 'minutehand.dev/managed-job': 'a' },
-      ownerReferences: [{ apiVersion: 'batch/v1', kind: 'Job', name: 'a', uid: 'a', controller: true }],
-    };
-    const pod = { metadata, spec: { containers: [{ name: 'main', image: 'example' }] } };
-    expect(await attempt('POST', resourcePath(POD, { namespace: 'kube-system' }), pod)).toBe(
-      'system-namespaces',
-    );
-  });
-
-  test('a handover in kube-system fails the tick and the upgrade, until a value allows it', async () => {
-    const spec = { suspend: true };
-    await create(server, CRON_JOB, cronJob('kube-system/tidy', { metadata: HANDOVER, spec }));
-    const { code, stderr } = await tick(2);
-    expect([code, stderr]).toEqual([3, expect.stringContaining('allowSystemNamespaces=true')]);
-    await expect(install('handover: [cronJob]', {})).rejects.toThrow(
-      /CronJob tidy;.*allowSystemNamespaces=true/,
-    );
-    const values = 'handover: [cronJob]\nallowSystemNamespaces: true';
-    expect(await install(values, {})).toContain('including kube-system');
-    await untilCreating('allowed');
-    expect(await tick(2)).toMatchObject({ code: 0 });
-    expect(namesOf(await listAll(server, JOB, 'kube-system'))).toContainEqual(
-      expect.stringMatching(/^tidy-/),
-    );
-    await must(server, 'DELETE', pathOf({ type: CRON_JOB, namespace: 'kube-system', name: 'tidy' }));
   });
 
   test('with a list, the account writes only there', async () => {
@@ -241,13 +206,6 @@ function jobDriverLimits(): void {
       "delete a CronJob's Job": 'cron-job-deletes',
       'read Secrets': 'RBAC',
     });
-  });
-
-  test('an upgrade does not stop the backups of a Plan in kube-system', async () => {
-    const [plan] = await listAll(server, PLAN, 'listed');
-    await create(server, PLAN, { ...plan, metadata: { namespace: 'kube-system', name: 'etcd' } });
-    await expect(install('config: {jobDriver: manage}', {})).rejects.toThrow(/kube-system for Plan etcd/);
-    await must(server, 'DELETE', pathOf({ type: PLAN, namespace: 'kube-system', name: 'etcd' }));
   });
 }
 

@@ -43,23 +43,6 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     );
   });
 
-  test.each([
-    ['handover: [cronJob]', true],
-    ['config: {jobDriver: manage}', true],
-    ['config: {managedJobs: manage, jobDriver: off, cronJob: off}', true],
-    ['', false],
-    ['config: {cronJob: manage}', false],
-    ['{handover: [cronJob], allowSystemNamespaces: true}', false],
-    ['{handover: [cronJob], workloadNamespaces: [kube-system]}', false],
-    ['{handover: [cronJob], config: {namespaces: [kube-system]}}', false],
-    ['{handover: [cronJob], admissionPolicies: {account: false}}', false],
-  ])('%j installs the policy for system namespaces: %s', async (values, isInstalled) => {
-    const names = (await render(values, 'ValidatingAdmissionPolicyBinding')).map(
-      ({ spec }) => spec.policyName,
-    );
-    expect(names.includes('minutehand.ops.system-namespaces')).toBe(isInstalled);
-  });
-
   test('observing grants only reads', async () => {
     const granted = permissions(await render(modeValues('observe'), 'ClusterRole'));
     expect(new Set(granted.map((text) => text.split(' ')[0]))).toEqual(new Set(['get', 'list']));

@@ -81,14 +81,3 @@ rules: {{- toYaml .rules | nindent 2 }}
 {{ include "minutehand.bindings" . }}
 {{- end }}
 {{- end }}
-
-{{/* Where the account can create Jobs or pods if no list limits it: "all", "non-system", or nothing. */}}
-{{- define "minutehand.workloadReach" -}}
-{{- with .Values }}
-{{- $modes := list .config.cronJob .config.jobDriver .config.managedJobs }}
-{{- if and .rbac.create (not .config.namespaces) (not .workloadNamespaces) (or (has "cronJob" (.handover | default list)) (has "manage" $modes)) }}
-{{- /* With cronJob: manage, no other controller would run the cluster's own CronJobs. */}}
-{{- if or .allowSystemNamespaces (has "manage" (list .config.cronJob)) (not (.admissionPolicies).account) }}all{{ else }}non-system{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}

@@ -48,7 +48,6 @@ export function valuesSchema(): object {
         config: configSchema(),
         handover: list({ enum: KIND_SETTINGS }),
         workloadNamespaces: list({ ...string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$' }),
-        allowSystemNamespaces: boolean,
         health: fields({ enabled: boolean }),
         notifications: fields({
           type: { enum: SINK_TYPES },
