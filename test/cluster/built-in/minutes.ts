@@ -17,7 +17,7 @@ const END = SHORT_DEADLINE + 2;
 const DELAY = 20;
 
 /** Minutes that may be added. */
-const SPARE = 3;
+const SPARE = 4;
 
 export interface Sides {
   /** The built-in CronJob controller acts there. */
@@ -135,11 +135,12 @@ async function watchMinute(slot: number, watching: Watching): Promise<Minute> {
 export async function watchMinutes(sides: Sides, first: number, count: number): Promise<readonly Minute[]> {
   const watching = { ...sides, theirNew: newJobs(sides.theirs), ourNew: newJobs(sides.ours) };
   const minutes: Minute[] = [];
-  for (let slot = first; minutes.length < count + SPARE; slot += 60) {
+  for (let slot = first; ; slot += 60) {
     minutes.push(await watchMinute(slot, watching));
+    // In every second minute, Forbid holds a slot past its short deadline. A last tick would start it within the grace.
+    if (minutes.length % 2 === 0) continue;
     const isEnough = minutes.filter(({ isForetold }) => isForetold).length >= count;
     // What follows has some seconds before the next slot is due.
-    if (isEnough && now() < slot + 60 - JUST_BEFORE) break;
+    if ((isEnough && now() < slot + 60 - JUST_BEFORE) || minutes.length >= count + SPARE) return minutes;
   }
-  return minutes;
 }
