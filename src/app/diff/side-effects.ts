@@ -1,4 +1,4 @@
-/** Finds what a change does to the parts of a repository that it does not edit. */
+/** Finds the indirect effects of a change on objects that it does not edit. */
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';

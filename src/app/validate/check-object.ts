@@ -15,7 +15,7 @@ import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { UNKNOWN_MARK } from '#core/model/unresolved.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
@@ -197,7 +197,7 @@ function applyFieldValidation(finding: Finding, { fieldValidation }: CheckContex
 /** Values that are not in the repository, such as variables from a Secret, are rendered as placeholders. */
 function isAboutUnknownValue({ object }: SourcedObject, { path }: Finding): boolean {
   const value = valueAt(object as unknown as Json, path);
-  return typeof value === 'string' && value.includes(UNKNOWN_MARK);
+  return typeof value === 'string' && value.includes(PLACEHOLDER_PREFIX);
 }
 
 /** Checks an object's metadata, and the rules of its kind if the kind is known. */

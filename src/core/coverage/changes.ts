@@ -7,7 +7,7 @@ import type { BrokenSchedule } from './prerequisites.ts';
 /**
  * - `lost`: it loses its last backup.
  * - `source`: it is deleted, but a backup still names it.
- * - `broken`: a schedule loses something that it needs, and no row of data shows that. The row is the schedule.
+ * - `broken`: a schedule loses a requirement, and no data row reports it. The key is the schedule's.
  * - `gap`: it exceeds its gap, or exceeds it further.
  * - `invalid`: one of its annotations becomes invalid.
  * - `longer`: its gap grows, but exceeds no limit.

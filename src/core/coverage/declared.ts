@@ -12,7 +12,7 @@ export interface Installed {
   readonly unresolved: readonly UnresolvedInput[];
 }
 
-/** Such as `longhorn` for `longhornio/longhorn-manager:v1`. */
+/** Returns the operator name, such as `longhorn` for `longhornio/longhorn-manager:v1`. */
 function programName(imageOrChart: string): string {
   return imageOrChart.replace(/^.*\/|(?:-(?:manager|controller|operator))?(?:[:@].*)?$/g, '');
 }

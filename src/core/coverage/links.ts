@@ -30,7 +30,7 @@ function unreadDetails({ backups }: BaseKind, observed: Observed, namespace: str
   return backups?.types.map((type) => whyUnread(observed, type, namespace)).find(Boolean);
 }
 
-/** An operator that backs up other namespaces reads schedules only in its own. */
+/** A cluster-wide backup operator watches schedules only in its own namespace. */
 function misplacement(
   { backups }: BaseKind,
   { metadata }: KubeObject,

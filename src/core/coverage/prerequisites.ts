@@ -1,4 +1,4 @@
-/** Finds the backup schedules that a change breaks without editing them. */
+/** Finds the backup schedules that lose their operator, storage or credentials in a change. */
 import {
   type BackupRules,
   type Declared,
@@ -33,7 +33,7 @@ function requirementsOf(
   };
 }
 
-/** A Secret that the part names and that only the base has. A line of embedded YAML counts as a field. */
+/** Returns a referenced Secret that the change removes. Embedded YAML is searched line by line. */
 function removedSecret({ namespace, content }: Part, base: Declared, head: Declared): string | undefined {
   const leaves = leavesOf(content);
   const isVisible = ({ metadata }: KubeObject): boolean =>
@@ -50,7 +50,7 @@ function removedSecret({ namespace, content }: Part, base: Declared, head: Decla
     .find((name) => base.secrets(name).some(isVisible) && !head.secrets(name).some(isVisible));
 }
 
-/** A requirement that the base does not meet either may be met outside of the manifests. */
+/** Ignores requirements that the base also lacks, because they may be installed outside of the manifests. */
 export function brokenSchedules(
   kinds: readonly BaseKind[],
   baseInput: Installed,

@@ -45,13 +45,13 @@ export interface BackupSource extends Reservation {
 
 /** An object, or the values of an unrendered chart. */
 export interface Part {
-  /** For messages. */
+  /** The display name. */
   readonly name: string;
   readonly namespace: string | undefined;
   readonly content: Json;
 }
 
-/** What one set of manifests declares. */
+/** Lookups in one set of manifests. */
 export interface Declared {
   readonly ofKind: (kind: string) => readonly KubeObject[];
   /** The Secrets of this name in all namespaces, and the objects that generate one. */
@@ -63,7 +63,7 @@ export interface Declared {
 }
 
 /**
- * What a schedule needs, by role. A change breaks the schedule if it leaves a role without parts, or removes a Secret
+ * A schedule's requirements, by role. A change breaks the schedule if it leaves a role without parts, or removes a Secret
  * that a part names. A role without `what` may be empty.
  */
 export type Requirements = Readonly<

@@ -19,9 +19,9 @@ export const UNRESOLVED_REASONS = [
 ] as const;
 export type UnresolvedReason = (typeof UNRESOLVED_REASONS)[number];
 
-/** Starts the text that stands in for a value that is not known. */
-export const UNKNOWN_MARK = 'unknown-variable-';
-/** Matches the start of such text, of an unsubstituted variable, of a renderer's placeholder or of ciphertext. */
+/** Prefix of the placeholders that replace unknown values in rendered manifests. */
+export const PLACEHOLDER_PREFIX = 'unknown-variable-';
+/** Matches our placeholders, unsubstituted variables, a renderer's placeholders and SOPS ciphertext. */
 export const UNCERTAIN_TEXT = /unknown-variable-|\$\{\w|\.\.PLACEHOLDER_|ENC\[AES256_GCM,/;
 
 /** A file or object that can affect schedules and was not evaluated. */

@@ -91,7 +91,7 @@ function targetSources(
   });
 }
 
-/** A missing policy or repository shows in the sources, so only their Secrets matter here. */
+/** `sources` reports a missing policy or repository, so only the repositories' Secrets are checked here. */
 function requirements({ metadata: { namespace }, spec }: KubeObject, { ofKind }: Declared): Requirements {
   const policy = textMember(memberAt(spec, 'policyRef'), 'name');
   const policies = ofKind(POLICY.kind).filter(

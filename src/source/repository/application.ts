@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
-import { leavesOf, UNKNOWN_MARK } from '#core/model/unresolved.ts';
+import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { Application, ApplicationSource } from './argo-objects.ts';
 import { ancestors, filesBelow, joinPaths } from './checkout.ts';
@@ -80,7 +80,7 @@ async function renderHelm(
   const expand = (text: string): string =>
     text.replace(
       /\$\{?ARGOCD_(\w+)\}?/g,
-      (_, name: string) => textAt(environment, name) || `${UNKNOWN_MARK}build-environment`,
+      (_, name: string) => textAt(environment, name) || `${PLACEHOLDER_PREFIX}build-environment`,
     );
   const values: string[] = [];
   for (const file of helm.valueFiles.filter((one) => typeof chart === 'string' || one !== 'values.yaml'))

@@ -28,12 +28,12 @@ const Dependent = fields({
   sourceRef: fields({ kind: text, namespace: text, name: text }),
 });
 
-/** The Git source of a Kustomization, and the objects of its own kind that it or a HelmRelease waits for. */
+/** Returns the keys in `spec.dependsOn`, and the GitRepository in `spec.sourceRef`. */
 export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {
   const spec = key.group.endsWith('.toolkit.fluxcd.io') ? Dependent.safeParse(value['spec']).data : undefined;
   if (spec === undefined) return [];
   const { kind, name } = spec.sourceRef;
-  // Flux creates its own source.
+  // The bootstrap creates flux-system, so it need not be in Git.
   const sources =
     kind === 'GitRepository' && name !== 'flux-system'
       ? [{ group: 'source.toolkit.fluxcd.io', ...spec.sourceRef }]

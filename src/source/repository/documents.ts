@@ -118,7 +118,7 @@ export function syntaxError(file: string, checkout: Checkout, workspace: Workspa
   };
 }
 
-/** An item of `collect` is a kind or `KIND/NAME`. */
+/** An item of `collect` is a kind, or `KIND/TEXT` for the objects of that kind that contain the text. */
 export function isCollected(kind: string, text: string, { collect = [] }: Workspace): boolean {
   return collect.some(
     (one) => one === kind || (one.startsWith(`${kind}/`) && text.includes(one.slice(kind.length + 1))),

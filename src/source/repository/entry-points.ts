@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { leavesOf, UNKNOWN_MARK } from '#core/model/unresolved.ts';
+import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { comparableText } from '#source/comparable.ts';
 import { statedKinds } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
@@ -297,7 +297,7 @@ function withDestination(entry: EntryPoint, byDirectory: ReturnType<typeof desti
       .map((one) => byDirectory.get(one))
       .find(Boolean) ?? [];
   if (first === undefined) return entry;
-  const namespace = others.length > 0 || first.includes('{{') ? `${UNKNOWN_MARK}destination` : first;
+  const namespace = others.length > 0 || first.includes('{{') ? `${PLACEHOLDER_PREFIX}destination` : first;
   return { ...entry, render: async (scope) => ({ ...(await entry.render(scope)), namespace }) };
 }
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { UNKNOWN_MARK } from '#core/model/unresolved.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
 import { comparableText } from '#source/comparable.ts';
 import { joinPaths } from './checkout.ts';
@@ -115,7 +115,7 @@ function valuesFrom(
     const key = entry.valuesKey || 'values.yaml';
     const { value, doubt } = dataOf(reference, scope.find, new Set())(key);
     if (targetPath !== '' && (value ?? doubt) !== undefined)
-      result.flags.push(setFlag(targetPath, value ?? `${UNKNOWN_MARK}values-from`, literal));
+      result.flags.push(setFlag(targetPath, value ?? `${PLACEHOLDER_PREFIX}values-from`, literal));
     else if (doubt !== undefined) result.doubts.push(`${key} ${doubt}`);
     else result.values.push(value ?? '');
     const hidden = (): string =>

@@ -1,4 +1,4 @@
-import { UNKNOWN_MARK, type UnresolvedReason } from '#core/model/unresolved.ts';
+import { PLACEHOLDER_PREFIX, type UnresolvedReason } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { withEmbeddedYaml } from '#source/comparable.ts';
@@ -39,7 +39,7 @@ export function failure({ reason, message }: Unresolvable, owner: Delivered | un
   };
   // Helm may fail because a value is a placeholder for an unknown variable.
   const isUncertain =
-    message.startsWith('helm failed') && JSON.stringify(scope.content).includes(UNKNOWN_MARK);
+    message.startsWith('helm failed') && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
   const hidesDelivery =
     reason !== 'build-failed' && [...inputs].some((file) => DELIVERY.test(checkout.text(file)));
   return {

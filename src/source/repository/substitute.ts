@@ -1,4 +1,4 @@
-import { UNKNOWN_MARK } from '#core/model/unresolved.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { buildFailed } from './errors.ts';
 import { MAX_DEPTH } from './workspace.ts';
 
@@ -90,7 +90,7 @@ function expand(
   let position = 0;
 
   function mark(name: string, doubt: string | undefined): string {
-    const marker = `${UNKNOWN_MARK}${name.toLowerCase().replaceAll('_', '-')}`;
+    const marker = `${PLACEHOLDER_PREFIX}${name.toLowerCase().replaceAll('_', '-')}`;
     doubts.set(marker, `${name} ${doubt ?? 'is not set'}`);
     if (doubt === undefined) unset.add(name);
     return marker;
@@ -108,7 +108,7 @@ function expand(
     const { value, doubt } = variables(name);
     const isUnset = value === undefined && !DEFAULTS.includes(operator);
     if (isUnset || (marksDoubts && doubt !== undefined)) return mark(name, doubt);
-    if (value?.includes(UNKNOWN_MARK)) return value;
+    if (value?.includes(PLACEHOLDER_PREFIX)) return value;
     return length ? String(value?.length) : apply(value ?? '', operator, argument);
   }
 
