@@ -1,7 +1,7 @@
 import { compareText } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { Firing } from './firings.ts';
-import { pairFirings } from './pairing.ts';
+import { type Pair, pairFirings } from './pairing.ts';
 
 export interface MovedFiring {
   readonly from: Firing;
@@ -49,11 +49,32 @@ function onlyIn(
   return { one: left, other: [...right, ...other.slice(at)] };
 }
 
+/**
+ * If the window starts between a firing's old and new time, pairing every firing joins each with the wrong neighbour.
+ * The right one is nearer, also in calendar hours and days. That leaves one firing at each edge of the window.
+ */
+function acrossEdges(pairs: readonly Pair[], gone: readonly Firing[], fresh: readonly Firing[]): readonly Pair[] {
+  if (pairs.length < 3 || pairs.length < Math.max(gone.length, fresh.length)) return pairs;
+  const apart = (some: readonly Pair[], unit: number): number => {
+    const index = (firing: Firing | undefined): number => Math.floor((firing?.slot ?? 0) / unit);
+    return some.reduce((sum, { from, to }) => sum + Math.abs(index(gone[from]) - index(fresh[to])), 0);
+  };
+  const rest = pairs.slice(1);
+  const isBetter = (shifted: readonly Pair[]): boolean =>
+    apart(shifted, 1) < apart(rest, 1) &&
+    [3600, 86_400].every((unit) => apart(shifted, unit) <= apart(rest, unit));
+  const shifts = [
+    rest.map(({ from, to }) => ({ from: from - 1, to })),
+    rest.map(({ from, to }) => ({ from, to: to - 1 })),
+  ];
+  return shifts.find(isBetter) ?? pairs;
+}
+
 function pairUp(
   gone: readonly Firing[],
   fresh: readonly Firing[],
 ): Pick<FiringChanges, 'added' | 'removed' | 'moved'> {
-  const pairs = pairFirings(gone, fresh);
+  const pairs = acrossEdges(pairFirings(gone, fresh), gone, fresh);
   const left = new Set(pairs.map(({ from }) => gone[from]));
   const reached = new Set(pairs.map(({ to }) => fresh[to]));
   return {

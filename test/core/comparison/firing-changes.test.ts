@@ -42,6 +42,18 @@ describe('what becomes of firings', () => {
     ['one fewer', at(0, 30, 60), at(0, 60), { added: [], removed: [30], moved: [] }],
     ['one later', at(0), at(10), { added: [], removed: [], moved: [[0, 10]] }],
     ['one earlier', at(10), at(0), { added: [], removed: [], moved: [[10, 0]] }],
+    [
+      'later, in a window that starts between the old and the new time',
+      at(58, 118, 178),
+      at(3, 63, 123),
+      { added: [3], removed: [178], moved: moves(at(58, 118), at(63, 123)) },
+    ],
+    [
+      'earlier, in a window that starts between the new and the old time',
+      at(3, 63, 123),
+      at(58, 118, 178),
+      { added: [178], removed: [3], moved: moves(at(63, 123), at(58, 118)) },
+    ],
     ['a day later', at(0), at(DAY), { added: [DAY], removed: [0], moved: [] }],
     ['twelve hours later', at(0), at(720), { added: [], removed: [], moved: [[0, 720]] }],
     ['further than twelve hours, on another day', at(0), at(760), { added: [760], removed: [0], moved: [] }],
