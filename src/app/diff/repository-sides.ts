@@ -3,7 +3,6 @@ import {
   asOneTarget,
   buildErrors,
   EMPTY_TARGET,
-  isSchedule,
   renderRepositories,
   toSource,
 } from '#app/load/repository.ts';
@@ -23,13 +22,11 @@ export interface TargetSides {
   readonly head: RenderedSource;
   /** Set if there are several targets, or one was selected. */
   readonly target?: string;
-  /** The rendered base and head, unless the base is a cluster. */
+  /** The rendered base and head. A cluster base is empty. */
   readonly targets?: Pair;
   /** Why the change to the schedule with this ID is not applied on merge. */
   readonly undeployed?: (id: string) => Undeployed | undefined;
 }
-
-type Settings = DiffRequest['read'];
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
 function pairTargets(base: readonly Target[], head: readonly Target[]): readonly Pair[] {
@@ -66,7 +63,7 @@ function holeIds(targets: readonly Target[]): ReadonlySet<string> {
 }
 
 /** Leaves out what the other side lacks only because it could not be rendered there. That is neither added nor removed. */
-function comparable(target: Target, other: Target, others: readonly Target[], read: Settings): Target {
+function comparable(target: Target, other: Target, others: readonly Target[]): Target {
   const [own, open] = [holeIds([target]), holeIds(withHub(other, others))];
   const isHidden = ({ lineage }: Traced): boolean => lineage.some((id) => open.has(id) && !own.has(id));
   const visible = <T extends Traced>(all: readonly T[], theirs: () => readonly Traced[]): readonly T[] => {
@@ -75,7 +72,7 @@ function comparable(target: Target, other: Target, others: readonly Target[], re
     return all.filter((one) => present.has(one.lineage[0]) || !isHidden(one));
   };
   const delivering = new Set(
-    own.size === 0 ? [] : other.objects.filter((one) => isSchedule(one, read)).flatMap((one) => one.lineage),
+    own.size === 0 ? [] : other.objects.filter((one) => one.isSchedule).flatMap((one) => one.lineage),
   );
   const deliverers = deliverersOf(other, others);
   return {
@@ -93,13 +90,12 @@ function comparable(target: Target, other: Target, others: readonly Target[], re
 function asDeployed(
   [base, head]: Pair,
   heads: readonly Target[],
-  read: Settings,
 ): Pick<TargetSides, 'undeployed'> & { readonly head: Target } {
   const deliverers = deliverersOf(head, heads);
   const byId = ({ objects }: Target) => new Map(objects.map((one) => [one.lineage[0], one]));
   const [old, fresh] = [byId(base), byId(head)];
   const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyKept(one.delivered, deliverers));
-  const parents = new Set(left.filter((one) => isSchedule(one, read)).map((one) => one.delivered.parent));
+  const parents = new Set(left.filter((one) => one.isSchedule).map((one) => one.delivered.parent));
   return {
     head: {
       ...head,
@@ -157,19 +153,19 @@ export async function repositorySides(
       before !== undefined || target.unresolved.length === 0,
     );
   if (before === undefined || after === undefined) {
-    const target = asOneTarget(after?.targets ?? [], read);
+    const target = asOneTarget(after?.targets ?? []);
     const unresolved = unresolvedChanges(undefined, [
       ...target.unresolved,
       ...(after?.isOpenEnded ? after.unreached : []),
     ]);
-    return { sides: [{ base, head: sourceOf(target, head) }], unresolved };
+    return { sides: [{ base, head: sourceOf(target, head), targets: [EMPTY_TARGET, target] }], unresolved };
   }
   // Recorded statuses belong to one cluster.
   const isOne = statuses !== undefined || before.targets.length + after.targets.length === 0;
   const targetsOf = ({ targets }: Repository): readonly Target[] =>
-    isOne ? [asOneTarget(targets, read)] : targets;
+    isOne ? [asOneTarget(targets)] : targets;
   const pairs = pairTargets(targetsOf(before), targetsOf(after)).map(
-    ([a, b]): Pair => [comparable(a, b, after.targets, read), comparable(b, a, before.targets, read)],
+    ([a, b]): Pair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
   );
   const label = ({ name }: Target): { target?: string } =>
     pairs.length > 1 || head.target ? { target: name } : {};
@@ -179,7 +175,7 @@ export async function repositorySides(
   const holes = after.targets.flatMap(({ unresolved }) => unresolved);
   const unresolvedIn = ([a, b]: Pair): readonly UnresolvedChange[] => {
     const referentsIn = ({ objects }: Target) =>
-      holes.length === 0 ? [] : objects.filter((one) => !isSchedule(one, read));
+      holes.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], holes);
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };
@@ -187,7 +183,7 @@ export async function repositorySides(
     sides: pairs
       .filter((pair, index) => index === 0 || pair.some(matters))
       .map((targets) => {
-        const deployed = asDeployed(targets, after.targets, read);
+        const deployed = asDeployed(targets, after.targets);
         const sources = { base: sourceOf(targets[0], base), head: sourceOf(deployed.head, head) };
         return { ...deployed, ...sources, targets, ...label(targets[1]) };
       }),

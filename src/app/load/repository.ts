@@ -14,11 +14,10 @@ import {
 } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
-import type { SourcedObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
 import type { Repository } from '#source/repository/repository.ts';
-import type { Target } from '#source/repository/targets.ts';
+import type { Rendered, Target } from '#source/repository/targets.ts';
 import type { RenderedSource, RepositorySource } from './manifest-source.ts';
 
 type Settings = Pick<TickSettings, 'kinds' | 'drivers'> &
@@ -92,11 +91,6 @@ export async function renderRepositories(
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if ('fault' in result) throw diagnosed('InvalidInput', [{ ...result.fault, severity: 'error' }]);
   return head.target === undefined ? result : selectTargets(result, head.target);
-}
-
-export function isSchedule({ object }: SourcedObject, settings: Settings): boolean {
-  const { group, kind } = keyOf(object);
-  return scheduleKinds(settings).some(({ resource }) => resource.group === group && resource.kind === kind);
 }
 
 function toDiagnostic({ reason, file, line, object, message }: Unresolved): Diagnostic {
@@ -200,22 +194,17 @@ export async function loadRepository(
 export function targetsWith(
   targets: readonly Target[],
   name: string | undefined,
-  settings: Settings,
   { namespace }: Options,
 ): readonly Target[] {
-  const matches = (source: SourcedObject): boolean => {
-    const { metadata } = source.object;
-    return (
-      (name === undefined ? isSchedule(source, settings) : metadata.name === name) &&
-      [undefined, metadata.namespace].includes(namespace)
-    );
-  };
+  const matches = ({ object: { metadata }, isSchedule }: Rendered): boolean =>
+    (name === undefined ? isSchedule : metadata.name === name) &&
+    [undefined, metadata.namespace].includes(namespace);
   const found = targets.filter(({ objects, diagnostics }) => objects.some(matches) || diagnostics.length > 0);
   return found.length > 0 ? found : targets.slice(0, 1);
 }
 
 /** Joins targets for a command that looks at one cluster. Throws if they cannot be the same cluster. */
-export function asOneTarget(targets: readonly Target[], settings: Settings): Target {
+export function asOneTarget(targets: readonly Target[]): Target {
   if (targets.length < 2) return targets[0] ?? EMPTY_TARGET;
   const copies = [
     ...Map.groupBy(
@@ -224,7 +213,7 @@ export function asOneTarget(targets: readonly Target[], settings: Settings): Tar
     ).values(),
   ];
   const collide = copies.some(([first, ...others]) =>
-    others.some((one) => isSchedule(one, settings) || !sameValue(one.object.spec, first?.object.spec)),
+    others.some((one) => one.isSchedule || !sameValue(one.object.spec, first?.object.spec)),
   );
   if (collide)
     throw new MinutehandError(
@@ -252,9 +241,5 @@ export async function loadOneTarget(
   focus: string | undefined,
 ): Promise<RenderedSource> {
   const { targets, unresolved, diagnostics } = await loadRepository(ports, source, settings, options);
-  return toSource(
-    asOneTarget(targetsWith(targets, focus, settings, options), settings),
-    diagnostics,
-    unresolved.length === 0,
-  );
+  return toSource(asOneTarget(targetsWith(targets, focus, options)), diagnostics, unresolved.length === 0);
 }

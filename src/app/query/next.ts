@@ -48,7 +48,7 @@ async function nextInRepository(
     ({ objects }) => ref && objects.some(({ object }) => matchesRef(keyOf(object), ref)),
   );
   const results: NextResult[] = [];
-  for (const target of targetsWith(named.length > 0 ? named : targets, ref?.name, settings, options)) {
+  for (const target of targetsWith(named.length > 0 ? named : targets, ref?.name, options)) {
     const manifests = toSource(target, results.length === 0 ? diagnostics : [], true);
     const result = await next(
       ports,

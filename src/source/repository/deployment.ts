@@ -4,9 +4,9 @@ import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { Application, ApplicationSet, Metadata } from './argo-objects.ts';
-import { fields, flag, list, read, text } from './declare.ts';
+import { fields, flag, read } from './declare.ts';
 import type { Delivered, PackagedChart } from './delivery.ts';
-import { Kustomization } from './flux-objects.ts';
+import { Dependent, Kustomization } from './flux-objects.ts';
 
 export type Deliverer = Delivered & { readonly packaged?: PackagedChart };
 /** The Flux and Argo CD objects of one side of a diff, by cluster and ID. */
@@ -22,11 +22,6 @@ const Suspendable = fields({ suspend: flag });
 function isSuspended(object: Delivered | undefined): boolean {
   return read(Suspendable, object?.value['spec']).suspend === true;
 }
-
-const Dependent = fields({
-  dependsOn: list(fields({ namespace: text, name: text })),
-  sourceRef: fields({ kind: text, namespace: text, name: text }),
-});
 
 /** Returns the keys in `spec.dependsOn`, and the GitRepository in `spec.sourceRef`. */
 export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {

@@ -30,6 +30,12 @@ export const Kustomization = fields({
 });
 export type Kustomization = z.output<typeof Kustomization>;
 
+/** What a Kustomization or HelmRelease waits for. */
+export const Dependent = fields({
+  dependsOn: list(fields({ namespace: text, name: text })),
+  sourceRef: Reference,
+});
+
 export const HelmChart = fields({
   chart: text,
   version: text,

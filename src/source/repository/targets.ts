@@ -28,10 +28,15 @@ export interface Collected extends Traced {
   readonly isPruned: boolean;
 }
 
+export interface Rendered extends SourcedObject, Traced {
+  readonly delivered: Delivered;
+  readonly isSchedule: boolean;
+}
+
 /** One cluster or overlay. Object names are unique within it. */
 export interface Target {
   readonly name: string;
-  readonly objects: readonly (SourcedObject & Traced & { readonly delivered: Delivered })[];
+  readonly objects: readonly Rendered[];
   /** @param head the Flux and Argo CD objects that decide `isPruned` (default: its own) */
   readonly collected: (head?: Deliverers) => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
@@ -221,7 +226,13 @@ function toTarget(
     const placeOf = (path: FieldPath): Place => locate(one, path, root, context);
     const reading = readObject(one.value);
     if ('object' in reading)
-      return { object: reading.object, placeOf, lineage: lineage(one), delivered: one };
+      return {
+        object: reading.object,
+        placeOf,
+        lineage: lineage(one),
+        delivered: one,
+        isSchedule: isSchedule(one, context),
+      };
     if (context.workspace.types.some(({ kind }) => kind === one.key.kind))
       for (const fault of reading.faults)
         diagnostics.push({ ...fault, severity: 'error', object: one.key, place: placeOf(fault.path) });
