@@ -1,4 +1,5 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import type { CoverageDocument } from '#core/coverage/coverage-document.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import {
@@ -11,11 +12,13 @@ import {
   manifest,
   maxGap,
   scheduledBackup,
+  secret,
   statefulSet,
   velero,
   volsync,
 } from '#test/core/coverage/objects.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { operatorDefinitions, schemaless } from './health/operators.ts';
 import { typeOf } from './health/types.ts';
 import { makeAccount } from './roles/accounts.ts';
@@ -165,25 +168,28 @@ describeOnServer('coverage', () => {
     expect((await sent.next()).filter(isWrite)).toEqual([]);
   });
 
-  test.each([
-    [{ paused: true }, 3],
-    [{}, 0],
-  ])('diff against the cluster with %o exits %i', async (spec, expected) => {
-    const source = volsync(spec);
-    const stdin = JSON.stringify({ ...source, metadata: { name: 'sync', namespace: 'synced' } });
-    const argv = [
-      'diff',
-      '--base',
-      'cluster',
-      '-f',
-      '-',
-      '--fail-on',
-      'unprotected',
-      '--kubeconfig',
-      accounts.both,
-    ];
-    const { code, stdout, stderr } = await runMinutehand(argv, { stdin });
-    expect([code, stdout.includes('PVC synced/data')], stderr).toEqual([expected, expected === 3]);
+  describe.each(['-f', '--repo'])('diff %s against the cluster', (flag) => {
+    const paused = volsync({ paused: true });
+    const misspelled = volsync({ restic: { repository: 'typo' } });
+
+    test.each<[string, readonly { metadata: object }[], string | undefined]>([
+      ['nothing changes', [claim(), volsync(), secret('r')], undefined],
+      ['the backup is paused', [paused], 'it is suspended'],
+      ['the claim becomes exempt', [paused, claim(backupBy('exempt'))], undefined],
+      ['the claim gets a limit below its gap', [volsync(), claim(maxGap('2h'))], '2 h'],
+      ['the Secret is misspelled', [misspelled, secret('r')], 'its Secret typo is not in the manifests'],
+    ])('%s', async (_, objects, cause) => {
+      const texts = objects.map((one) =>
+        stringify({ ...one, metadata: { ...one.metadata, namespace: 'synced' } }),
+      );
+      const cwd = await temporaryFolder({ 'app.yaml': texts.join('---\n') });
+      const flags = [flag, '.', '--fail-on', 'unprotected', '--kubeconfig', accounts.both, '-o', 'json'];
+      const { code, stdout, stderr } = await runMinutehand(['diff', '--base', 'cluster', ...flags], { cwd });
+      expect(JSON.parse(stdout).coverage, stderr).toEqual(
+        cause && [expect.objectContaining({ message: expect.stringContaining(cause) })],
+      );
+      expect(code, stderr).toBe(cause ? 3 : 0);
+    });
   });
 
   test('prints the age of the last success', async () => {

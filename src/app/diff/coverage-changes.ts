@@ -1,4 +1,5 @@
 import { dataListErrors, fromCollected, observeManifests, observeStore } from '#app/coverage/objects.ts';
+import { EMPTY_TARGET } from '#app/load/repository.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/load/session.ts';
 import { diagnosed } from '#app/result.ts';
@@ -13,12 +14,12 @@ import type { BaseKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
-import { isObject } from '#core/object/canonical.ts';
-import { keyId, keyOf } from '#core/object/key.ts';
+import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { whyKept } from '#source/repository/deployment.ts';
 import type { Collected, Target } from '#source/repository/targets.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
+import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
@@ -134,18 +135,30 @@ async function clusterRows(
   const live = sourcesOf(observed);
   const isPruned = (id: string): boolean =>
     sides.base.reconciliation.entries.has(id) && !sides.head.reconciliation.entries.has(id);
-  const head = new Map(
-    live.map((one) => [keyId(keyOf(one.object)), one] as const).filter(([id]) => !isPruned(id)),
-  );
-  for (const source of sourcesOf(observeManifests(sides.inputs[1].input.objects, kinds))) {
+  const { collected, unresolved } = sides.targets?.[1] ?? EMPTY_TARGET;
+  const open = new Set(unresolved.map(({ id }) => id));
+  const resolved = collected().filter(({ key }) => !open.has(keyId(key)));
+  const declared = [...resolved.map(fromCollected), ...sides.inputs[1].input.objects];
+  const head = new Map(live.map((one) => [idOf(one), one] as const).filter(([id]) => !isPruned(id)));
+  for (const source of sourcesOf(observeManifests(declared, kinds))) {
     const { object } = source;
-    const id = keyId(keyOf(object));
-    // The cluster fills in the volume and the class of a claim.
-    const stored = object.kind === 'PersistentVolumeClaim' ? head.get(id)?.object.spec : undefined;
-    const spec = isObject(stored) && isObject(object.spec) && { spec: { ...stored, ...object.spec } };
-    head.set(id, { ...source, object: { ...object, ...spec } });
+    // The volume and the class of a claim cannot change.
+    const spec = object.kind === 'PersistentVolumeClaim' && head.get(idOf(source))?.object.spec;
+    head.set(idOf(source), { ...source, object: { ...object, ...(spec && { spec }) } });
   }
-  return [rowsOf(sides.base, live), rowsOf(sides.head, [...head.values()])];
+  // Secrets, operators and storage are not read from the cluster, so both sides get those of the head.
+  const parts = declared.filter((one) => !sides.head.reconciliation.entries.has(idOf(one)));
+  const withParts = (objects: readonly SourcedObject[]): Installed => ({
+    objects: [...new Map([...parts, ...objects].map((one) => [idOf(one), one])).values()],
+    unresolved,
+  });
+  const broken = brokenSchedules(kinds, withParts(live), withParts([...head.values()]));
+  const whyStopped = (key: ObjectKey): string | undefined => broken.get(keyId(key))?.why;
+  return [
+    rowsOf(sides.base, live),
+    rowsOf(sides.head, [...head.values()], { whyStopped }),
+    [...broken.values()],
+  ];
 }
 
 /** Finds the data that a change leaves without an adequate backup. A cluster's data is read only for the guard. */
@@ -173,8 +186,10 @@ export async function changedCoverage(
     );
   const rowsOfSides = async (sides: Sides): Promise<Rows> => {
     const [{ source }] = sides.inputs;
-    if (sides.targets) return repositoryRows(sides, sides.targets, kinds, rowsOf);
-    if (source.kind !== 'cluster') return fileRows(sides, request, rowsOf);
+    if (source.kind !== 'cluster')
+      return sides.targets
+        ? repositoryRows(sides, sides.targets, kinds, rowsOf)
+        : fileRows(sides, request, rowsOf);
     return options.guards?.some(({ name }) => name === 'unprotected')
       ? clusterRows(sides, source, request, rowsOf)
       : [NO_DATA, NO_DATA];

@@ -46,13 +46,19 @@ export function declaredIn({ objects: sources, unresolved }: Installed): Declare
   const ofKind = lookUp(objects, ({ kind }) => kind);
   const secrets = lookUp(SECRET_KINDS.flatMap(ofKind), secretNameOf);
   const program = (name: string): readonly Part[] => programs(name).map(({ part }) => part);
+  const byPath = new Map<string, readonly Part[]>();
   return {
     ofKind,
     secrets,
     program,
-    withValue: (path) =>
-      charts
-        .map(({ part }) => part)
-        .filter(({ content }) => leavesOf(content).some(({ label, value }) => value && path.test(label))),
+    withValue: (path) => {
+      const parts =
+        byPath.get(path.source) ??
+        charts
+          .map(({ part }) => part)
+          .filter(({ content }) => leavesOf(content).some(({ label, value }) => value && path.test(label)));
+      byPath.set(path.source, parts);
+      return parts;
+    },
   };
 }

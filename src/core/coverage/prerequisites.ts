@@ -9,7 +9,7 @@ import {
 import type { BaseKind } from '#core/kind/kind.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { declaredIn, type Installed } from './declared.ts';
 
@@ -19,6 +19,8 @@ export interface BrokenSchedule {
   readonly place: Place | undefined;
   readonly why: string;
 }
+
+type Sides = readonly [base: Declared, head: Declared];
 
 const SECRET_FIELD = /secret|credential|valuesFrom/i;
 
@@ -50,37 +52,52 @@ function removedSecret({ namespace, content }: Part, base: Declared, head: Decla
     .find((name) => base.secrets(name).some(isVisible) && !head.secrets(name).some(isVisible));
 }
 
-/** Ignores requirements that the base also lacks, because they may be installed outside of the manifests. */
+function whyBroken(
+  schedule: KubeObject,
+  former: KubeObject,
+  peers: readonly SourcedObject[],
+  rules: BackupRules,
+  [base, head]: Sides,
+): string | undefined {
+  const fresh = requirementsOf(schedule, rules, head);
+  for (const [role, { what, parts }] of Object.entries(fresh)) {
+    if (!what || parts.length > 0) continue;
+    const old = requirementsOf(former, rules, base)[role];
+    if (old?.parts.length && old.what === what) return `${what} is removed or turned off`;
+    const counts = peers.map(({ object }) => requirementsOf(object, rules, base)[role]?.parts.length);
+    if (old?.parts.length || (counts.some(Boolean) && !counts.includes(0)))
+      return `${what} is not in the manifests`;
+  }
+  for (const part of [toPart(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
+    const secret = removedSecret(part, base, head);
+    if (secret) return `the Secret ${secret} is removed, but ${part.name} still names it`;
+  }
+  return undefined;
+}
+
+/**
+ * Ignores requirements that the base also lacks, because they may be installed outside of the manifests.
+ * A new schedule must have those that all schedules of its kind have in the base.
+ */
 export function brokenSchedules(
   kinds: readonly BaseKind[],
   baseInput: Installed,
   headInput: Installed,
 ): ReadonlyMap<string, BrokenSchedule> {
-  const schedules = kinds.flatMap(({ resource, backups: rules }) =>
-    rules
-      ? headInput.objects.filter(({ object }) => isOfType(object, resource)).map((one) => ({ ...one, rules }))
-      : [],
-  );
-  if (schedules.length === 0) return new Map();
-  const [base, head] = [declaredIn(baseInput), declaredIn(headInput)];
-  const formers = new Map(baseInput.objects.map(({ object }) => [keyId(keyOf(object)), object]));
-  const whyBroken = (schedule: KubeObject, former: KubeObject, rules: BackupRules): string | undefined => {
-    const [old, fresh] = [requirementsOf(former, rules, base), requirementsOf(schedule, rules, head)];
-    for (const [role, { what, parts }] of Object.entries(fresh))
-      if (what && parts.length === 0 && old[role]?.parts.length)
-        return `${what} ${what === old[role].what ? 'is removed or turned off' : 'is not in the manifests'}`;
-    for (const part of [toPart(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
-      const secret = removedSecret(part, base, head);
-      if (secret) return `the Secret ${secret} is removed, but ${part.name} still names it`;
-    }
-    return undefined;
-  };
-  return new Map(
-    schedules.flatMap(({ object, placeOf, rules }) => {
+  let sides: Sides | undefined;
+  const broken = kinds.flatMap(({ resource, backups: rules }) => {
+    if (rules === undefined) return [];
+    const [formers = [], schedules = []] = [baseInput, headInput].map(({ objects }) =>
+      objects.filter(({ object }) => isOfType(object, resource)),
+    );
+    const byId = new Map(formers.map(({ object }) => [keyId(keyOf(object)), object]));
+    return schedules.flatMap(({ object, placeOf }): BrokenSchedule | [] => {
+      sides ??= [declaredIn(baseInput), declaredIn(headInput)];
       const key = keyOf(object);
-      const former = formers.get(keyId(key));
-      const why = former && whyBroken(object, former, rules);
-      return why ? [[keyId(key), { key, object, place: placeOf?.([]), why }] as const] : [];
-    }),
-  );
+      const former = byId.get(keyId(key));
+      const why = whyBroken(object, former ?? object, former ? [] : formers, rules, sides);
+      return why ? { key, object, place: placeOf?.([]), why } : [];
+    });
+  });
+  return new Map(broken.map((one) => [keyId(one.key), one]));
 }

@@ -12,6 +12,7 @@ import {
   operator,
   release,
   scheduledBackup,
+  secret,
   statefulSet,
   velero,
   volsync,
@@ -25,6 +26,7 @@ const LIMITED = claim(maxGap('26h'));
 const DUMPED = claim(backupBy('cronjob/dump'));
 const WEEKLY = volsync({}, '0 3 * * 0');
 const REPLICA = volsync({ sourcePVC: 'data-db-0' });
+const SECOND = [volsync({ restic: { repository: 's' } }, '0 4 * * *', 'second')];
 const mounting = (claimName: string) => {
   const volumes = [{ name: 'files', persistentVolumeClaim: { claimName } }];
   const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'dump:1' }], volumes };
@@ -86,6 +88,25 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ],
   ['a dump mounts a missing claim', [DUMPED, mounting('data')], [DUMPED, mounting('dta')], 'lost'],
   ['the operator is removed', [...BACKED_UP, operator('volsync', {})], BACKED_UP, 'lost'],
+  [
+    'the operator is removed and the backup renamed',
+    [...BACKED_UP, operator('volsync', {})],
+    [claim(), volsync({}, '0 3 * * *', 'renamed')],
+    'lost',
+  ],
+  [
+    'a new backup lacks its Secret, unlike the others',
+    [...BACKED_UP, secret('r')],
+    [...BACKED_UP, secret('r'), ...SECOND],
+    'broken',
+  ],
+  [
+    'a new backup has its Secret',
+    [...BACKED_UP, secret('r')],
+    [...BACKED_UP, secret('r'), ...SECOND, secret('s')],
+    undefined,
+  ],
+  ['no backup has its Secret in the manifests', BACKED_UP, [...BACKED_UP, ...SECOND], undefined],
   ['another operator is removed', [...BACKED_UP, operator('velero', {})], BACKED_UP, undefined],
   ['another tool takes over', BACKED_UP, [claim(), ...kopiur()], undefined],
   ['the app is removed', [...BACKED_UP, cronJob()], [cronJob()], undefined],

@@ -31,6 +31,12 @@ export const backupBy = (value: string) => annotated({ 'minutehand.dev/backup': 
 export const claim = (metadata: Fields = {}, spec: Fields = {}) =>
   manifest('v1', 'PersistentVolumeClaim', 'data', { ...STORAGE, ...spec }, metadata);
 
+export const secret = (name: string, namespace = 'shop') => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name, namespace },
+});
+
 export const statefulSet = (replicas: number, template: Fields = {}, metadata: Fields = {}) =>
   manifest(
     'apps/v1',

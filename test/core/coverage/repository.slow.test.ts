@@ -16,6 +16,7 @@ import {
   operator,
   release,
   scheduledBackup,
+  secret,
   storageClass,
   velero,
   volsync,
@@ -191,10 +192,6 @@ test.each<[string, Record<string, string>, Record<string, string>, string | unde
 });
 
 const inLonghorn = { namespace: 'longhorn-system' };
-const secret = (name: string, namespace = 'shop') => ({
-  ...manifest('v1', 'Secret', name, {}, { namespace }),
-  spec: undefined,
-});
 const agentChart = (deployNodeAgent: boolean) =>
   release({ deployNodeAgent }, { name: 'velero', namespace: 'velero' });
 const external = manifest('external-secrets.io/v1', 'ExternalSecret', 'other', { target: { name: 'r' } });
