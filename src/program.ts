@@ -44,7 +44,7 @@ function flush(stream: NodeJS.WriteStream): Promise<unknown> {
 }
 
 /** Reading a repository makes many short-lived objects, which are costly to collect in a smaller space. */
-const REPOSITORY_NEW_SPACE_BYTES = 16 * 1024 * 1024;
+const REPOSITORY_NEW_SPACE_BYTES = 32 * 1024 * 1024;
 
 /** V8 sizes its heap for the machine. For large inputs, slower growth roughly halves the peak memory. */
 function limitHeapGrowth(readsRepository: boolean): void {

@@ -48,12 +48,18 @@ export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
   const open = new Set(head.unresolved.map(({ id }) => id));
   const declared = [...head.deliverers.values(), ...sourcesIn(head)].map(({ key }) => key);
   const present = new Set(declared.map(keyId));
+  const isLost = ({ key }: { readonly key: ObjectKey }): boolean => !present.has(keyId(key));
   const isGone = new Map([
     ...sourcesIn(base).map(({ key, isPruned }) => [keyId(key), isPruned] as const),
-    ...[...base.deliverers.values()].map(
-      (one) =>
-        [keyId(one.key), !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.deliverers)] as const,
-    ),
+    ...[...base.deliverers.values()]
+      .filter(isLost)
+      .map(
+        (one) =>
+          [
+            keyId(one.key),
+            !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.deliverers),
+          ] as const,
+      ),
   ]);
   // A name that the base used without declaring it is created outside of the repository.
   const wasNamed = new Set([...base.deliverers.values()].flatMap(dependenciesOf).map(keyId));

@@ -187,6 +187,18 @@ function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleCompa
   };
 }
 
+function placesOf(
+  { unknown, broken, mended, fields }: ScheduleComparison,
+  old: SourcedObject | undefined,
+  fresh: SourcedObject | undefined,
+): Pick<ScheduleComparison, 'place' | 'changedAt'> {
+  const own = unknown === 'unreadable' ? brokenPlace([...broken, ...mended]) : placeOf(fresh ?? old);
+  const { changedAt: edited } = changedAt(fresh, fields);
+  if (edited === undefined) return own;
+  // A rendered schedule is often edited in a patch or values file, not in its manifest.
+  return { ...own, changedAt: edited, ...(own.place && own.place.file !== edited.file && { place: edited }) };
+}
+
 /** Returns undefined if nothing differs. */
 export function compareSchedule(id: string, context: Context): ScheduleComparison | undefined {
   const { before, after, window, firingsOf, kinds } = context;
@@ -205,10 +217,6 @@ export function compareSchedule(id: string, context: Context): ScheduleCompariso
         ? changeOf(before.presenceOf(id) === 'there', after.presenceOf(id) === 'there', fields)
         : 'changed',
     ...(unknown === undefined ? {} : { unknown }),
-    ...(unknown === 'unreadable'
-      ? brokenPlace([...found.broken, ...found.mended])
-      : placeOf(source ?? oldSource)),
-    ...changedAt(source, fields),
     ...(old === undefined ? {} : { before: old.changes.verdict }),
     ...(fresh === undefined ? {} : { after: fresh.changes.verdict }),
     timetables: { before: timetableOf(old), after: timetableOf(fresh) },
@@ -219,8 +227,5 @@ export function compareSchedule(id: string, context: Context): ScheduleCompariso
     acknowledged: acknowledgedBy(source ?? oldSource),
     ...deploymentOf(context.undeployed?.(id)),
   };
-  if (!saysSomething(compared)) return undefined;
-  // A rendered schedule is often edited in a patch or values file, not in its manifest.
-  const { changedAt: edited, place } = compared;
-  return edited && place && edited.file !== place.file ? { ...compared, place: edited } : compared;
+  return saysSomething(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
 }

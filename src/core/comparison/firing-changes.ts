@@ -53,7 +53,11 @@ function onlyIn(
  * If the window starts between a firing's old and new time, pairing every firing joins each with the wrong neighbour.
  * The right one is nearer, also in calendar hours and days. That leaves one firing at each edge of the window.
  */
-function acrossEdges(pairs: readonly Pair[], gone: readonly Firing[], fresh: readonly Firing[]): readonly Pair[] {
+function acrossEdges(
+  pairs: readonly Pair[],
+  gone: readonly Firing[],
+  fresh: readonly Firing[],
+): readonly Pair[] {
   if (pairs.length < 3 || pairs.length < Math.max(gone.length, fresh.length)) return pairs;
   const apart = (some: readonly Pair[], unit: number): number => {
     const index = (firing: Firing | undefined): number => Math.floor((firing?.slot ?? 0) / unit);

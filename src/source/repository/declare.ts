@@ -6,6 +6,7 @@ import * as z from 'zod/mini';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { buildFailed } from './errors.ts';
+import { memoized } from './fields.ts';
 
 function orElse<T extends z.ZodMiniType>(empty: Json, schema: T) {
   return z.pipe(
@@ -49,9 +50,22 @@ export function ifSet<T extends z.ZodMiniType>(schema: T) {
   );
 }
 
+const results = new WeakMap<JsonObject, Map<z.ZodMiniType, unknown>>();
+
+/** Parses an object only once, because both sides of a diff share the unchanged ones. */
+export function parsed<T extends z.ZodMiniType>(
+  schema: T,
+  value: Json | undefined,
+): z.util.SafeParseResult<z.output<T>> {
+  if (!isObject(value)) return schema.safeParse(value);
+  const known = results.get(value) ?? new Map();
+  results.set(value, known);
+  return memoized(known, schema, () => schema.safeParse(value));
+}
+
 /** Throws a failed build that names the field, as the API server would reject the object too. */
 export function read<T extends z.ZodMiniType>(schema: T, value: Json | undefined, prefix = ''): z.output<T> {
-  const result = schema.safeParse(value);
+  const result = parsed(schema, value);
   if (result.success) return result.data;
   const [{ path, message } = { path: [], message: 'is invalid' }] = result.error.issues;
   throw buildFailed(`${[prefix, ...path].filter((step) => step !== '').join('.')} ${message}`);

@@ -4,7 +4,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { Application, ApplicationSet, Metadata } from './argo-objects.ts';
-import { fields, flag, read } from './declare.ts';
+import { fields, flag, parsed, read } from './declare.ts';
 import type { Delivered, PackagedChart } from './delivery.ts';
 import { Dependent, Kustomization } from './flux-objects.ts';
 
@@ -25,7 +25,7 @@ function isSuspended(object: Delivered | undefined): boolean {
 
 /** Returns the keys in `spec.dependsOn`, and the GitRepository in `spec.sourceRef`. */
 export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {
-  const spec = key.group.endsWith('.toolkit.fluxcd.io') ? Dependent.safeParse(value['spec']).data : undefined;
+  const spec = key.group.endsWith('.toolkit.fluxcd.io') ? parsed(Dependent, value['spec']).data : undefined;
   if (spec === undefined) return [];
   const { kind, name } = spec.sourceRef;
   // The bootstrap creates flux-system, so it need not be in Git.

@@ -9,7 +9,7 @@ import { parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
 import { buildFailed } from './errors.ts';
-import { mapAt, textAt } from './fields.ts';
+import { mapAt, memoized, textAt } from './fields.ts';
 import { digest, type Workspace } from './workspace.ts';
 
 export interface Origin {
@@ -83,7 +83,10 @@ export function parseValue(text: string, name: string): Json {
 }
 
 export function parseMap(text: string, name: string, workspace: Workspace): JsonObject {
-  return workspace.cached(`parse ${digest(text)}`, () => mapAt(parseValue(text, name)));
+  const byText = workspace.once('parsed', () => new Map<string, JsonObject>());
+  return memoized(byText, text, () =>
+    workspace.cached(`parse ${digest(text)}`, () => mapAt(parseValue(text, name))),
+  );
 }
 
 export function documentTexts(stream: string): readonly string[] {

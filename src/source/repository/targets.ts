@@ -7,7 +7,7 @@ import { readObject } from '#source/objects/read-object.ts';
 import { type Delivered, idOf, lineage } from './delivery.ts';
 import { type Deliverers, whyKept } from './deployment.ts';
 import type { Root } from './entry-points.ts';
-import { at, omit } from './fields.ts';
+import { at, memoized, omit } from './fields.ts';
 import type { Hole } from './hole.ts';
 import { openPlaces, type Places } from './places.ts';
 import type { WalkContext } from './walk.ts';
@@ -248,7 +248,7 @@ function toTarget(
     part.root.collected.filter(({ cluster }) => cluster === part.cluster),
   );
   const unique = [...new Map(found.map((one) => [idOf(one), one])).values()];
-  const collected: Target['collected'] = (head = deliverers) =>
+  const collectedFor = (head: Deliverers): readonly Collected[] =>
     unique.map((one) => ({
       key: one.key,
       value: one.value,
@@ -261,6 +261,9 @@ function toTarget(
         return whyKept(one, head) === undefined;
       },
     }));
+  const known = new Map<Deliverers, readonly Collected[]>();
+  const collected: Target['collected'] = (head = deliverers) =>
+    memoized(known, head, () => collectedFor(head));
   return { name, objects, collected, deliverers, unresolved, diagnostics };
 }
 

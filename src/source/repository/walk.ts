@@ -199,8 +199,8 @@ function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[
 }
 
 /** Follows the object, keeps it, or returns why it cannot be evaluated. */
-function classify(document: Document, source: Source, walk: Walk): readonly Hole[] {
-  const owner = deliver(document, source, walk);
+function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[] {
+  const { document } = owner;
   const { group, kind } = owner.key;
   const follower = FOLLOWERS.get(`${group}/${kind}`);
   if (follower !== undefined && !walk.follows) return [];
@@ -230,16 +230,17 @@ async function accept(source: Source, walk: Walk): Promise<void> {
   for (const document of output.documents) {
     const { kind, file, text } = document;
     if (file !== undefined && walk.isExcluded(file)) continue;
+    let found: readonly Delivered[] = [];
     if (isCollected(kind, text, walk.workspace)) {
       // A script that Flux cannot substitute must not hide the object.
       const plain = { ...source, output: { ...output, variables: undefined } };
-      const found = attempt(() => deliver(document, source, walk));
+      found = attempt(() => deliver(document, source, walk));
       walk.collected.push(...(found.length > 0 ? found : attempt(() => deliver(document, plain, walk))));
       if (!canAffectSchedules(kind, text, walk.workspace)) continue;
     }
     if (LOOKUP_KINDS.includes(kind)) continue;
     const holes = await recover(
-      () => classify(document, source, walk),
+      () => classify(found[0] ?? deliver(document, source, walk), source, walk),
       ({ reason, message }) => [
         { id: `${idOf(owner)} ${file}`, reason, message, content: text, owner, file },
       ],
