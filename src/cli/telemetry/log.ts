@@ -32,7 +32,9 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
     if (flags['dry-run'] === 'client') return false;
     return format === 'json' || (format !== 'text' && isPod(io, flags));
   };
+  let lastError: string | undefined;
   const write = (line: AnyLine): void => {
+    if (line.level === 'error') lastError = line.msg;
     const time = new Date(io.clock()).toISOString();
     // With -o json or yaml, stdout carries only the document.
     (isDocument ? io.stderr : io.stdout).write(lineText(time, line));
@@ -76,7 +78,8 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
       if (isJson()) {
         writeOutcome(record);
         for (const text of warnings) write(messageLine(text));
-        return write(tickLine(record, { version: VERSION, dryRun, told: reported }));
+        const cause = lastError ?? warnings.at(-1)?.trim();
+        return write(tickLine(record, { version: VERSION, dryRun, told: reported, cause }));
       }
       // Durations vary, so piped output omits them unless the text log was requested.
       const text = io.stderr.isTerminal || format === 'text' ? tickText(record) : undefined;

@@ -96,6 +96,11 @@ function logsCommand({ metadata }: KubeObject, container: string, isPrevious = f
   return /^[\w .-]+$/.test(logs) ? { logs } : {};
 }
 
+/** The log of a failed tick ends with a JSON line whose message includes the cause. */
+function tickSummary(log: string): string | undefined {
+  return /"msg":"(tick (?:[^"\\]|\\.)*)","type":"tick"/.exec(log)?.[1]?.replace(/\\(["\\])/g, '$1');
+}
+
 function containerCause(pod: KubeObject): Cause | undefined {
   const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
   const blocked = containers.find(({ waiting }) => !PASSING.includes(textMember(waiting, 'reason') ?? ''));
@@ -110,7 +115,7 @@ function containerCause(pod: KubeObject): Cause | undefined {
   const [reason = 'Error', message = ''] = ['reason', 'message'].map((field) => textMember(end, field));
   const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
   const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
-  const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(message)}`}`;
+  const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(tickSummary(message) ?? message)}`}`;
   const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
   if (ended && other && restarts === 0) {
     const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);

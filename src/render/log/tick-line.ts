@@ -24,6 +24,8 @@ export interface TickLineOptions {
   readonly dryRun: boolean;
   /** Number of reported findings by severity. */
   readonly told: Readonly<Record<Severity, number>>;
+  /** The message of the last error or closing warning. */
+  readonly cause?: string | undefined;
 }
 
 function tally(words: Iterable<string>): Counts {
@@ -83,6 +85,8 @@ function levelOf(exitCode: number): Level {
   return exitCode === 3 ? 'warn' : 'error';
 }
 
+/** The whole line must fit into the 2,048 bytes that a pod's status keeps of its log. */
+const MAX_CAUSE = 400;
 const ENDS: Readonly<Record<number, string>> = { 0: 'done', 3: 'partly done' };
 
 function sentence(
@@ -104,7 +108,10 @@ function sentence(
   ].join('; ');
 }
 
-export function tickLine(record: TickRecord, { version, dryRun, told }: TickLineOptions): LogLine<TickLine> {
+export function tickLine(
+  record: TickRecord,
+  { version, dryRun, told, cause }: TickLineOptions,
+): LogLine<TickLine> {
   const {
     exitCode,
     now,
@@ -121,7 +128,9 @@ export function tickLine(record: TickRecord, { version, dryRun, told }: TickLine
   const part = outcome === undefined ? {} : outcomePart(outcome, verdicts);
   return {
     level: levelOf(exitCode),
-    msg: sentence(record, part, verdicts),
+    msg:
+      sentence(record, part, verdicts) +
+      (exitCode !== 0 && cause ? `; ${cause.slice(0, MAX_CAUSE).toWellFormed()}` : ''),
     type: 'tick',
     version,
     ...(now === undefined ? {} : { now: formatInstant(now) }),

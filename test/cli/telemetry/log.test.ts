@@ -169,9 +169,9 @@ describe('a log in JSON', () => {
     expect({ code, stderr }).toEqual({ code: want, stderr: '' });
     const lines = linesOf(stdout);
     expect(lines.at(-1)).toMatchObject({ level: 'error', type: 'tick', exitCode: want, completed: false });
-    expect(lines.filter(({ level, msg }) => level === 'error' && String(msg).includes(words))).toHaveLength(
-      1,
-    );
+    expect(
+      lines.slice(0, -1).filter(({ level, msg }) => level === 'error' && String(msg).includes(words)),
+    ).toHaveLength(1);
   });
 
   test('tells why a state folder cannot be used', async () => {
