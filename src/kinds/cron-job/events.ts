@@ -1,6 +1,6 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Decision, EventDraft, SettleInput } from '#core/kind/kind.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
@@ -178,7 +178,7 @@ function slotEvents(cronJob: KubeObject, { decision, outcomes }: SettleInput): E
       const slot = formatInstant(decision.owed.slot);
       const note = decision.by.every(({ phase }) => phase === 'unknown')
         ? `Not starting job because the state of a prior execution is unknown (slot ${slot}, unknown: ${shown})`
-        : `Not starting job because prior execution is running and concurrency policy is Forbid (slot ${slot}, running: ${shown})`;
+        : `Not starting job because prior execution is running and concurrency policy is ${textMember(cronJob.spec, 'concurrencyPolicy')} (slot ${slot}, running: ${shown})`;
       return [onSlot(decision.owed.slot, 'Normal', 'JobAlreadyActive', note)];
     }
     case 'fire':
