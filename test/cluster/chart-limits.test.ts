@@ -4,9 +4,10 @@ import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB, POD } from '#api/resources.ts';
+import { podCause } from '#core/health/pod-cause.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
@@ -59,8 +60,8 @@ async function runAsPod(args: readonly string[]) {
   return runHere([...local, '--kubeconfig', await server.kubeconfigFor(token)]);
 }
 
-const tick = (minutes: number) =>
-  runAsPod(['reconcile', '--config', '/config/config.yaml', '--now', inMinutes(minutes)]);
+const tick = (minutes: number, ...flags: string[]) =>
+  runAsPod(['reconcile', '--config', '/config/config.yaml', '--now', inMinutes(minutes), ...flags]);
 
 function job(namespace: string, name: string, owner: string | undefined, annotations: JsonObject = {}) {
   const apiVersion = owner === 'CronJob' ? 'batch/v1' : 'backups.cozystack.io/v1alpha1';
@@ -158,6 +159,13 @@ function handoverLimits(): void {
     const { code, stderr } = await tick(4);
     expect([code, stderr]).toEqual([3, expect.stringContaining('`workloadNamespaces`')]);
     expect(stderr).not.toContain('orchard/report');
+    // The kubelet copies the end of a failed tick's log into the pod's status.
+    const log = (await tick(4, '--log-format=json')).stdout.slice(-2048);
+    const containerStatuses = [{ name: 'tick', state: { terminated: { exitCode: 3, message: log } } }];
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'tick' }, status: { containerStatuses } };
+    expect(podCause(pod)?.text).toMatch(
+      /^container tick exited with 3: tick partly done.*default\/report.*forbidden/,
+    );
     expect(
       namesOf(await listAll(server, JOB, 'orchard')).filter((name) => name.startsWith('report')),
     ).toHaveLength(1);
@@ -250,6 +258,28 @@ function uninstalling(): void {
     ).stdout.replace(/\s+/g, ' ');
   const patchReport = (patch: object) =>
     must(server, 'PATCH', pathOf({ type: CRON_JOB, namespace: 'orchard', name: 'report' }), patch, MERGE);
+
+  test.each([
+    ['handover: [cronJob]\nworkloadNamespaces: [default]', 'healthy', 'succeeded'],
+    ['config: {cronJob: manage}', 'healthy', 'succeeded'],
+    ['handover: [cronJob]\nworkloadNamespaces: [listed]', 'invalid', "add default to the chart's value"],
+    ['handover: [cronJob]\nconfig: {namespaces: [listed]}', 'invalid', 'ticks ignore it'],
+    ['handover: [cronJob]\nconfig: {selector: team=a}', 'invalid', 'ticks ignore it'],
+    ['handover: [cronJob]\nsuspend: true', 'unknown', 'CronJob is suspended'],
+    ['handover: []', 'invalid', "add cronJob to the chart's value handover"],
+  ])('with %j, a nightly schedule that has just succeeded is %s', async (values, health, message) => {
+    const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
+    const spec = { suspend: true, schedule: '0 3 * * *', timeZone: 'UTC' };
+    await create(server, CRON_JOB, cronJob('default/nightly', { metadata: HANDOVER, spec }));
+    onTestFinished(async () => void (await must(server, 'DELETE', pathOf(where))));
+    const at = (time: string) => `${inMinutes(2880).slice(0, 11)}${time}:00Z`;
+    await patchStatus(server, where, { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') });
+    const notes = await install(values, {});
+    expect(notes.includes('handover does not list cronJob')).toBe(values === 'handover: []');
+    const flags = ['-n', 'default', '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
+    const { schedules } = JSON.parse((await runHere(['status', 'cronjob/nightly', ...flags])).stdout);
+    expect(schedules).toMatchObject([{ health, message: expect.stringContaining(message) }]);
+  });
 
   test('explain tells if the ticks are late or suspended', async () => {
     await install('handover: [cronJob]', { orchard: true });

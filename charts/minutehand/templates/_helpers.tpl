@@ -20,6 +20,15 @@ metadata:
   labels: {{- merge (include "minutehand.labels" .root | fromYaml) (.labels | default dict) | toYaml | nindent 4 }}
 {{- end }}
 
+{{/* The kinds whose handed-over schedules the account may run. */}}
+{{- define "minutehand.handover" -}}
+{{- $kinds := list }}
+{{- range list "cronJob" "etcdDefragPolicy" "snapshotSchedule" }}
+{{- if or (has . $.Values.handover) (has (get $.Values.config .) (list "manage")) }}{{ $kinds = append $kinds . }}{{ end }}
+{{- end }}
+{{- join " " $kinds }}
+{{- end }}
+
 {{/* The name of the Secret with the URLs, or nothing. */}}
 {{- define "minutehand.secret" -}}
 {{- with .Values.notifications }}

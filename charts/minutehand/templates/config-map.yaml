@@ -4,3 +4,8 @@ kind: ConfigMap
 data:
   config.yaml: |
     {{- include "minutehand.config" . | nindent 4 }}
+  {{- if .Values.rbac.create }}
+  {{- /* With these, status knows which handed-over schedules the account may run. */}}
+  handover: {{ include "minutehand.handover" . | quote }}
+  workloadNamespaces: {{ .Values.workloadNamespaces | default list | join " " | quote }}
+  {{- end }}

@@ -4,11 +4,11 @@ import type { OpenedStore } from '#app/ports.ts';
 import { MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Listing } from '#core/model/observed.ts';
-import { isObject } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/canonical.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import { connectCluster, type Loaded, type Session } from './session.ts';
+import { type ChartPermissions, connectCluster, type Loaded, type Session } from './session.ts';
 
 const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
@@ -16,7 +16,16 @@ const LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 const DEFAULT_NAME = 'minutehand/minutehand';
 const FILE = 'config.yaml';
 
-type Lookup = { readonly name: string; readonly text: string } | { readonly problem: string };
+type Lookup =
+  | { readonly name: string; readonly text: string; readonly chart: ChartPermissions | undefined }
+  | { readonly problem: string };
+
+function chartPermissions(data: Json | undefined): ChartPermissions | undefined {
+  const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
+    textMember(data, key)?.split(' ').filter(Boolean),
+  );
+  return handover && { handover, workloadNamespaces };
+}
 
 /** @param id `NAMESPACE/NAME` */
 async function readConfigMap(store: OpenedStore, id: string): Promise<Lookup> {
@@ -24,9 +33,11 @@ async function readConfigMap(store: OpenedStore, id: string): Promise<Lookup> {
   const read = await store.get(CONFIG_MAP, { group: '', kind: CONFIG_MAP.kind, namespace, name });
   if (read.state === 'missing') return { problem: `the ConfigMap ${id} does not exist` };
   if (read.state === 'failed') return { problem: `the ConfigMap ${id} cannot be read: ${read.message}` };
-  const { data } = read.object;
-  const text = isObject(data) ? data[FILE] : undefined;
-  return typeof text === 'string' ? { name: id, text } : { problem: `the ConfigMap ${id} has no ${FILE}` };
+  const data = read.object['data'] as Json | undefined;
+  const text = textMember(data, FILE);
+  return text === undefined
+    ? { problem: `the ConfigMap ${id} has no ${FILE}` }
+    : { name: id, text, chart: chartPermissions(data) };
 }
 
 function mountedConfigMaps({ metadata, spec = {} }: KubeObject): string[] {
@@ -59,13 +70,21 @@ async function findConfigMap(store: OpenedStore): Promise<Lookup> {
 async function readInstalled(
   { ports }: Loaded,
   store: OpenedStore,
-): Promise<{ readonly config?: Config; readonly notice: Notice }> {
+): Promise<{
+  readonly config?: Config;
+  readonly chart?: ChartPermissions | undefined;
+  readonly notice: Notice;
+}> {
   const found = await findConfigMap(store);
   const defaults = 'using the default configuration, because';
   if ('problem' in found) return { notice: notice(`${defaults} ${found.problem}`) };
   const read = parseConfig(ports, FILE, found.text);
   if (read.ok)
-    return { config: read.config, notice: notice(`using the configuration in the ConfigMap ${found.name}`) };
+    return {
+      config: read.config,
+      chart: found.chart,
+      notice: notice(`using the configuration in the ConfigMap ${found.name}`),
+    };
   const error = read.diagnostics.find(isError)?.what;
   return { notice: notice(`${defaults} the ConfigMap ${found.name} is invalid: ${error}`, 'warning') };
 }
@@ -94,7 +113,7 @@ export async function withInstalledConfig<R extends UseCaseResult>(
     const installed = await readInstalled(loaded, store);
     notices.push(installed.notice);
     const settings = await readSettings(ports, options, 'cluster', installed.config);
-    const result = await use({ ...loaded, ...settings, connected: store });
+    const result = await use({ ...loaded, ...settings, chart: installed.chart, connected: store });
     return { ...result, notices: [...notices, ...(result.notices ?? [])] };
   } catch (error) {
     if (error instanceof MinutehandError && error.code === 'NotFound') error.notices.push(...notices);

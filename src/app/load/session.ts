@@ -35,6 +35,13 @@ export type StoreRef =
   | { readonly kind: 'capture'; readonly file: string };
 
 /** The settings, manifests and time of one call. */
+export interface ChartPermissions {
+  /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
+  readonly handover: readonly string[];
+  /** Empty if the ticks may create Jobs in every namespace. */
+  readonly workloadNamespaces: readonly string[];
+}
+
 export interface Loaded extends TickSettings {
   readonly ports: Ports;
   readonly ref: StoreRef;
@@ -47,6 +54,8 @@ export interface Loaded extends TickSettings {
   readonly contextFallback: boolean;
   readonly captured?: OpenedCapture | undefined;
   readonly prune?: Pruning | undefined;
+  /** Set if the installed configuration is used, and the Helm chart created the roles. */
+  readonly chart?: ChartPermissions | undefined;
   /** An open connection to reuse, so that a login plugin runs only once. */
   readonly connected?: OpenedStore;
 }

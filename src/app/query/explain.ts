@@ -47,7 +47,7 @@ import { findSchedule, kindsFor } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
 import { listWarnings, readHealth } from './read-health.ts';
-import { whyUnscheduled } from './unscheduled.ts';
+import { withSchedulerProblems } from './unscheduled.ts';
 
 const MAX_ORDERS = 5;
 
@@ -117,7 +117,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const { type, key, verdict } = schedule;
   const entry = tick.reconciliation.entries.get(keyId(key));
   const reading = await readHealth(evaluation, tick, { ...changeSet, schedules: [schedule] });
-  const [health] = reading.rows;
+  const [health] = await withSchedulerProblems(evaluation, reading.rows);
   const assessed = health && { health: toHealthDocument(health) };
   const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
   const status = readStatus(evaluation);
@@ -150,7 +150,13 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   explanation = withManualRuns(explanation, entry, tick.observed);
   const warnings = await listWarnings(evaluation.store, key.namespace);
   explanation = withEvents(explanation, entry.schedule.object, [listingOf(tick.observed, EVENT), warnings]);
-  const why = await whyUnscheduled(evaluation, explanation, health);
+  const isLate =
+    evaluation.ref.kind === 'cluster' &&
+    verdict.code === 'fired' &&
+    health?.reason === 'SlotNotStarted' &&
+    !health.cause;
+  const why =
+    health?.unscheduled ?? (isLate && 'no tick has started its due slot; check the log of the ticks');
   const handBack = handoverOf(entry.kind, entry.schedule.object)?.handBack;
   if (why && handBack) explanation = { ...explanation, unscheduled: { why, handBack } };
   const orders = ordersOf(entry, tick.reconciliation.works);

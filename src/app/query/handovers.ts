@@ -1,8 +1,8 @@
-import { isSelected } from '#app/load/select.ts';
+import { isSelected, isSelective } from '#app/load/select.ts';
 import { load, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { MinutehandError, type UseCaseResult } from '#app/result.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
 import { type Handover, handoverOf } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -58,6 +58,7 @@ export async function listHandovers(
     const result: HandoversResult = {
       status: hasGaps || input.failedReads || diagnostics.some(isError) ? 'partial' : 'complete',
       diagnostics: diagnostics.filter(({ severity }) => severity !== 'note'),
+      notices: isSelective(selection) ? [notice('only the selected namespaces and labels were checked')] : [],
       handovers,
       document: () => ({
         formatVersion: 1,

@@ -16,6 +16,7 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';
+import { withSchedulerProblems } from './unscheduled.ts';
 
 export type StatusOptions = CommonOptions &
   Optional<{
@@ -32,7 +33,8 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
   const report = async (evaluation: Evaluation, ref: ObjectRef | undefined): Promise<StatusResult> => {
     const { tick, now, failedReads } = evaluation;
     const changeSet = findSchedules(evaluation, ref);
-    const { rows, diagnostics: notes } = await readHealth(evaluation, tick, changeSet, options.history);
+    const reading = await readHealth(evaluation, tick, changeSet, options.history);
+    const rows = await withSchedulerProblems(evaluation, reading.rows);
     const listed = new Set(rows.map(({ key }) => keyId(key)));
     // A row already gives the reason for its schedule.
     const diagnostics = changeSet.diagnostics.filter(
@@ -45,7 +47,7 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
     return {
       ...health,
       status: readStatus(evaluation),
-      diagnostics: [...diagnostics, ...notes],
+      diagnostics: [...diagnostics, ...reading.diagnostics],
       document: () => toStatusDocument(health),
     };
   };

@@ -59,7 +59,7 @@ export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): S
   };
 }
 
-export function worstFirst(rows: readonly ScheduleHealth[]): readonly ScheduleHealth[] {
+export function worstFirst<T extends ScheduleHealth>(rows: readonly T[]): readonly T[] {
   return rows.toSorted((a, b) => HEALTH_STATES.indexOf(a.state) - HEALTH_STATES.indexOf(b.state));
 }
 

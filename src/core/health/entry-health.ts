@@ -2,6 +2,7 @@ import { verdictOf } from '#core/change/verdict-of.ts';
 import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
+import { mistypedHandover } from '#core/kind/handover.ts';
 import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
@@ -121,6 +122,10 @@ export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & R
     messageOf: statusMessage,
   }) ?? { warnings: [] };
   const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
-  const all = schedule.suspended ? [] : [misconfiguration(entry), ...problems, doubt];
+  const typo = mistypedHandover(kind, schedule.object, schedule.findings);
+  const all = [
+    ...(typo === undefined ? [] : [{ reason: 'Misconfigured', message: typo } as const]),
+    ...(schedule.suspended ? [] : [misconfiguration(entry), ...problems, doubt]),
+  ];
   return { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) };
 }

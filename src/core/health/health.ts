@@ -42,6 +42,7 @@ export const STATE_BY_REASON = {
   Unreadable: 'unknown',
   NotRecorded: 'unknown',
   NoOutcome: 'unknown',
+  NoScheduler: 'unknown',
   Suspended: 'suspended',
   Deleting: 'suspended',
   Succeeded: 'healthy',

@@ -13,11 +13,16 @@ function nativeSuspendField({ rules, suspension }: ScheduleKind): readonly strin
   return rules.handover === undefined ? undefined : suspension.field;
 }
 
-/** Whether Minutehand schedules the object while its native scheduler sees it as suspended. */
-export function isHandedOver(kind: ScheduleKind, { metadata, spec }: KubeObject): boolean {
-  if (metadata.annotations?.[SCHEDULER_ANNOTATION] !== SCHEDULER) return false;
+function isNativelySuspended(kind: ScheduleKind, { spec }: KubeObject): boolean {
   const field = nativeSuspendField(kind);
   return field !== undefined && valueAt(spec ?? {}, field) === true;
+}
+
+/** Whether Minutehand schedules the object while its native scheduler sees it as suspended. */
+export function isHandedOver(kind: ScheduleKind, object: KubeObject): boolean {
+  return (
+    object.metadata.annotations?.[SCHEDULER_ANNOTATION] === SCHEDULER && isNativelySuspended(kind, object)
+  );
 }
 
 /** The suspend field of a handed-over schedule is always true, so an annotation pauses it. */
@@ -41,9 +46,10 @@ export interface Handover {
   readonly handBack: string;
 }
 
-/** Undefined if the schedule is not handed over. */
+/** Undefined if the schedule is not handed over. One with a mistyped scheduler counts, because it stays suspended too. */
 export function handoverOf(kind: ScheduleKind, object: KubeObject): Handover | undefined {
-  if (!isHandedOver(kind, object)) return undefined;
+  if (!object.metadata.annotations?.[SCHEDULER_ANNOTATION] || !isNativelySuspended(kind, object))
+    return undefined;
   return {
     apiVersion: object.apiVersion,
     key: keyOf(object),
@@ -74,6 +80,17 @@ function unknownValue(annotation: string, value: string, expected: string): Find
 export function handoverFindings(kind: ScheduleKind, object: KubeObject): readonly Finding[] {
   const scheduler = object.metadata.annotations?.[SCHEDULER_ANNOTATION];
   const pause = object.metadata.annotations?.[SUSPEND_ANNOTATION];
+  if (
+    scheduler === undefined &&
+    isNativelySuspended(kind, object) &&
+    JSON.stringify(object.spec).includes(`"${SCHEDULER_ANNOTATION}"`)
+  )
+    return finding(
+      'warning',
+      SCHEDULER_ANNOTATION,
+      'has no effect inside the spec',
+      `move it to the metadata of the ${object.kind}`,
+    );
   if (scheduler === undefined && pause === undefined) return [];
   const field = nativeSuspendField(kind)?.join('.');
   if (field === undefined) {
@@ -95,6 +112,20 @@ export function handoverFindings(kind: ScheduleKind, object: KubeObject): readon
   return pause === undefined || pause === 'true' || pause === 'false'
     ? []
     : unknownValue(SUSPEND_ANNOTATION, pause, '"true" or "false"');
+}
+
+/** Describes a mistyped or misplaced key that was meant to hand the schedule over, or to pause it afterwards. */
+export function mistypedHandover(
+  kind: ScheduleKind,
+  object: KubeObject,
+  findings: readonly Finding[],
+): string | undefined {
+  if (!isNativelySuspended(kind, object)) return undefined;
+  const meant = isHandedOver(kind, object) ? SUSPEND_ANNOTATION : SCHEDULER_ANNOTATION;
+  return findings
+    .filter(({ code }) => code === 'UnknownKey' || code === 'InvalidHandover')
+    .map(({ what, fix }) => `${what}; ${fix}`)
+    .find((text) => text.includes(meant));
 }
 
 /**
