@@ -47,7 +47,7 @@ function flush(stream: NodeJS.WriteStream): Promise<unknown> {
 const REPOSITORY_NEW_SPACE_BYTES = 32 * 1024 * 1024;
 
 /** V8 sizes its heap for the machine. For large inputs, slower growth roughly halves the peak memory. */
-function limitHeapGrowth(readsRepository: boolean): void {
+function tuneV8(readsRepository: boolean): void {
   const { getHeapSpaceStatistics, setFlagsFromString } = process.getBuiltinModule('node:v8');
   const stopGrowth = (): void => setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString(`--heap-growing-percent=${readsRepository ? 50 : 25}`);
@@ -55,6 +55,8 @@ function limitHeapGrowth(readsRepository: boolean): void {
     stopGrowth();
     return;
   }
+  // Reading a repository has no hot loop, so Turbofan costs more than it gains over Maglev, which Node 22 lacks.
+  if (Number.parseInt(process.versions.node, 10) >= 24) setFlagsFromString('--no-turbofan');
   const timer = setInterval(() => {
     const space = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
     if ((space?.space_size ?? 0) < REPOSITORY_NEW_SPACE_BYTES) return;
@@ -100,10 +102,10 @@ function processIo(onLargeList: () => void): Io {
 /** Runs the command line and exits the process. */
 export async function runProgram(argv: readonly string[]): Promise<never> {
   const readsRepository = argv.some((word) => /^--repo(=|$)/.test(word));
-  if (readsRepository) limitHeapGrowth(true);
+  if (readsRepository) tuneV8(true);
   const done = await runCli(
     argv,
-    processIo(() => limitHeapGrowth(readsRepository)),
+    processIo(() => tuneV8(readsRepository)),
   );
   await Promise.all([flush(process.stdout), flush(process.stderr)]);
   // Exit without waiting for heap teardown, keep-alive connections or DNS lookups.
