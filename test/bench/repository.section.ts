@@ -61,7 +61,8 @@ async function measure(
   mkdirSync(cwd);
   for (let index = 0; index < apps; index++) writeFiles(cwd, world.filesOf(index));
   const identity = '-c gc.auto=0 -c user.name=bench -c user.email=bench@example.invalid';
-  for (const line of ['init -q', 'add .', `${identity} commit -qm base`])
+  // The objects of a clone are packed.
+  for (const line of ['init -q', 'add .', `${identity} commit -qm base`, 'repack -adq'])
     spawnSync('git', line.split(' '), { cwd });
   const runs = { 'next, cold': [] as Run[], 'diff, cold': [] as Run[], 'diff of one app, warm': [] as Run[] };
   for (let round = 0; round < rounds; round++) {
