@@ -64,8 +64,9 @@ function whyBroken(
     if (!what || parts.length > 0) continue;
     const old = requirementsOf(former, rules, base)[role];
     if (old?.parts.length && old.what === what) return `${what} is removed or turned off`;
-    const counts = peers.map(({ object }) => requirementsOf(object, rules, base)[role]?.parts.length);
-    if (old?.parts.length || (counts.some(Boolean) && !counts.includes(0)))
+    const countOf = ({ object }: SourcedObject): number | undefined =>
+      requirementsOf(object, rules, base)[role]?.parts.length;
+    if (old?.parts.length || (peers.every((one) => countOf(one) !== 0) && peers.some(countOf)))
       return `${what} is not in the manifests`;
   }
   for (const part of [toPart(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
