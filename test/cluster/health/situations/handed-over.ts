@@ -50,8 +50,17 @@ export const HANDED_OVER = live([
     cause: [NOT_STARTED],
   },
   {
-    title: 'the run succeeded',
+    title: 'the run succeeded, but Minutehand is not installed',
     source: 'model-written',
+    plant: async (site) => end(site, await ticked(site), { work: DONE }),
+    after: HOUR,
+    isDoubt: true,
+    cause: ['is not installed'],
+  },
+  {
+    title: 'the run succeeded, and the ticks run outside the cluster',
+    source: 'model-written',
+    config: {},
     plant: async (site) => end(site, await ticked(site), { work: DONE }),
     after: HOUR,
     expected: 'healthy',
