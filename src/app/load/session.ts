@@ -34,7 +34,6 @@ export type StoreRef =
   | ClusterStoreRef
   | { readonly kind: 'capture'; readonly file: string };
 
-/** The settings, manifests and time of one call. */
 export interface ChartPermissions {
   /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
   readonly handover: readonly string[];
@@ -42,6 +41,7 @@ export interface ChartPermissions {
   readonly workloadNamespaces: readonly string[];
 }
 
+/** The settings, manifests and time of one call. */
 export interface Loaded extends TickSettings {
   readonly ports: Ports;
   readonly ref: StoreRef;

@@ -133,3 +133,28 @@ export function pairFirings(gone: readonly Firing[], fresh: readonly Firing[]): 
   }
   return parts.flatMap((spans) => settle(spans, from, to));
 }
+
+/**
+ * If the window starts between a firing's old and new time, pairing every firing joins each with the wrong neighbour.
+ * The right one is nearer, also in calendar hours and days. That leaves one firing at each edge of the window.
+ */
+export function acrossEdges(
+  pairs: readonly Pair[],
+  gone: readonly Firing[],
+  fresh: readonly Firing[],
+): readonly Pair[] {
+  if (pairs.length < 3 || pairs.length < Math.max(gone.length, fresh.length)) return pairs;
+  const apart = (some: readonly Pair[], unit: number): number => {
+    const index = (firing: Firing | undefined): number => Math.floor((firing?.slot ?? 0) / unit);
+    return some.reduce((sum, { from, to }) => sum + Math.abs(index(gone[from]) - index(fresh[to])), 0);
+  };
+  const rest = pairs.slice(1);
+  const isBetter = (shifted: readonly Pair[]): boolean =>
+    apart(shifted, 1) < apart(rest, 1) &&
+    [HOUR, 24 * HOUR].every((unit) => apart(shifted, unit) <= apart(rest, unit));
+  const shifts = [
+    rest.map(({ from, to }) => ({ from: from - 1, to })),
+    rest.map(({ from, to }) => ({ from, to: to - 1 })),
+  ];
+  return shifts.find(isBetter) ?? pairs;
+}

@@ -41,8 +41,7 @@ export function isKustomizationFile(path: string): boolean {
 }
 
 export function kustomizationIn(directory: string, checkout: Checkout): string | undefined {
-  const prefix = joinPaths(directory, '-').slice(0, -1);
-  return NAMES.map((name) => prefix + name).find(checkout.has);
+  return NAMES.map((name) => joinPaths(directory, name)).find(checkout.has);
 }
 
 /** kustomize matches field names in any letter case. */
