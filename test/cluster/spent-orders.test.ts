@@ -73,9 +73,9 @@ async function tick(now: Instant): Promise<readonly string[]> {
   });
 }
 
-/** A minute in which the namespace is not swept. */
+/** A minute in which the namespace is not swept. The last minute of an hour and the next can both be swept. */
 function quiet(from: Instant): Instant {
-  return isSwept(NAMESPACE, from) ? instant(from - 60) : from;
+  return isSwept(NAMESPACE, from) ? quiet(instant(from - 60)) : from;
 }
 
 /** The field of the definition is declared, or is not. */
