@@ -52,10 +52,17 @@ async function install(values: string, createsJobs: Readonly<Record<string, bool
   return output;
 }
 
+/** Copies the installed configuration to a file, and returns its path. */
+async function mountConfig(): Promise<string> {
+  const { data } = await must(server, 'GET', '/api/v1/namespaces/ops/configmaps/minutehand');
+  const path = join(server.folder, 'config.yaml');
+  await writeFile(path, String((data as JsonObject)['config.yaml']));
+  return path;
+}
+
 /** Runs the arguments of one of the chart's pods with its account and configuration. */
 async function runAsPod(args: readonly string[]) {
-  const { data } = await must(server, 'GET', '/api/v1/namespaces/ops/configmaps/minutehand');
-  await writeFile(join(server.folder, 'config.yaml'), String((data as JsonObject)['config.yaml']));
+  await mountConfig();
   const local = args.map((arg) => arg.replace('/config/', `${server.folder}/`));
   return runHere([...local, '--kubeconfig', await server.kubeconfigFor(token)]);
 }
@@ -277,8 +284,15 @@ function uninstalling(): void {
     const notes = await install(values, {});
     expect(notes.includes('handover does not list cronJob')).toBe(values === 'handover: []');
     const flags = ['-n', 'default', '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
-    const { schedules } = JSON.parse((await runHere(['status', 'cronjob/nightly', ...flags])).stdout);
-    expect(schedules).toMatchObject([{ health, message: expect.stringContaining(message) }]);
+    // With --config, the excluded schedules are not read at all.
+    for (const more of message === 'ticks ignore it' ? [[]] : [[], ['--config', await mountConfig()]]) {
+      const { stdout } = await runHere(['status', 'cronjob/nightly', ...flags, ...more]);
+      expect(JSON.parse(stdout).schedules).toMatchObject([
+        { health, message: expect.stringContaining(message) },
+      ]);
+    }
+    const explained = await runHere(['explain', 'cronjob/nightly', ...flags]);
+    expect(explained.stderr).not.toContain('ticks ignore this schedule');
   });
 
   test('explain tells if the ticks are late or suspended', async () => {

@@ -8,7 +8,7 @@ import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import { type ChartPermissions, connectCluster, type Loaded, type Session } from './session.ts';
+import { connectCluster, type Loaded, type Session } from './session.ts';
 
 const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
@@ -16,16 +16,16 @@ const LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 const DEFAULT_NAME = 'minutehand/minutehand';
 const FILE = 'config.yaml';
 
-type Lookup =
-  | { readonly name: string; readonly text: string; readonly chart: ChartPermissions | undefined }
-  | { readonly problem: string };
-
-function chartPermissions(data: Json | undefined): ChartPermissions | undefined {
-  const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
-    textMember(data, key)?.split(' ').filter(Boolean),
-  );
-  return handover && { handover, workloadNamespaces };
+export interface ChartPermissions {
+  /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
+  readonly handover: readonly string[];
+  /** Empty if the ticks may create Jobs in every namespace. */
+  readonly workloadNamespaces: readonly string[];
 }
+
+type Lookup =
+  | { readonly name: string; readonly text: string; readonly data: Json | undefined }
+  | { readonly problem: string };
 
 /** @param id `NAMESPACE/NAME` */
 async function readConfigMap(store: OpenedStore, id: string): Promise<Lookup> {
@@ -35,9 +35,7 @@ async function readConfigMap(store: OpenedStore, id: string): Promise<Lookup> {
   if (read.state === 'failed') return { problem: `the ConfigMap ${id} cannot be read: ${read.message}` };
   const data = read.object['data'] as Json | undefined;
   const text = textMember(data, FILE);
-  return text === undefined
-    ? { problem: `the ConfigMap ${id} has no ${FILE}` }
-    : { name: id, text, chart: chartPermissions(data) };
+  return text === undefined ? { problem: `the ConfigMap ${id} has no ${FILE}` } : { name: id, text, data };
 }
 
 function mountedConfigMaps({ metadata, spec = {} }: KubeObject): string[] {
@@ -67,24 +65,26 @@ async function findConfigMap(store: OpenedStore): Promise<Lookup> {
     : (found[0] ?? lookups[0] ?? usual);
 }
 
+/** Undefined unless the Helm chart created the roles, and its ConfigMap can be read. */
+export async function readChartPermissions(store: OpenedStore): Promise<ChartPermissions | undefined> {
+  const found = await findConfigMap(store);
+  if ('problem' in found) return undefined;
+  const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
+    textMember(found.data, key)?.split(' ').filter(Boolean),
+  );
+  return handover && { handover, workloadNamespaces };
+}
+
 async function readInstalled(
   { ports }: Loaded,
   store: OpenedStore,
-): Promise<{
-  readonly config?: Config;
-  readonly chart?: ChartPermissions | undefined;
-  readonly notice: Notice;
-}> {
+): Promise<{ readonly config?: Config; readonly notice: Notice }> {
   const found = await findConfigMap(store);
   const defaults = 'using the default configuration, because';
   if ('problem' in found) return { notice: notice(`${defaults} ${found.problem}`) };
   const read = parseConfig(ports, FILE, found.text);
   if (read.ok)
-    return {
-      config: read.config,
-      chart: found.chart,
-      notice: notice(`using the configuration in the ConfigMap ${found.name}`),
-    };
+    return { config: read.config, notice: notice(`using the configuration in the ConfigMap ${found.name}`) };
   const error = read.diagnostics.find(isError)?.what;
   return { notice: notice(`${defaults} the ConfigMap ${found.name} is invalid: ${error}`, 'warning') };
 }
@@ -113,7 +113,7 @@ export async function withInstalledConfig<R extends UseCaseResult>(
     const installed = await readInstalled(loaded, store);
     notices.push(installed.notice);
     const settings = await readSettings(ports, options, 'cluster', installed.config);
-    const result = await use({ ...loaded, ...settings, chart: installed.chart, connected: store });
+    const result = await use({ ...loaded, ...settings, connected: store });
     return { ...result, notices: [...notices, ...(result.notices ?? [])] };
   } catch (error) {
     if (error instanceof MinutehandError && error.code === 'NotFound') error.notices.push(...notices);

@@ -34,13 +34,6 @@ export type StoreRef =
   | ClusterStoreRef
   | { readonly kind: 'capture'; readonly file: string };
 
-export interface ChartPermissions {
-  /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
-  readonly handover: readonly string[];
-  /** Empty if the ticks may create Jobs in every namespace. */
-  readonly workloadNamespaces: readonly string[];
-}
-
 /** The settings, manifests and time of one call. */
 export interface Loaded extends TickSettings {
   readonly ports: Ports;
@@ -54,8 +47,6 @@ export interface Loaded extends TickSettings {
   readonly contextFallback: boolean;
   readonly captured?: OpenedCapture | undefined;
   readonly prune?: Pruning | undefined;
-  /** Set if the installed configuration is used, and the Helm chart created the roles. */
-  readonly chart?: ChartPermissions | undefined;
   /** An open connection to reuse, so that a login plugin runs only once. */
   readonly connected?: OpenedStore;
 }

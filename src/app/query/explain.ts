@@ -141,7 +141,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
       };
     return { status, diagnostics, undecided: schedule, orders: [], document: () => document };
   }
-  if (!isSelected(entry.schedule.object, evaluation.config))
+  if (health?.unscheduled === undefined && !isSelected(entry.schedule.object, evaluation.config))
     evaluation.notices.push(
       notice('ticks ignore this schedule: the configured namespaces or selector exclude it', 'warning'),
     );

@@ -1,5 +1,5 @@
 /** Finds the handed-over schedules that no tick will start, before they miss a slot. */
-import { listTickCronJobs } from '#app/load/installed-config.ts';
+import { type ChartPermissions, listTickCronJobs, readChartPermissions } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import type { Entry } from '#core/decide/settle.ts';
@@ -17,7 +17,8 @@ export interface CheckedHealth extends ScheduleHealth {
 
 function whyLeftOut(
   { kind, schedule: { object } }: Entry,
-  { config, chart }: Evaluation,
+  { config }: Evaluation,
+  chart: ChartPermissions | undefined,
 ): string | undefined {
   const [field, { namespace = '' }] = [fieldOf(kind.id), object.metadata];
   if (!isSelected(object, config))
@@ -41,9 +42,10 @@ async function problemFinder(evaluation: Evaluation): Promise<(entry: Entry) => 
     ticks.every(({ object }) => memberAt(object.spec, 'suspend') === true);
   const state = ticks.length === 0 ? 'is not installed' : 'is suspended';
   const stopped = `Minutehand's CronJob ${state}, so no tick is running, unless you start ticks in another way`;
+  const chart = await readChartPermissions(evaluation.store);
   return (entry) => {
     // Another installation may select the schedule.
-    const message = ticks.length > 1 ? undefined : whyLeftOut(entry, evaluation);
+    const message = ticks.length > 1 ? undefined : whyLeftOut(entry, evaluation, chart);
     if (message !== undefined) return { reason: 'Misconfigured', message };
     return isStopped ? { reason: 'NoScheduler', message: stopped } : undefined;
   };
