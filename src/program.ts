@@ -55,8 +55,6 @@ function tuneV8(readsRepository: boolean): void {
     stopGrowth();
     return;
   }
-  // Reading a repository has no hot loop, so Turbofan costs more than it gains over Maglev, which Node 22 lacks.
-  if (Number.parseInt(process.versions.node, 10) >= 24) setFlagsFromString('--no-turbofan');
   const timer = setInterval(() => {
     const space = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
     if ((space?.space_size ?? 0) < REPOSITORY_NEW_SPACE_BYTES) return;
@@ -103,6 +101,9 @@ function processIo(onLargeList: () => void): Io {
 export async function runProgram(argv: readonly string[]): Promise<never> {
   const readsRepository = argv.some((word) => /^--repo(=|$)/.test(word));
   if (readsRepository) tuneV8(true);
+  // Only a simulation has a hot loop. Elsewhere, Turbofan costs more than it gains over Maglev, which Node 22 lacks.
+  if (readsRepository && !argv.includes('simulate') && Number.parseInt(process.versions.node, 10) >= 24)
+    process.getBuiltinModule('node:v8').setFlagsFromString('--no-turbofan');
   const done = await runCli(
     argv,
     processIo(() => tuneV8(readsRepository)),
