@@ -84,7 +84,8 @@ function define(): void {
       expect(said).toContain('EtcdDefragPolicy watched/february');
       expect(said).toContain('SnapshotSchedule watched/nightly');
     },
-    PATIENCE,
+    // The first npx in a clone builds the bundle and its type declarations.
+    3 * PATIENCE,
   );
 
   test(
