@@ -23,7 +23,17 @@ import { areServed } from './support/install-policies.ts';
 import { request } from './support/request.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, listAll, MERGE, must, namesOf, patchStatus, pathOf } from './world/api.ts';
+import {
+  APPLY,
+  create,
+  createNamespace,
+  listAll,
+  MERGE,
+  must,
+  namesOf,
+  patchStatus,
+  pathOf,
+} from './world/api.ts';
 import { runHere } from './world/command-line.ts';
 import { cronJob } from './world/objects.ts';
 
@@ -251,6 +261,10 @@ async function uninstall(previous?: string) {
 }
 
 function uninstalling(): void {
+  const day = inMinutes(2880).slice(0, 11);
+  const at = (time: string) => `${day}${time}:00Z`;
+  const tickSucceededAt = (lastSuccessfulTime: string | null) =>
+    patchStatus(server, { type: CRON_JOB, namespace: 'ops', name: 'minutehand' }, { lastSuccessfulTime });
   const explain = async (...flags: string[]) =>
     (
       await runHere([
@@ -273,15 +287,17 @@ function uninstalling(): void {
     ['handover: [cronJob]\nconfig: {namespaces: [listed]}', 'invalid', 'ticks ignore it'],
     ['handover: [cronJob]\nconfig: {selector: team=a}', 'invalid', 'ticks ignore it'],
     ['handover: [cronJob]\nsuspend: true', 'unknown', 'CronJob is suspended'],
+    ['handover: [cronJob]\nextraArgs: [--dry-run=server]', 'unknown', 'only previews changes'],
+    ['config: {cronJob: manage}\nextraArgs: [--dry-run, server]', 'unknown', 'only previews changes'],
     ['handover: []', 'invalid', "add cronJob to the chart's value handover"],
   ])('with %j, a nightly schedule that has just succeeded is %s', async (values, health, message) => {
     const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
     const spec = { suspend: true, schedule: '0 3 * * *', timeZone: 'UTC' };
     await create(server, CRON_JOB, cronJob('default/nightly', { metadata: HANDOVER, spec }));
     onTestFinished(async () => void (await must(server, 'DELETE', pathOf(where))));
-    const at = (time: string) => `${inMinutes(2880).slice(0, 11)}${time}:00Z`;
     await patchStatus(server, where, { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') });
     const notes = await install(values, {});
+    await tickSucceededAt(at('03:59'));
     expect(notes.includes('handover does not list cronJob')).toBe(values === 'handover: []');
     const flags = ['-n', 'default', '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
     // With --config, the excluded schedules are not read at all.
@@ -294,6 +310,39 @@ function uninstalling(): void {
     const explained = await runHere(['explain', 'cronjob/nightly', ...flags]);
     expect(explained.stderr).not.toContain('ticks ignore this schedule');
   });
+
+  test.each([
+    ['handed over', 'handover: [cronJob]', { metadata: HANDOVER }, true],
+    ['managed', 'config: {cronJob: manage}', {}, true],
+    ['observed', 'handover: [cronJob]', {}, false],
+  ])(
+    'failing ticks make a nightly schedule unknown unless it is observed: %s',
+    async (_, values, more, isOurs) => {
+      const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
+      const spec = { suspend: 'metadata' in more, schedule: '0 3 * * *', timeZone: 'UTC' };
+      await create(server, CRON_JOB, cronJob('default/nightly', { ...more, spec }));
+      onTestFinished(async () => void (await must(server, 'DELETE', pathOf(where))));
+      const status = { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') };
+      const path = `${pathOf(where, 'status')}?fieldManager=minutehand`;
+      await must(server, 'PATCH', path, { apiVersion: 'batch/v1', kind: 'CronJob', status }, APPLY);
+      await install(values, {});
+      const flags = ['cronjob/nightly', '-A', `--now=${at('04:00')}`, '--kubeconfig', server.kubeconfig];
+      for (const [lastTick, problem] of [
+        [at('03:55'), undefined],
+        [at('03:54'), `no tick has succeeded since ${at('03:54')}`],
+        [null, 'no tick has succeeded yet'],
+      ] as const) {
+        await tickSucceededAt(lastTick);
+        const { code, stdout } = await runHere(['status', ...flags, '-o', 'json', '--fail-on', 'unknown']);
+        expect([code, JSON.parse(stdout).schedules]).toMatchObject(
+          isOurs && problem
+            ? [3, [{ reason: 'NoScheduler', message: expect.stringContaining(problem) }]]
+            : [0, [{ health: 'healthy' }]],
+        );
+      }
+      expect((await runHere(['explain', ...flags])).stdout).not.toContain('Nothing is scheduling it');
+    },
+  );
 
   test('explain tells if the ticks are late or suspended', async () => {
     await install('handover: [cronJob]', { orchard: true });

@@ -1,4 +1,4 @@
-/** Finds the handed-over schedules that no tick will start, before they miss a slot. */
+/** Finds the schedules that no tick will start, before they miss a slot. */
 import { type ChartPermissions, listTickCronJobs, readChartPermissions } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
@@ -6,14 +6,22 @@ import type { Entry } from '#core/decide/settle.ts';
 import { worstFirst } from '#core/health/assess.ts';
 import { type Diagnosis, isUnhealthy, type ScheduleHealth, STATE_BY_REASON } from '#core/health/health.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import { fieldOf } from '#core/text/field-of.ts';
+import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
+
+/** In seconds, as in the alert MinutehandTickNotSucceeding. */
+const MAX_TICK_AGE = 300;
 
 export interface CheckedHealth extends ScheduleHealth {
   /** Why no tick starts it. */
   readonly unscheduled?: string;
 }
+
+type Problem = Diagnosis & Pick<CheckedHealth, 'unscheduled'>;
 
 function whyLeftOut(
   { kind, schedule: { object } }: Entry,
@@ -31,46 +39,70 @@ function whyLeftOut(
     : undefined;
 }
 
-async function problemFinder(evaluation: Evaluation): Promise<(entry: Entry) => Diagnosis | undefined> {
+function stopped(state: string): Problem {
+  const message = `Minutehand's CronJob ${state}, so no tick is running, unless you start ticks in another way`;
+  return { reason: 'NoScheduler', message, unscheduled: message };
+}
+
+const MISSING = stopped('is not installed');
+const SUSPENDED = stopped('is suspended');
+
+/** Checks one of Minutehand's own CronJobs. */
+function tickProblem({ spec = {}, status }: KubeObject, now: Instant): Problem | undefined {
+  if (valueAt(spec, ['suspend']) === true) return SUSPENDED;
+  const args = valueAt(spec, ['jobTemplate', 'spec', 'template', 'spec', 'containers', 0, 'args']);
+  if (Array.isArray(args) && (args[0] === 'plan' || args.some((arg) => `${arg}`.startsWith('--dry-run'))))
+    return stopped('only previews changes');
+  const last = parseInstant(textMember(status, 'lastSuccessfulTime') ?? '');
+  if (last !== undefined && now - last <= MAX_TICK_AGE) return undefined;
+  // A tick that exits with 3 still starts the runs that it can.
+  const since = last === undefined ? 'yet' : `since ${formatInstant(last)}`;
+  const message = `no tick has succeeded ${since}, so the next run may not start; check the log of the ticks`;
+  return { reason: 'NoScheduler', message };
+}
+
+async function problemFinder(evaluation: Evaluation): Promise<(entry: Entry) => Problem | undefined> {
   const listing = await listTickCronJobs(evaluation.store);
   const isComplete = listing.state === 'read' && !listing.scope && !listing.incomplete;
   const ticks = listing.state === 'read' ? listing.objects : [];
+  const problems = ticks.map(({ object }) => tickProblem(object, evaluation.now));
+  const problem = isComplete && !problems.includes(undefined) ? (problems[0] ?? MISSING) : undefined;
   // Whoever passes a configuration may run the ticks outside the cluster.
-  const isStopped =
-    isComplete &&
-    (ticks.length > 0 || evaluation.options.config === undefined) &&
-    ticks.every(({ object }) => memberAt(object.spec, 'suspend') === true);
-  const state = ticks.length === 0 ? 'is not installed' : 'is suspended';
-  const stopped = `Minutehand's CronJob ${state}, so no tick is running, unless you start ticks in another way`;
+  const hasConfig = evaluation.options.config !== undefined;
   const chart = await readChartPermissions(evaluation.store);
   return (entry) => {
+    // Without a handover or an installation, another scheduler may run it.
+    if (!isHandedOver(entry.kind, entry.schedule.object))
+      return problem === MISSING || (problem === SUSPENDED && hasConfig) ? undefined : problem;
     // Another installation may select the schedule.
     const message = ticks.length > 1 ? undefined : whyLeftOut(entry, evaluation, chart);
-    if (message !== undefined) return { reason: 'Misconfigured', message };
-    return isStopped ? { reason: 'NoScheduler', message: stopped } : undefined;
+    if (message !== undefined) return { reason: 'Misconfigured', message, unscheduled: message };
+    return problem === MISSING && hasConfig ? undefined : problem;
   };
 }
 
-/** Earlier successes do not make a handed-over schedule healthy if nothing starts its next run. */
+/** Earlier successes do not make a schedule healthy if nothing starts its next run. */
 export async function withSchedulerProblems(
   evaluation: Evaluation,
   rows: readonly ScheduleHealth[],
 ): Promise<readonly CheckedHealth[]> {
-  const handedOver = ({ key }: ScheduleHealth): Entry | undefined => {
-    const entry = evaluation.tick.reconciliation.entries.get(keyId(key));
-    return entry?.decision && isHandedOver(entry.kind, entry.schedule.object) ? entry : undefined;
-  };
-  if (evaluation.ref.kind !== 'cluster' || !rows.some(handedOver)) return rows;
+  if (evaluation.ref.kind !== 'cluster') return rows;
+  const { schedules } = evaluation.changeSet;
+  const ours = new Set(
+    schedules.filter(({ verdict }) => verdict.code !== 'observed').map(({ key }) => keyId(key)),
+  );
+  if (!rows.some(({ key }) => ours.has(keyId(key)))) return rows;
   const problemOf = await problemFinder(evaluation);
   return worstFirst(
     rows.map((row): CheckedHealth => {
-      const entry = handedOver(row);
-      const problem = entry && problemOf(entry);
+      const entry = evaluation.tick.reconciliation.entries.get(keyId(row.key));
+      const problem = entry?.decision && ours.has(keyId(row.key)) ? problemOf(entry) : undefined;
       if (problem === undefined) return row;
-      const checked = { ...row, unscheduled: problem.message };
+      const { reason, message, ...unscheduled } = problem;
+      const checked = { ...row, ...unscheduled };
       if (row.state === 'suspended') return checked;
-      if (isUnhealthy(row.state)) return { ...checked, message: `${row.message}; ${problem.message}` };
-      return { ...checked, ...problem, state: STATE_BY_REASON[problem.reason] };
+      if (isUnhealthy(row.state)) return { ...checked, message: `${row.message}; ${message}` };
+      return { ...checked, reason, message, state: STATE_BY_REASON[reason] };
     }),
   );
 }

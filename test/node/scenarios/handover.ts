@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { apply, endOf, eventually, get, kubectl, list, SHOP, SYSTEM } from '#test/node/support/cluster.ts';
-import { helm, suspendTicks } from '#test/node/support/installation.ts';
+import { helm, minutehand, suspendTicks } from '#test/node/support/installation.ts';
 import { cronJob, shell } from '#test/node/support/manifests.ts';
 
 function applyReport(isHandedOver: boolean): Promise<void> {
@@ -30,6 +30,7 @@ export function defineHandover(): void {
     await applyReport(true);
     await suspendTicks(false);
     await eventually('two slots have run', async () => (await runs()).length >= 2);
+    expect(await minutehand(`status cronjob/report -n ${SHOP} -o json`)).not.toContain('NoScheduler');
     await suspendTicks(true);
     const all = await runs();
     const first = all[0]?.minute ?? 0;
