@@ -61,7 +61,10 @@ function tickProblem({ spec = {}, status }: KubeObject, now: Instant): Problem |
   return { reason: 'NoScheduler', message };
 }
 
-async function problemFinder(evaluation: Evaluation): Promise<(entry: Entry) => Problem | undefined> {
+async function problemFinder(
+  evaluation: Evaluation,
+  entries: readonly Entry[],
+): Promise<(entry: Entry) => Problem | undefined> {
   const listing = await listTickCronJobs(evaluation.store);
   const isComplete = listing.state === 'read' && !listing.scope && !listing.incomplete;
   const ticks = listing.state === 'read' ? listing.objects : [];
@@ -69,7 +72,8 @@ async function problemFinder(evaluation: Evaluation): Promise<(entry: Entry) => 
   const problem = isComplete && !problems.includes(undefined) ? (problems[0] ?? MISSING) : undefined;
   // Whoever passes a configuration may run the ticks outside the cluster.
   const hasConfig = evaluation.options.config !== undefined;
-  const chart = await readChartPermissions(evaluation.store);
+  const hasHandover = entries.some(({ kind, schedule }) => isHandedOver(kind, schedule.object));
+  const chart = hasHandover ? await readChartPermissions(evaluation.store) : undefined;
   return (entry) => {
     // Without a handover or an installation, another scheduler may run it.
     if (!isHandedOver(entry.kind, entry.schedule.object))
@@ -91,12 +95,17 @@ export async function withSchedulerProblems(
   const ours = new Set(
     schedules.filter(({ verdict }) => verdict.code !== 'observed').map(({ key }) => keyId(key)),
   );
-  if (!rows.some(({ key }) => ours.has(keyId(key)))) return rows;
-  const problemOf = await problemFinder(evaluation);
+  const ownEntry = ({ key }: ScheduleHealth): Entry | undefined => {
+    const entry = evaluation.tick.reconciliation.entries.get(keyId(key));
+    return entry?.decision && ours.has(keyId(key)) ? entry : undefined;
+  };
+  const entries = rows.flatMap((row) => ownEntry(row) ?? []);
+  if (entries.length === 0) return rows;
+  const problemOf = await problemFinder(evaluation, entries);
   return worstFirst(
     rows.map((row): CheckedHealth => {
-      const entry = evaluation.tick.reconciliation.entries.get(keyId(row.key));
-      const problem = entry?.decision && ours.has(keyId(row.key)) ? problemOf(entry) : undefined;
+      const entry = ownEntry(row);
+      const problem = entry && problemOf(entry);
       if (problem === undefined) return row;
       const { reason, message, ...unscheduled } = problem;
       const checked = { ...row, ...unscheduled };
