@@ -17,14 +17,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
@@ -180,10 +183,13 @@ spec:
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -337,14 +343,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -474,14 +483,22 @@ spec:
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: "{{ Release.Name }}-backup" } }
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
-          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          env:
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: REQUESTED_RESTORE_MODE
+              value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
+            - name: REQUESTED_CAPACITY
+              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -1028,14 +1045,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -1165,13 +1185,18 @@ spec:
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
+            - name: PRELOAD_LIBRARIES
+              value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -1785,14 +1810,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: backup-s3 } } ]
           env:
             - name: URI

@@ -20,14 +20,18 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
@@ -183,11 +187,15 @@ spec:
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: false }
           envFrom:
             - prefix: ENCRYPTION_
@@ -345,15 +353,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: true }
           envFrom:
             - prefix: ENCRYPTION_
@@ -484,14 +497,22 @@ spec:
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: "{{ Release.Name }}-backup" } }
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
-          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          env:
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: REQUESTED_RESTORE_MODE
+              value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
+            - name: REQUESTED_CAPACITY
+              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -1041,15 +1062,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: true }
           envFrom:
             - prefix: ENCRYPTION_
@@ -1180,13 +1206,18 @@ spec:
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
+            - name: PRELOAD_LIBRARIES
+              value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -1803,15 +1834,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: false }
           env:
             - name: URI

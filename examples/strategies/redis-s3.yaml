@@ -17,14 +17,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
           env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
           command: [ bash, -c ]
@@ -148,10 +151,13 @@ spec:
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -305,14 +311,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -442,14 +451,20 @@ spec:
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: "{{ Release.Name }}-backup" } }
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
-          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          env:
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: REQUESTED_RESTORE_MODE
+              value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -753,14 +768,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: backup-s3 } }
             - prefix: ENCRYPTION_
@@ -890,10 +908,13 @@ spec:
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -1213,14 +1234,17 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} } ]
+      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: backup-s3 } } ]
           env:
             - name: URI

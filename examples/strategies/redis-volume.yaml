@@ -20,14 +20,18 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
           env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
           command: [ bash, -c ]
@@ -151,11 +155,15 @@ spec:
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: false }
           envFrom:
             - prefix: ENCRYPTION_
@@ -313,15 +321,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: true }
           envFrom:
             - prefix: ENCRYPTION_
@@ -452,14 +465,20 @@ spec:
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom:
             - { secretRef: { name: "{{ Release.Name }}-backup" } }
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
-          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
+          env:
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: REQUESTED_RESTORE_MODE
+              value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
           command: [ bash, -c ]
           args:
             - |
@@ -766,15 +785,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: true }
           envFrom:
             - prefix: ENCRYPTION_
@@ -905,10 +929,13 @@ spec:
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work } ]
+          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -1231,15 +1258,20 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       volumes:
         - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ ALL ] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
           volumeMounts:
             - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: false }
           env:
             - name: URI

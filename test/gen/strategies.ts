@@ -38,6 +38,8 @@ const RESTORE_SETTINGS = {
 
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
+/** A parameter that one RestoreJob sets. It wins over the application's Secrets. */
+const requested = (name: string) => literal(`RestoreJob.Parameters.${name} | default: ""`);
 const read = (file: string) => readFileSync(join(SCRIPTS, file), 'utf8');
 
 function inline(file: string): string {
@@ -75,10 +77,14 @@ function container(
   return {
     name,
     image,
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ['ALL'] },
+    },
     terminationMessagePolicy: 'FallbackToLogsOnError',
     workingDir: '/work',
-    volumeMounts: [{ name: 'work', mountPath: '/work' }, ...mounts],
+    volumeMounts: [{ name: 'work', mountPath: '/work' }, { name: 'tmp', mountPath: '/tmp' }, ...mounts],
     ...(envFrom.length > 0 && { envFrom }),
     ...(variables.length > 0 && { env: variables }),
     ...commandOf(file),
@@ -87,6 +93,7 @@ function container(
 
 function specOf(database: Database, destination: Destination) {
   const onVolume = destination.name === 'volume';
+  const isPostgres = database.name === 'postgres';
   const pod = (...steps: object[]) => ({
     spec: {
       automountServiceAccountToken: false,
@@ -100,6 +107,7 @@ function specOf(database: Database, destination: Destination) {
       },
       volumes: [
         { name: 'work', emptyDir: {} },
+        { name: 'tmp', emptyDir: {} },
         ...(onVolume
           ? [{ name: 'backups', persistentVolumeClaim: { claimName: '{{ Parameters.claim }}' } }]
           : []),
@@ -145,11 +153,28 @@ function specOf(database: Database, destination: Destination) {
     activeDeadlineSeconds: 14400,
     artifact: { uri },
     template: pod(
-      client('dump', { envFrom: [BACKUP_SECRET], env: database.name === 'postgres' ? RESTORE_SETTINGS : {} }),
+      client('dump', { envFrom: [BACKUP_SECRET], env: isPostgres ? RESTORE_SETTINGS : {} }),
       upload,
     ),
-    restoreTemplate: pod(download, client('restore', { envFrom: [BACKUP_SECRET, RESTORE_SECRET] })),
-    verifyTemplate: pod(download, client('verify', { env: { CHECK: literal('Verify.Check') } })),
+    restoreTemplate: pod(
+      download,
+      client('restore', {
+        envFrom: [BACKUP_SECRET, RESTORE_SECRET],
+        env: {
+          REQUESTED_RESTORE_MODE: requested('restoreMode'),
+          ...(isPostgres && { REQUESTED_CAPACITY: requested('capacity') }),
+        },
+      }),
+    ),
+    verifyTemplate: pod(
+      download,
+      client('verify', {
+        env: {
+          CHECK: literal('Verify.Check'),
+          ...(isPostgres && { PRELOAD_LIBRARIES: literal('Parameters.preloadLibraries | default: ""') }),
+        },
+      }),
+    ),
     deleteTemplate: pod(storage('delete', { env: recorded })),
   };
 }
