@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, describe, test } from 'vitest';
 import { parse } from 'yaml';
 import type { JsonObject } from '#core/object/object.ts';
@@ -56,7 +56,15 @@ export async function suiteResources() {
     return path;
   };
   const start = async (program: string, args: string[]) => {
-    processes.push(await startProcess(guard, await directory(), program, locate(program) ?? program, args));
+    const started = await startProcess(
+      guard,
+      await directory(),
+      basename(program),
+      locate(program) ?? program,
+      args,
+    );
+    processes.push(started);
+    return started;
   };
   return { directory, start };
 }

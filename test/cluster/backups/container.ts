@@ -1,7 +1,7 @@
 import { chmod, copyFile, link, mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execa } from 'execa';
+import { execa, execaSync } from 'execa';
 import { locate, PATH, UNPRIVILEGED } from './services.ts';
 
 interface Container {
@@ -11,7 +11,8 @@ interface Container {
   args?: string[];
   env?: { name: string; value?: string; valueFrom?: { secretKeyRef: { name: string; key: string } } }[];
   envFrom?: { prefix?: string; secretRef: { name: string; optional?: boolean } }[];
-  volumeMounts?: { name: string; mountPath: string }[];
+  volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[];
+  securityContext?: { readOnlyRootFilesystem?: boolean };
   terminationMessagePolicy?: string;
 }
 export type PodSpec = {
@@ -22,6 +23,36 @@ export type PodSpec = {
 export type Secrets = Record<string, Record<string, string>>;
 /** The directory of each PersistentVolumeClaim. Any user must be able to write to it. */
 export type Claims = Record<string, string>;
+
+/** The image of the containers that do not run rclone. */
+export interface Image {
+  /** Default: the host's programs. */
+  readonly path?: string;
+  /** Default: true. The rclone image never has an entry for the pod's user. */
+  readonly hasPasswdEntry?: boolean;
+}
+
+/** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD [READ_ONLY...] -- COMMAND... */
+const MOUNT = `
+  mount --rbind "$1" "$1"
+  [ -z "$2" ] || mount --bind "$2" /etc/passwd
+  shift 2
+  while [ "$1" != -- ]; do
+    [ "$1" = / ] || mount --bind "$1" "$1"
+    mount -o remount,bind,ro "$1"
+    shift
+  done
+  shift
+  cd "$PWD"
+  exec "$@"`;
+const isolated = (passwd: string, readOnly: string[]) => [
+  ...['unshare', '--mount', '--propagation', 'private', 'sh', '-ec', MOUNT, 'mount'],
+  ...[tmpdir(), passwd, ...readOnly, '--'],
+];
+
+/** Whether containers get their own mounts, which needs root. Otherwise they see the host's files as they are. */
+export const HAS_MOUNTS =
+  execaSync('env', [...isolated('/dev/null', ['/']), 'true'], { reject: false }).exitCode === 0;
 
 /** Expands `$$` and `$(VAR)` as Kubernetes does. An unknown reference stays as it is. */
 function expand(text: string, variables: Record<string, string>): string {
@@ -39,19 +70,24 @@ async function rcloneImage(root: string): Promise<string> {
   return bin;
 }
 
-function environmentOf(container: Container, { volumes = [] }: PodSpec, secrets: Secrets, claims: Claims) {
+/** Returns the directories of the claims that a container mounts. */
+function mountsOf({ volumeMounts = [] }: Container, { volumes = [] }: PodSpec, claims: Claims) {
+  return volumeMounts.flatMap(({ name, mountPath, readOnly = false }) => {
+    const claim = volumes.find((one) => one.name === name)?.persistentVolumeClaim?.claimName;
+    if (claim === undefined) return [];
+    const directory = claims[claim];
+    if (directory === undefined) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
+    return [{ mountPath, directory, readOnly }];
+  });
+}
+type Mounts = ReturnType<typeof mountsOf>;
+
+function environmentOf(container: Container, secrets: Secrets, mounts: Mounts) {
   const variables: Record<string, string> = {};
   for (const { prefix = '', secretRef } of container.envFrom ?? []) {
     const secret = secrets[secretRef.name];
     if (!secret && !secretRef.optional) throw new Error(`Secret ${secretRef.name} does not exist`);
     for (const [key, value] of Object.entries(secret ?? {})) variables[prefix + key] = value;
-  }
-  const mounts = new Map<string, string>();
-  for (const { name, mountPath } of container.volumeMounts ?? []) {
-    const claim = volumes.find((one) => one.name === name)?.persistentVolumeClaim?.claimName;
-    if (claim === undefined) continue;
-    if (claims[claim] === undefined) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
-    mounts.set(mountPath, claims[claim]);
   }
   return withEnv(variables, container, secrets, mounts);
 }
@@ -61,30 +97,42 @@ function withEnv(
   variables: Record<string, string>,
   { env = [] }: Container,
   secrets: Secrets,
-  mounts: Map<string, string>,
+  mounts: Mounts,
 ) {
   for (const { name, value = '', valueFrom } of env) {
     const ref = valueFrom?.secretKeyRef;
-    const text = ref ? secrets[ref.name]?.[ref.key] : (mounts.get(value) ?? expand(value, variables));
+    const mount = mounts.find(({ mountPath }) => mountPath === value);
+    const text = ref ? secrets[ref.name]?.[ref.key] : (mount?.directory ?? expand(value, variables));
     if (text !== undefined) variables[name] = text;
   }
   return variables;
 }
 
-async function runContainer(container: Container, root: string, variables: Record<string, string>) {
+async function runContainer(
+  container: Container,
+  root: string,
+  variables: Record<string, string>,
+  mounts: Mounts,
+  image: Image,
+) {
   const log = join(root, 'termination-log');
   await writeFile(log, '');
   await chmod(log, 0o666);
   const words = [...container.command, ...(container.args ?? [])].map((word) =>
     expand(word, variables).replaceAll('/dev/termination-log', log),
   );
-  const path = container.image.includes('rclone') ? await rcloneImage(root) : PATH;
+  const { path = PATH, hasPasswdEntry = true }: Image = container.image.includes('rclone')
+    ? { path: await rcloneImage(root), hasPasswdEntry: false }
+    : image;
+  const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
+  if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');
+  const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly) : [];
   const { exitCode = 137, all: output } = await execa(
     'env',
-    [...UNPRIVILEGED, 'env', `PATH=${path}`, ...words],
+    [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words],
     {
       cwd: join(root, 'work'),
-      env: { PATH, HOME: root, ...variables },
+      env: { PATH, HOME: hasPasswdEntry ? root : '/', ...variables },
       extendEnv: false,
       reject: false,
       all: true,
@@ -98,10 +146,10 @@ async function runContainer(container: Container, root: string, variables: Recor
 }
 
 /**
- * Runs a pod's containers in order until one fails, with the host's programs and never as root. A temporary directory
- * is the working directory. A variable whose value is a claim's mount path gets the claim's directory.
+ * Runs a pod's containers in order until one fails, never as root. A temporary directory is the working directory, and
+ * the host's /tmp stays writable. A variable whose value is a claim's mount path gets the claim's directory.
  */
-export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Claims = {}) {
+export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Claims = {}, image: Image = {}) {
   const root = await mkdtemp(join(tmpdir(), 'minutehand-pod-'));
   try {
     await chmod(root, 0o755);
@@ -110,7 +158,14 @@ export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Cla
     await chmod(join(root, 'work'), 0o2777);
     const results = [];
     for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
-      const result = await runContainer(container, root, environmentOf(container, spec, secrets, claims));
+      const mounts = mountsOf(container, spec, claims);
+      const result = await runContainer(
+        container,
+        root,
+        environmentOf(container, secrets, mounts),
+        mounts,
+        image,
+      );
       results.push(result);
       if (result.exitCode !== 0) break;
     }
