@@ -34,108 +34,209 @@ spec:
           volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
           envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
           env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
-          command: [ bash, -c ]
+          command: [ sh, -c ]
           args:
             - |
               # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
-              # Shared by the Redis containers.
-              set -euo pipefail
-              shopt -s inherit_errexit
+              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
+              set -eu
               export LC_ALL=C
+              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
+              unset VALKEYCLI_AUTH
               [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
               log=${TERMINATION_LOG:-/dev/termination-log}
               outcome=
-              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
-              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
 
+              one_line() { printf %s "$1" | tr '\n' ' '; }
               fail() {
-                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
                 exit 1
               }
-              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
-              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
-              remote() { redis-cli -e "${address[@]}" "$@"; }
-              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
-              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
-              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
-              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
-              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
+              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
 
-              declare -A servers=()
-              start() { # NAME RDB_FILE [OPTION...]
-                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
-                servers[$1]=$!
-                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
-                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
-                    cat "$1.log" >&2
-                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
-                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
+              server=$$(command -v $program-server) ||
+                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
+              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+
+              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
+              temporary() { in_pod temporary.sock "$@"; }
+              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
+              number() { field "$@" | grep . || echo 0; }
+              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
+              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
+              modules_only_in() { # FILE OTHER_FILE
+                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+              }
+              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
+
+              launch() { # NAME RDB_FILE [OPTION...]
+                local name="$1" file="$2"
+                shift 2
+                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
+                echo $! >"$name.pid"
+                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+                  if ! kill -0 $! 2>/dev/null; then
+                    rm "$name.pid"
+                    cat "$name.log" >&2
+                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+                    return 1
                   fi
-                  sleep 0.05
+                  sleep 0.02
                 done
               }
               stop() {
-                kill -9 "${servers[$1]}" || true
-                wait "${servers[$1]}" || true
-                unset "servers[$1]"
+                local pid
+                read -r pid <"$1.pid" || return 0
+                rm "$1.pid"
+                kill -9 "$pid" || true
+                wait "$pid" || true
               } 2>/dev/null
-              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
               trap stop_all EXIT
               trap 'exit 143' TERM
 
-              # Lua that encodes a command for "redis-cli --pipe".
-              encode='local function encode(...)
-                local out = { "*" .. select("#", ...) }
-                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
-                return table.concat(out, "\r\n") .. "\r\n"
-              end'
+              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
+              bundled=
+              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
+                stop trial
+              done
+              try_start() { launch "$@" $bundled; }
+              start() {
+                try_start "$@" ||
+                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
+              }
+              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
 
+              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
+              connect() {
+                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+                exec nc "$@"
+              }
+              ask() {
+                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
+                # The server sends empty lines while it prepares a snapshot.
+                reply=
+                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
+                reply=${reply%?}
+                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
+              }
+              receive() ( # FILE
+                trap '' PIPE
+                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
+                ask REPLCONF rdb-only 1 capa eof
+                ask REPLCONF version "$version"
+                ask SYNC
+                case $reply in
+                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
+                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
+                esac || { echo "The transfer ended early" >&2 && exit 1; }
+              )
+              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
+              # "valkey-cli --rdb" does not announce it.
+              snapshot() { # FILE
+                local status=0
+                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+                  remote --rdb "$1" || status=$?
+                else
+                  mkfifo requests replies
+                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+                  echo $! >relay.pid
+                  receive "$1" 3>requests <replies || status=$?
+                  stop relay
+                  rm requests replies
+                fi 2>transfer
+                cat transfer >&2
+                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+                return $status
+              }
+
+              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
+              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
+              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
+              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
+              # It needs the output of redis-check-rdb in ./report.
+              outside_keys() {
+                local offset name from same to
+                [ -n "$$(records report)" ] || return 0
+                start empty empty.rdb
+                in_pod empty.sock save >/dev/null
+                stop empty
+                $program-check-rdb empty.rdb >empty.report
+                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
+                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
+                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
+                records report | while read -r offset name; do
+                  while read -r from same to; do
+                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
+                  done <empty.records
+                  echo "$name"
+                done | sort -u | xargs
+              }
+
+              # Prints a command that creates the key $probe, in the format of the image's version.
+              create_probe() { # TTL [ABSTTL]
+                temporary set "$probe" 1 >/dev/null
+                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
+                temporary del "$probe" >/dev/null
+              }
+
+              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
               # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
               # It needs the server's INFO in ./info, and a temporary server.
               obstacle() { # BYTES_OF_DATA
-                local limit needed version
-                limit=$$(field maxmemory)
-                version=$$(field redis_version)
+                local limit needed theirs comparable
+                limit=$$(number maxmemory)
+                # Valkey reports the version of Redis whose format it reads as redis_version.
+                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
+                comparable=$$(field ${program}_version | grep .) || comparable=7.2
                 # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
+                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
                 if [ "$$(field cluster_enabled)" = 1 ]; then
                   echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
                 elif [ "$$(field role)" != master ]; then
                   echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif ((${limit:-0} > 0 && needed > limit)); then
+                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
                   echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
                 elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
                 # A key that expired in 1970 is checked but not stored.
-                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
-                    local payload = redis.call("DUMP", KEYS[1])
-                    redis.call("DEL", KEYS[1])
-                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
+                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
                   # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
+                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
                   case $$(cause) in
-                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
-                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
+                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
                   esac
                 fi
               }
 
               accepts_functions() {
                 libraries remote >/dev/null 2>errors || return
-                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
+                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
               }
 
               [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
-              if ! remote --rdb dump 2>transfer; then
-                cat transfer >&2
-                sed '/REPLCONF\|^SYNC sent/d' transfer >errors
-                fail "Cannot get a snapshot from $REDIS_HOST: $$(cause). Check the application's backup Secret, and that SYNC is allowed."
+              if ! snapshot dump; then
+                case $$(cause) in
+                  *"Error reading"* | *"closed the connection"* | *"ended early"*)
+                    advice="See the server's log. Valkey 9 with hash field expiry needs REPLCONF, and its own image in the BackupClass parameter image."
+                    ;;
+                  *NOMASTERLINK*) advice="The server is a replica that has lost its primary. Repair the replication, or back up the primary." ;;
+                  *) advice="Check the application's backup Secret, and that SYNC is allowed." ;;
+                esac
+                fail "Cannot get a snapshot from $REDIS_HOST: $$(cause). $advice"
               fi
-              if ! redis-check-rdb dump >report 2>&1; then
+              if ! $program-check-rdb dump >report 2>&1; then
                 cat report >&2
                 sed '1,/RDB ERROR/d' report >errors
-                fail "Redis $$(image_version) cannot read the snapshot: $$(cause). Set the BackupClass parameter image to the server's version."
+                fail "$product $version cannot read the snapshot: $$(cause). $$(use_image "the server's image")"
               fi
 
               if ! remote INFO >info 2>errors || [ -z "$$(field role)" ]; then
@@ -143,15 +244,31 @@ spec:
                 exit 0
               fi
               start temporary none
-              backlog=$$(field mem_replication_backlog)
-              reason=$$(obstacle $$(($$(field used_memory) - $$(field used_memory_startup) - ${backlog:-0})))
+              size=$$(($$(number used_memory) - $$(number used_memory_startup) - $$(number mem_replication_backlog)))
+              reason=$$(obstacle $size)
               [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
-              if [[ $$(field number_of_libraries) = [1-9]* ]] && ! accepts_functions; then
+              if [ "$$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
                 warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
               fi
+
+              # Prints the bytes of memory that this container can get.
+              memory() {
+                { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } | grep '^[0-9]' || true
+                awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+              }
+              # Only loading the dump shows whether it holds data of a module that the image lacks.
               temporary info modules >own
-              modules=$$(comm -23 <(field module | sed 's/name=//; s/,.*//' | sort) <(field module own | sed 's/name=//; s/,.*//' | sort))
-              [ -z "$modules" ] || warn "The server has the modules $modules. A Backup that holds their data cannot be restored by this strategy."
+              missing=$$(modules_only_in info own)
+              if [ -n "$missing" ] && [ $$((size * 3 / 2)) -gt "$$(memory | sort -n | head -n 1)" ]; then
+                warn "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $$(use_image "the server's image")"
+              elif [ -n "$missing" ] && ! try_start loaded dump; then
+                warn "A restore would fail. The image lacks the server's modules $missing: $$(cause). $$(use_image "the server's image")"
+              else
+                stop loaded
+                state=$$(outside_keys)
+                [ -z "$state" ] ||
+                  warn "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
+              fi
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
@@ -479,56 +596,196 @@ spec:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
-          command: [ bash, -c ]
+          command: [ sh, -c ]
           args:
             - |
-              # Restores ./dump into the server at REDIS_HOST.
+              # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
               # Defines "restore", which replaces the data of the remote server with ./dump.
               # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-              # Shared by the Redis containers.
-              set -euo pipefail
-              shopt -s inherit_errexit
+              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
+              set -eu
               export LC_ALL=C
+              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
+              unset VALKEYCLI_AUTH
               [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
               log=${TERMINATION_LOG:-/dev/termination-log}
               outcome=
-              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
-              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
 
+              one_line() { printf %s "$1" | tr '\n' ' '; }
               fail() {
-                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
                 exit 1
               }
-              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
-              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
-              remote() { redis-cli -e "${address[@]}" "$@"; }
-              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
-              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
-              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
-              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
-              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
+              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
 
-              declare -A servers=()
-              start() { # NAME RDB_FILE [OPTION...]
-                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
-                servers[$1]=$!
-                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
-                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
-                    cat "$1.log" >&2
-                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
-                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
+              server=$$(command -v $program-server) ||
+                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
+              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+
+              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
+              temporary() { in_pod temporary.sock "$@"; }
+              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
+              number() { field "$@" | grep . || echo 0; }
+              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
+              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
+              modules_only_in() { # FILE OTHER_FILE
+                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+              }
+              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
+
+              launch() { # NAME RDB_FILE [OPTION...]
+                local name="$1" file="$2"
+                shift 2
+                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
+                echo $! >"$name.pid"
+                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+                  if ! kill -0 $! 2>/dev/null; then
+                    rm "$name.pid"
+                    cat "$name.log" >&2
+                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+                    return 1
                   fi
-                  sleep 0.05
+                  sleep 0.02
                 done
               }
               stop() {
-                kill -9 "${servers[$1]}" || true
-                wait "${servers[$1]}" || true
-                unset "servers[$1]"
+                local pid
+                read -r pid <"$1.pid" || return 0
+                rm "$1.pid"
+                kill -9 "$pid" || true
+                wait "$pid" || true
               } 2>/dev/null
-              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
               trap stop_all EXIT
               trap 'exit 143' TERM
+
+              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
+              bundled=
+              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
+                stop trial
+              done
+              try_start() { launch "$@" $bundled; }
+              start() {
+                try_start "$@" ||
+                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
+              }
+              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
+
+              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
+              connect() {
+                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+                exec nc "$@"
+              }
+              ask() {
+                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
+                # The server sends empty lines while it prepares a snapshot.
+                reply=
+                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
+                reply=${reply%?}
+                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
+              }
+              receive() ( # FILE
+                trap '' PIPE
+                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
+                ask REPLCONF rdb-only 1 capa eof
+                ask REPLCONF version "$version"
+                ask SYNC
+                case $reply in
+                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
+                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
+                esac || { echo "The transfer ended early" >&2 && exit 1; }
+              )
+              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
+              # "valkey-cli --rdb" does not announce it.
+              snapshot() { # FILE
+                local status=0
+                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+                  remote --rdb "$1" || status=$?
+                else
+                  mkfifo requests replies
+                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+                  echo $! >relay.pid
+                  receive "$1" 3>requests <replies || status=$?
+                  stop relay
+                  rm requests replies
+                fi 2>transfer
+                cat transfer >&2
+                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+                return $status
+              }
+
+              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
+              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
+              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
+              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
+              # It needs the output of redis-check-rdb in ./report.
+              outside_keys() {
+                local offset name from same to
+                [ -n "$$(records report)" ] || return 0
+                start empty empty.rdb
+                in_pod empty.sock save >/dev/null
+                stop empty
+                $program-check-rdb empty.rdb >empty.report
+                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
+                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
+                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
+                records report | while read -r offset name; do
+                  while read -r from same to; do
+                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
+                  done <empty.records
+                  echo "$name"
+                done | sort -u | xargs
+              }
+
+              # Prints a command that creates the key $probe, in the format of the image's version.
+              create_probe() { # TTL [ABSTTL]
+                temporary set "$probe" 1 >/dev/null
+                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
+                temporary del "$probe" >/dev/null
+              }
+
+              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
+              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+              # It needs the server's INFO in ./info, and a temporary server.
+              obstacle() { # BYTES_OF_DATA
+                local limit needed theirs comparable
+                limit=$$(number maxmemory)
+                # Valkey reports the version of Redis whose format it reads as redis_version.
+                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
+                comparable=$$(field ${program}_version | grep .) || comparable=7.2
+                # The margin is for client buffers and for hash tables while they grow.
+                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
+                if [ "$$(field cluster_enabled)" = 1 ]; then
+                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+                elif [ "$$(field role)" != master ]; then
+                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
+                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
+                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                # A key that expired in 1970 is checked but not stored.
+                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
+                  # A full server has room once it is erased, but does not look at the payload.
+                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
+                  case $$(cause) in
+                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
+                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                  esac
+                fi
+              }
+
+              accepts_functions() {
+                libraries remote >/dev/null 2>errors || return
+                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
+              }
+              image_flag=", and run again with --parameter image=IMAGE"
 
               # Lua that encodes a command for "redis-cli --pipe".
               encode='local function encode(...)
@@ -536,42 +793,6 @@ spec:
                 for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
                 return table.concat(out, "\r\n") .. "\r\n"
               end'
-
-              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-              # It needs the server's INFO in ./info, and a temporary server.
-              obstacle() { # BYTES_OF_DATA
-                local limit needed version
-                limit=$$(field maxmemory)
-                version=$$(field redis_version)
-                # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
-                if [ "$$(field cluster_enabled)" = 1 ]; then
-                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-                elif [ "$$(field role)" != master ]; then
-                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif ((${limit:-0} > 0 && needed > limit)); then
-                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
-                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-                # A key that expired in 1970 is checked but not stored.
-                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
-                    local payload = redis.call("DUMP", KEYS[1])
-                    redis.call("DEL", KEYS[1])
-                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
-                  # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
-                  case $$(cause) in
-                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
-                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
-                  esac
-                fi
-              }
-
-              accepts_functions() {
-                libraries remote >/dev/null 2>errors || return
-                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
-              }
 
               # Runs Lua for each key, a page at a time, and prints the lines that it emits.
               each_key() { # SERVER LUA
@@ -582,7 +803,8 @@ spec:
                   while :; do
                     "$1" eval "$encode"'
                       local call, database, out = redis.call, ARGV[1], {}
-                      local function emit(text) out[#out + 1] = text end
+                      local function emit(line) out[#out + 1] = line end
+                      local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
                       local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
                       local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
                       local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
@@ -594,6 +816,7 @@ spec:
                           if left < 0 then return 0 elseif now() == before then return before + left end
                         end
                       end
+                      local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
                       call("SELECT", database)
                       local page = call("SCAN", ARGV[2], "COUNT", 1000)
                       emit(page[1])
@@ -610,6 +833,25 @@ spec:
                   if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
                   if #out == 1 then emit(encode("SELECT", database)) end
                   emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+                end'
+
+              # One value of each module type in a page, which expired in 1970.
+              as_sample='local kind = call("TYPE", key).ok
+                if not seen[kind] then
+                  seen[kind] = true
+                  local payload = call("DUMP", key)
+                  if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
+                end'
+
+              # DUMP leaves out the compaction rules of a time series.
+              as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
+                  local info = call("TS.INFO", key)
+                  for at = 1, #info, 2 do
+                    for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
+                      emit(encode("SELECT", database))
+                      emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
+                    end
+                  end
                 end'
 
               # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
@@ -673,6 +915,21 @@ spec:
                 $throwaway || outcome=" $1"
                 echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
               }
+              setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+
+              # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
+              prepare_modules() {
+                local missing
+                [ -n "$$(modules_only_in loaded /dev/null)" ] || return 0
+                { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
+                  fail "The keys cannot be prepared: $$(cause). Check the pod's memory and disk."
+                if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+                  missing=$$(modules_only_in loaded info)
+                  # A full server does not look at the payload.
+                  if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
+                  fail "The target rejects the Backup's module data: $$(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+                fi
+              }
 
               # Checks the target, and writes the files "commands", "expected" and "functions".
               prepare() {
@@ -685,72 +942,104 @@ spec:
                   fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
                 fi
                 # With the target's encodings, the temporary server needs as much memory as the target will.
-                mapfile -t options < <(remote config get '*' 2>/dev/null | paste - - |
-                  sed -nE 's/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)\t/--\1\n/p')
-                start temporary dump "${options[@]}"
+                options=$$(remote config get '*' 2>/dev/null |
+                  sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+                start temporary dump $options
                 temporary info >loaded
-                reason=$$(obstacle $$(($$(field used_memory loaded) - $$(field used_memory_startup loaded))))
+                reason=$$(obstacle $$(($$(number used_memory loaded) - $$(number used_memory_startup loaded))))
                 [ -z "$reason" ] || fail "$reason"
                 last=$$(databases temporary | tail -n 1)
                 remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
 
                 if [ -n "$$(field number_of_libraries loaded)" ]; then
                   libraries temporary >libraries.expected
-                  if [ -s libraries.expected ] || [[ $mode = exact && $$(field number_of_libraries) = [1-9]* ]]; then
+                  if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$$(number number_of_libraries)" -gt 0 ]; }; then
                     accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-                    temporary function dump | head -c -1 >functions
+                    temporary -D '' function dump >functions
                   fi
                 fi
 
                 reader=remote
                 if ! runs_digest >/dev/null 2>errors; then
                   reader=temporary
-                  { remote --rdb snapshot && redis-check-rdb snapshot; } >&2 ||
-                    fail "The result could not be compared: $$(cause). Allow EVAL and the read commands, or SYNC."
+                  reason=$$(cause)
+                  { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
+                    fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
                   rm snapshot
                 fi
-                limit=$$(remote config get proto-max-bulk-len 2>/dev/null | tail -n 1) || limit=
+                limit=$$(setting proto-max-bulk-len) || limit=
                 { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
                   fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
+                prepare_modules
+                create_probe 60000 >marker
                 stop temporary
+                if [ -n "$bundled" ]; then
+                  $program-check-rdb dump >report
+                  state=$$(outside_keys)
+                fi
               }
 
-              erase() {
+              # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
+              delete_keys() {
                 local all database
-                if ! remote flushall async &>/dev/null; then
-                  all=$$(databases remote) || return
-                  for database in $all; do
-                    remote -n "$database" --no-raw --scan | sed 's/^/DEL /' | remote -n "$database" --pipe --pipe-timeout 0 || return
-                  done
+                all=$$(databases remote) || return
+                for database in $all; do
+                  remote -n "$database" --no-raw --scan >names || return
+                  awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
+                  awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+                done
+              }
+
+              # Also sets "snapshots" to on, off or unknown.
+              erase() {
+                local rules
+                if rules=$$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
+                : "${snapshots:=off}"
+                remote info modules >before && remote info persistence >>before || return
+                # FLUSHALL also drops search indexes, which a restore cannot create again.
+                if [ -n "$state" ] || [ "$$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
+                  delete_keys || return
+                elif [ "$snapshots" = unknown ]; then
+                  # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
+                  remote info persistence >after || return
+                  [ "$$(field rdb_last_save_time after)" = "$$(field rdb_last_save_time before)" ] || snapshots=on
                 fi
                 # Memory that is still being freed counts towards maxmemory.
-                while [[ $$(remote info memory) = *lazyfree_pending_objects:[1-9]* ]]; do sleep 0.1; done
+                while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
               }
 
               compare() {
                 local now file missing extra
                 if [ "$reader" = temporary ]; then
-                  remote --rdb snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+                  snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
                   start temporary snapshot
                 fi
-                each_key "$reader" "$as_digest" >arrived 2>errors || fail "The result cannot be read: $$(cause). Restore again."
+                { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
+                  fail "The result cannot be read: $$(cause). Restore again."
+                stop temporary
                 # Keys that have expired by now may be missing on either side.
-                now=$$({ remote time && $reader time; } | awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' | sort -n | tail -n 1)
-                for file in expected arrived; do awk -v now="$now" '$1 == 0 || $1 > now' $file | sort -u -T . >$file.live; done
-                missing=$$(comm -23 expected.live arrived.live | wc -l)
-                extra=$$(comm -13 expected.live arrived.live | wc -l)
-                ((missing == 0)) ||
-                  fail "$missing of $$(wc -l <expected.live) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
-                ((extra == 0)) || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+                now=$$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
+                for file in expected arrived; do
+                  awk -v now="$now" '$1 == 0 || $1 > now' $file >live
+                  sort -u -T . live >$file
+                done
+                sort -u -T . expected arrived >both
+                missing=$$(($$(wc -l <both) - $$(wc -l <arrived)))
+                extra=$$(($$(wc -l <both) - $$(wc -l <expected)))
+                [ $missing = 0 ] ||
+                  fail "$missing of $$(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
+                [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
                 if [ -f functions ]; then
-                  libraries remote >libraries.arrived
-                  [ -z "$$(comm -23 libraries.expected libraries.arrived)" ] || fail "Functions are missing or different. Restore again."
+                  libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $$(cause). Restore again."
+                  [ -z "$$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
                 fi
               }
 
+              # Sets "state" to the names of the module data that it did not copy.
               restore() {
-                local mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}} policy=replace reader
+                local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
                 [ "$mode" != exact ] || policy=flush
+                state=
                 stage "The target was not changed."
                 prepare
                 stage "The target was changed: its previous data is gone."
@@ -758,21 +1047,82 @@ spec:
                 remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
                 if [ -f functions ]; then
                   {
-                    printf '*4\r\n'
-                    printf '$%d\r\n%s\r\n' 8 function 7 restore
-                    printf '$%d\r\n' "$$(wc -c <functions)"
-                    cat functions
-                    printf '\r\n$%d\r\n%s\r\n' ${#policy} $policy
+                    printf '*4\r\n' && bulk function && bulk restore
+                    printf '$%d\r\n' "$$(wc -c <functions)" && cat functions && printf '\r\n'
+                    bulk $policy
                   } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
                 fi
                 compare
-                : >"$log"
+              }
+
+              # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
+              refresh() {
+                remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $$(cause). Check its memory limit and restore again."
+                [ "$$(field run_id now)" = "$$(field run_id)" ] ||
+                  fail "The target restarted before it had saved the keys. Check its memory limit and restore again."
+              }
+              wait_while() { # FIELD_PATTERN
+                while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
+              }
+              # Runs a command that writes all data in a child process, and waits for it. A child that is already running may have
+              # started before the last key arrived, and the server allows only one.
+              in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
+                while :; do
+                  wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
+                  if remote "$1" >reply 2>errors; then break; fi
+                  grep -qE 'already in progress|child process is active' errors || return
+                done
+                # Another child was faster, and the command starts after it.
+                if grep -q scheduled reply; then
+                  while refresh && [ "$$(field aof_rewrite_scheduled now)$$(field "$3" now)" = 1ok ]; do sleep 0.1; done
+                fi
+                wait_while "$2"
+                echo "$1 failed; see the server's log" >errors
+                [ "$$(field "$3" now)" = ok ]
+              }
+
+              save_snapshot() {
+                [ "$$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
+              }
+
+              # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
+              # if the server does not call fsync. A rewrite always ends with fsync.
+              sync_append_only_file() {
+                { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | remote >reply 2>/dev/null || true
+                [ "$$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
+              }
+
+              persist() {
+                local unsaved="The keys were restored, but are not on disk"
+                refresh
+                if [ "$snapshots" = on ] && ! save_snapshot; then
+                  if [ "$$(field aof_enabled now)" = 0 ]; then
+                    problem="$unsaved: $$(cause). A restart loses them until a snapshot succeeds. Run BGSAVE as an administrator."
+                  elif [ "$$(field rdb_last_bgsave_status now)" != ok ]; then
+                    problem="The keys were restored, but the target cannot write its snapshot and may reject writes. See the server's log."
+                  fi
+                fi
+                if [ "$$(field aof_enabled now)" = 1 ]; then
+                  sync_append_only_file ||
+                    problem="The keys were restored, but may not be on disk yet: WAITAOF did not confirm them, and $$(cause). Run BGREWRITEAOF as an administrator."
+                elif [ "$snapshots" = off ]; then
+                  problem="$unsaved, because the target has persistence turned off. A restart loses them."
+                elif [ "$snapshots" = unknown ]; then
+                  problem="$unsaved. The target rejects CONFIG GET, so the restore cannot tell whether it should have snapshots. If it should, run BGSAVE."
+                fi
               }
 
               [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
               restore
-              expired=$$(field rdb_last_load_keys_expired loaded)
-              [ "${expired:-0}" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+              stage "The target was changed, and the restored keys may not be on disk."
+              problem=
+              persist
+              : >"$log"
+              [ -z "$problem" ] || warn "$problem"
+              [ -z "$state" ] ||
+                warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
+              expired=$$(number rdb_last_load_keys_expired loaded)
+              [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
   verifyTemplate:
     spec:
       automountServiceAccountToken: false
@@ -939,56 +1289,196 @@ spec:
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
-          command: [ bash, -c ]
+          command: [ sh, -c ]
           args:
             - |
               # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.
               # Defines "restore", which replaces the data of the remote server with ./dump.
               # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-              # Shared by the Redis containers.
-              set -euo pipefail
-              shopt -s inherit_errexit
+              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
+              set -eu
               export LC_ALL=C
+              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
+              unset VALKEYCLI_AUTH
               [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
               log=${TERMINATION_LOG:-/dev/termination-log}
               outcome=
-              probe=minutehand-probe-$RANDOM$RANDOM$RANDOM
-              address=(-h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"})
+              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
 
+              one_line() { printf %s "$1" | tr '\n' ' '; }
               fail() {
-                printf '%.500s%s\n' "${1//$'\n'/ }" "$outcome" | tee "$log" >&2
+                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
                 exit 1
               }
-              warn() { echo "warning: ${1//$'\n'/ }" | tee -a "$log" >&2; }
-              cause() { sed -n '/./{s/\r//; s/, with args beginning.*//; s/\.$//; p; q}' errors | cut -c -200; }
-              remote() { redis-cli -e "${address[@]}" "$@"; }
-              temporary() { env -u REDISCLI_AUTH redis-cli -e -s temporary.sock "$@"; }
-              field() { sed -n "s/^$1:\(.*\)\r/\1/p" "${2:-info}"; } # NAME [FILE]
-              databases() { "$1" info keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'; }
-              libraries() { "$1" --no-raw function list withcode | sed -n 's/^[ 0-9)]*"#!/#!/p' | sort; }
-              image_version() { redis-server --version | sed 's/.* v=\([0-9]*\.[0-9]*\).*/\1/'; }
+              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
+              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
 
-              declare -A servers=()
-              start() { # NAME RDB_FILE [OPTION...]
-                redis-server --port 0 --unixsocket "$1.sock" --dbfilename "$2" --save "" --databases 1024 "${@:3}" >"$1.log" 2>&1 &
-                servers[$1]=$!
-                until env -u REDISCLI_AUTH redis-cli -e -s "$1.sock" dbsize &>/dev/null; do
-                  if ! kill -0 "${servers[$1]}" 2>/dev/null; then
-                    cat "$1.log" >&2
-                    sed -n '/WARNING\|Server initialized\|oO0\|Redis version\|Configuration loaded/d; s/^[0-9]*:[A-Z] [^#]* # //p' "$1.log" >errors
-                    fail "Redis $$(image_version) cannot load the dump: $$(cause). Check the parameter image and the pod's memory, or use another Backup."
+              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
+              server=$$(command -v $program-server) ||
+                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
+              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+
+              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
+              temporary() { in_pod temporary.sock "$@"; }
+              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
+              number() { field "$@" | grep . || echo 0; }
+              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
+              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
+              modules_only_in() { # FILE OTHER_FILE
+                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+              }
+              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
+
+              launch() { # NAME RDB_FILE [OPTION...]
+                local name="$1" file="$2"
+                shift 2
+                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
+                echo $! >"$name.pid"
+                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+                  if ! kill -0 $! 2>/dev/null; then
+                    rm "$name.pid"
+                    cat "$name.log" >&2
+                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+                    return 1
                   fi
-                  sleep 0.05
+                  sleep 0.02
                 done
               }
               stop() {
-                kill -9 "${servers[$1]}" || true
-                wait "${servers[$1]}" || true
-                unset "servers[$1]"
+                local pid
+                read -r pid <"$1.pid" || return 0
+                rm "$1.pid"
+                kill -9 "$pid" || true
+                wait "$pid" || true
               } 2>/dev/null
-              stop_all() { for server in "${!servers[@]}"; do stop "$server"; done; }
+              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
               trap stop_all EXIT
               trap 'exit 143' TERM
+
+              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
+              bundled=
+              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
+                stop trial
+              done
+              try_start() { launch "$@" $bundled; }
+              start() {
+                try_start "$@" ||
+                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
+              }
+              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
+
+              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
+              connect() {
+                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+                exec nc "$@"
+              }
+              ask() {
+                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
+                # The server sends empty lines while it prepares a snapshot.
+                reply=
+                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
+                reply=${reply%?}
+                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
+              }
+              receive() ( # FILE
+                trap '' PIPE
+                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
+                ask REPLCONF rdb-only 1 capa eof
+                ask REPLCONF version "$version"
+                ask SYNC
+                case $reply in
+                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
+                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
+                esac || { echo "The transfer ended early" >&2 && exit 1; }
+              )
+              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
+              # "valkey-cli --rdb" does not announce it.
+              snapshot() { # FILE
+                local status=0
+                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+                  remote --rdb "$1" || status=$?
+                else
+                  mkfifo requests replies
+                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+                  echo $! >relay.pid
+                  receive "$1" 3>requests <replies || status=$?
+                  stop relay
+                  rm requests replies
+                fi 2>transfer
+                cat transfer >&2
+                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+                return $status
+              }
+
+              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
+              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
+              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
+              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
+              # It needs the output of redis-check-rdb in ./report.
+              outside_keys() {
+                local offset name from same to
+                [ -n "$$(records report)" ] || return 0
+                start empty empty.rdb
+                in_pod empty.sock save >/dev/null
+                stop empty
+                $program-check-rdb empty.rdb >empty.report
+                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
+                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
+                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
+                records report | while read -r offset name; do
+                  while read -r from same to; do
+                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
+                  done <empty.records
+                  echo "$name"
+                done | sort -u | xargs
+              }
+
+              # Prints a command that creates the key $probe, in the format of the image's version.
+              create_probe() { # TTL [ABSTTL]
+                temporary set "$probe" 1 >/dev/null
+                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
+                temporary del "$probe" >/dev/null
+              }
+
+              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
+              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+              # It needs the server's INFO in ./info, and a temporary server.
+              obstacle() { # BYTES_OF_DATA
+                local limit needed theirs comparable
+                limit=$$(number maxmemory)
+                # Valkey reports the version of Redis whose format it reads as redis_version.
+                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
+                comparable=$$(field ${program}_version | grep .) || comparable=7.2
+                # The margin is for client buffers and for hash tables while they grow.
+                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
+                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
+                if [ "$$(field cluster_enabled)" = 1 ]; then
+                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+                elif [ "$$(field role)" != master ]; then
+                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
+                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
+                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+                # A key that expired in 1970 is checked but not stored.
+                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
+                  # A full server has room once it is erased, but does not look at the payload.
+                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
+                  case $$(cause) in
+                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
+                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
+                  esac
+                fi
+              }
+
+              accepts_functions() {
+                libraries remote >/dev/null 2>errors || return
+                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
+              }
+              image_flag=", and run again with --parameter image=IMAGE"
 
               # Lua that encodes a command for "redis-cli --pipe".
               encode='local function encode(...)
@@ -996,42 +1486,6 @@ spec:
                 for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
                 return table.concat(out, "\r\n") .. "\r\n"
               end'
-
-              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-              # It needs the server's INFO in ./info, and a temporary server.
-              obstacle() { # BYTES_OF_DATA
-                local limit needed version
-                limit=$$(field maxmemory)
-                version=$$(field redis_version)
-                # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(field used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(field repl_backlog_size) + 0))
-                if [ "$$(field cluster_enabled)" = 1 ]; then
-                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-                elif [ "$$(field role)" != master ]; then
-                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif ((${limit:-0} > 0 && needed > limit)); then
-                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
-                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  echo "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-                # A key that expired in 1970 is checked but not stored.
-                elif ! temporary eval "$encode"' redis.call("SET", KEYS[1], 1)
-                    local payload = redis.call("DUMP", KEYS[1])
-                    redis.call("DEL", KEYS[1])
-                    return encode("RESTORE", KEYS[1], "1", payload, "ABSTTL")' 1 "$probe" | remote --pipe >/dev/null 2>errors; then
-                  # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && printf '%s\n' "$$(image_version)" "$version" | sort -CV; then return; fi
-                  case $$(cause) in
-                    OOM* | *"payload version"*) echo "Redis $version does not accept data from the image's Redis $$(image_version). Set the parameter image to the server's version." ;;
-                    *) echo "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
-                  esac
-                fi
-              }
-
-              accepts_functions() {
-                libraries remote >/dev/null 2>errors || return
-                remote function restore invalid &>errors || grep -qiE '^OOM|payload' errors
-              }
 
               # Runs Lua for each key, a page at a time, and prints the lines that it emits.
               each_key() { # SERVER LUA
@@ -1042,7 +1496,8 @@ spec:
                   while :; do
                     "$1" eval "$encode"'
                       local call, database, out = redis.call, ARGV[1], {}
-                      local function emit(text) out[#out + 1] = text end
+                      local function emit(line) out[#out + 1] = line end
+                      local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
                       local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
                       local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
                       local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
@@ -1054,6 +1509,7 @@ spec:
                           if left < 0 then return 0 elseif now() == before then return before + left end
                         end
                       end
+                      local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
                       call("SELECT", database)
                       local page = call("SCAN", ARGV[2], "COUNT", 1000)
                       emit(page[1])
@@ -1070,6 +1526,25 @@ spec:
                   if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
                   if #out == 1 then emit(encode("SELECT", database)) end
                   emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+                end'
+
+              # One value of each module type in a page, which expired in 1970.
+              as_sample='local kind = call("TYPE", key).ok
+                if not seen[kind] then
+                  seen[kind] = true
+                  local payload = call("DUMP", key)
+                  if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
+                end'
+
+              # DUMP leaves out the compaction rules of a time series.
+              as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
+                  local info = call("TS.INFO", key)
+                  for at = 1, #info, 2 do
+                    for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
+                      emit(encode("SELECT", database))
+                      emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
+                    end
+                  end
                 end'
 
               # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
@@ -1133,6 +1608,21 @@ spec:
                 $throwaway || outcome=" $1"
                 echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
               }
+              setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+
+              # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
+              prepare_modules() {
+                local missing
+                [ -n "$$(modules_only_in loaded /dev/null)" ] || return 0
+                { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
+                  fail "The keys cannot be prepared: $$(cause). Check the pod's memory and disk."
+                if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+                  missing=$$(modules_only_in loaded info)
+                  # A full server does not look at the payload.
+                  if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
+                  fail "The target rejects the Backup's module data: $$(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+                fi
+              }
 
               # Checks the target, and writes the files "commands", "expected" and "functions".
               prepare() {
@@ -1145,72 +1635,104 @@ spec:
                   fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
                 fi
                 # With the target's encodings, the temporary server needs as much memory as the target will.
-                mapfile -t options < <(remote config get '*' 2>/dev/null | paste - - |
-                  sed -nE 's/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)\t/--\1\n/p')
-                start temporary dump "${options[@]}"
+                options=$$(remote config get '*' 2>/dev/null |
+                  sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+                start temporary dump $options
                 temporary info >loaded
-                reason=$$(obstacle $$(($$(field used_memory loaded) - $$(field used_memory_startup loaded))))
+                reason=$$(obstacle $$(($$(number used_memory loaded) - $$(number used_memory_startup loaded))))
                 [ -z "$reason" ] || fail "$reason"
                 last=$$(databases temporary | tail -n 1)
                 remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
 
                 if [ -n "$$(field number_of_libraries loaded)" ]; then
                   libraries temporary >libraries.expected
-                  if [ -s libraries.expected ] || [[ $mode = exact && $$(field number_of_libraries) = [1-9]* ]]; then
+                  if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$$(number number_of_libraries)" -gt 0 ]; }; then
                     accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-                    temporary function dump | head -c -1 >functions
+                    temporary -D '' function dump >functions
                   fi
                 fi
 
                 reader=remote
                 if ! runs_digest >/dev/null 2>errors; then
                   reader=temporary
-                  { remote --rdb snapshot && redis-check-rdb snapshot; } >&2 ||
-                    fail "The result could not be compared: $$(cause). Allow EVAL and the read commands, or SYNC."
+                  reason=$$(cause)
+                  { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
+                    fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
                   rm snapshot
                 fi
-                limit=$$(remote config get proto-max-bulk-len 2>/dev/null | tail -n 1) || limit=
+                limit=$$(setting proto-max-bulk-len) || limit=
                 { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
                   fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
+                prepare_modules
+                create_probe 60000 >marker
                 stop temporary
+                if [ -n "$bundled" ]; then
+                  $program-check-rdb dump >report
+                  state=$$(outside_keys)
+                fi
               }
 
-              erase() {
+              # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
+              delete_keys() {
                 local all database
-                if ! remote flushall async &>/dev/null; then
-                  all=$$(databases remote) || return
-                  for database in $all; do
-                    remote -n "$database" --no-raw --scan | sed 's/^/DEL /' | remote -n "$database" --pipe --pipe-timeout 0 || return
-                  done
+                all=$$(databases remote) || return
+                for database in $all; do
+                  remote -n "$database" --no-raw --scan >names || return
+                  awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
+                  awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+                done
+              }
+
+              # Also sets "snapshots" to on, off or unknown.
+              erase() {
+                local rules
+                if rules=$$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
+                : "${snapshots:=off}"
+                remote info modules >before && remote info persistence >>before || return
+                # FLUSHALL also drops search indexes, which a restore cannot create again.
+                if [ -n "$state" ] || [ "$$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
+                  delete_keys || return
+                elif [ "$snapshots" = unknown ]; then
+                  # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
+                  remote info persistence >after || return
+                  [ "$$(field rdb_last_save_time after)" = "$$(field rdb_last_save_time before)" ] || snapshots=on
                 fi
                 # Memory that is still being freed counts towards maxmemory.
-                while [[ $$(remote info memory) = *lazyfree_pending_objects:[1-9]* ]]; do sleep 0.1; done
+                while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
               }
 
               compare() {
                 local now file missing extra
                 if [ "$reader" = temporary ]; then
-                  remote --rdb snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+                  snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
                   start temporary snapshot
                 fi
-                each_key "$reader" "$as_digest" >arrived 2>errors || fail "The result cannot be read: $$(cause). Restore again."
+                { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
+                  fail "The result cannot be read: $$(cause). Restore again."
+                stop temporary
                 # Keys that have expired by now may be missing on either side.
-                now=$$({ remote time && $reader time; } | awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' | sort -n | tail -n 1)
-                for file in expected arrived; do awk -v now="$now" '$1 == 0 || $1 > now' $file | sort -u -T . >$file.live; done
-                missing=$$(comm -23 expected.live arrived.live | wc -l)
-                extra=$$(comm -13 expected.live arrived.live | wc -l)
-                ((missing == 0)) ||
-                  fail "$missing of $$(wc -l <expected.live) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
-                ((extra == 0)) || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+                now=$$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
+                for file in expected arrived; do
+                  awk -v now="$now" '$1 == 0 || $1 > now' $file >live
+                  sort -u -T . live >$file
+                done
+                sort -u -T . expected arrived >both
+                missing=$$(($$(wc -l <both) - $$(wc -l <arrived)))
+                extra=$$(($$(wc -l <both) - $$(wc -l <expected)))
+                [ $missing = 0 ] ||
+                  fail "$missing of $$(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
+                [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
                 if [ -f functions ]; then
-                  libraries remote >libraries.arrived
-                  [ -z "$$(comm -23 libraries.expected libraries.arrived)" ] || fail "Functions are missing or different. Restore again."
+                  libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $$(cause). Restore again."
+                  [ -z "$$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
                 fi
               }
 
+              # Sets "state" to the names of the module data that it did not copy.
               restore() {
-                local mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}} policy=replace reader
+                local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
                 [ "$mode" != exact ] || policy=flush
+                state=
                 stage "The target was not changed."
                 prepare
                 stage "The target was changed: its previous data is gone."
@@ -1218,28 +1740,25 @@ spec:
                 remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
                 if [ -f functions ]; then
                   {
-                    printf '*4\r\n'
-                    printf '$%d\r\n%s\r\n' 8 function 7 restore
-                    printf '$%d\r\n' "$$(wc -c <functions)"
-                    cat functions
-                    printf '\r\n$%d\r\n%s\r\n' ${#policy} $policy
+                    printf '*4\r\n' && bulk function && bulk restore
+                    printf '$%d\r\n' "$$(wc -c <functions)" && cat functions && printf '\r\n'
+                    bulk $policy
                   } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
                 fi
                 compare
-                : >"$log"
               }
 
               unset REDISCLI_AUTH
               throwaway=true
-              address=(-s throwaway.sock)
+              remote() { in_pod throwaway.sock "$@"; }
               start throwaway none
-              SECONDS=0
+              began=$$(date +%s)
               restore
-              seconds=$SECONDS
+              seconds=$$(($$(date +%s) - began))
 
               if [ -n "${CHECK:-}" ]; then
                 # redis-cli splits and unquotes the commands on its input, but its exit code ignores their replies.
-                redis-cli "${address[@]}" --no-raw <<<"$CHECK" >replies 2>&1 || echo "(error) redis-cli failed" >>replies
+                printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1 || echo "(error) redis-cli failed" >>replies
                 [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
                 if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
                   fail "The Backup was restored, but the check returned $$(cause). Look at the data, or correct the check."

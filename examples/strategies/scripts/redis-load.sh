@@ -1,7 +1,16 @@
-#!/bin/bash
+#!/bin/sh
 # Defines "restore", which replaces the data of the remote server with ./dump.
 # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
+# shellcheck shell=dash
 . "${0%/*}/redis-common.sh"
+image_flag=", and run again with --parameter image=IMAGE"
+
+# Lua that encodes a command for "redis-cli --pipe".
+encode='local function encode(...)
+  local out = { "*" .. select("#", ...) }
+  for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
+  return table.concat(out, "\r\n") .. "\r\n"
+end'
 
 # Runs Lua for each key, a page at a time, and prints the lines that it emits.
 each_key() { # SERVER LUA
@@ -12,7 +21,8 @@ each_key() { # SERVER LUA
     while :; do
       "$1" eval "$encode"'
         local call, database, out = redis.call, ARGV[1], {}
-        local function emit(text) out[#out + 1] = text end
+        local function emit(line) out[#out + 1] = line end
+        local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
         local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
         local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
         local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
@@ -24,6 +34,7 @@ each_key() { # SERVER LUA
             if left < 0 then return 0 elseif now() == before then return before + left end
           end
         end
+        local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
         call("SELECT", database)
         local page = call("SCAN", ARGV[2], "COUNT", 1000)
         emit(page[1])
@@ -40,6 +51,25 @@ as_command='local payload = call("DUMP", key)
     if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
     if #out == 1 then emit(encode("SELECT", database)) end
     emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+  end'
+
+# One value of each module type in a page, which expired in 1970.
+as_sample='local kind = call("TYPE", key).ok
+  if not seen[kind] then
+    seen[kind] = true
+    local payload = call("DUMP", key)
+    if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
+  end'
+
+# DUMP leaves out the compaction rules of a time series.
+as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
+    local info = call("TS.INFO", key)
+    for at = 1, #info, 2 do
+      for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
+        emit(encode("SELECT", database))
+        emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
+      end
+    end
   end'
 
 # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
@@ -103,6 +133,21 @@ stage() {
   $throwaway || outcome=" $1"
   echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
 }
+setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+
+# Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
+prepare_modules() {
+  local missing
+  [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
+  { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
+    fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
+  if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+    missing=$(modules_only_in loaded info)
+    # A full server does not look at the payload.
+    if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
+    fail "The target rejects the Backup's module data: $(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+  fi
+}
 
 # Checks the target, and writes the files "commands", "expected" and "functions".
 prepare() {
@@ -115,72 +160,105 @@ prepare() {
     fail "Cannot read INFO from the target: $(cause). Check the application's Secret, and that INFO is allowed."
   fi
   # With the target's encodings, the temporary server needs as much memory as the target will.
-  mapfile -t options < <(remote config get '*' 2>/dev/null | paste - - |
-    sed -nE 's/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)\t/--\1\n/p')
-  start temporary dump "${options[@]}"
+  options=$(remote config get '*' 2>/dev/null |
+    sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+  # shellcheck disable=SC2086
+  start temporary dump $options
   temporary info >loaded
-  reason=$(obstacle $(($(field used_memory loaded) - $(field used_memory_startup loaded))))
+  reason=$(obstacle $(($(number used_memory loaded) - $(number used_memory_startup loaded))))
   [ -z "$reason" ] || fail "$reason"
   last=$(databases temporary | tail -n 1)
   remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $(cause). Raise the setting databases."
 
   if [ -n "$(field number_of_libraries loaded)" ]; then
     libraries temporary >libraries.expected
-    if [ -s libraries.expected ] || [[ $mode = exact && $(field number_of_libraries) = [1-9]* ]]; then
+    if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$(number number_of_libraries)" -gt 0 ]; }; then
       accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-      temporary function dump | head -c -1 >functions
+      temporary -D '' function dump >functions
     fi
   fi
 
   reader=remote
   if ! runs_digest >/dev/null 2>errors; then
     reader=temporary
-    { remote --rdb snapshot && redis-check-rdb snapshot; } >&2 ||
-      fail "The result could not be compared: $(cause). Allow EVAL and the read commands, or SYNC."
+    reason=$(cause)
+    { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
+      fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
     rm snapshot
   fi
-  limit=$(remote config get proto-max-bulk-len 2>/dev/null | tail -n 1) || limit=
+  limit=$(setting proto-max-bulk-len) || limit=
   { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
     fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+  prepare_modules
+  create_probe 60000 >marker
   stop temporary
+  if [ -n "$bundled" ]; then
+    $program-check-rdb dump >report
+    state=$(outside_keys)
+  fi
 }
 
-erase() {
+# Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
+delete_keys() {
   local all database
-  if ! remote flushall async &>/dev/null; then
-    all=$(databases remote) || return
-    for database in $all; do
-      remote -n "$database" --no-raw --scan | sed 's/^/DEL /' | remote -n "$database" --pipe --pipe-timeout 0 || return
-    done
+  all=$(databases remote) || return
+  for database in $all; do
+    remote -n "$database" --no-raw --scan >names || return
+    awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
+    awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+  done
+}
+
+# Also sets "snapshots" to on, off or unknown.
+erase() {
+  local rules
+  if rules=$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
+  : "${snapshots:=off}"
+  remote info modules >before && remote info persistence >>before || return
+  # FLUSHALL also drops search indexes, which a restore cannot create again.
+  if [ -n "$state" ] || [ "$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
+    delete_keys || return
+  elif [ "$snapshots" = unknown ]; then
+    # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
+    remote info persistence >after || return
+    [ "$(field rdb_last_save_time after)" = "$(field rdb_last_save_time before)" ] || snapshots=on
   fi
   # Memory that is still being freed counts towards maxmemory.
-  while [[ $(remote info memory) = *lazyfree_pending_objects:[1-9]* ]]; do sleep 0.1; done
+  while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
 }
 
 compare() {
   local now file missing extra
   if [ "$reader" = temporary ]; then
-    remote --rdb snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+    snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
     start temporary snapshot
   fi
-  each_key "$reader" "$as_digest" >arrived 2>errors || fail "The result cannot be read: $(cause). Restore again."
+  { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
+    fail "The result cannot be read: $(cause). Restore again."
+  stop temporary
   # Keys that have expired by now may be missing on either side.
-  now=$({ remote time && $reader time; } | awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' | sort -n | tail -n 1)
-  for file in expected arrived; do awk -v now="$now" '$1 == 0 || $1 > now' $file | sort -u -T . >$file.live; done
-  missing=$(comm -23 expected.live arrived.live | wc -l)
-  extra=$(comm -13 expected.live arrived.live | wc -l)
-  ((missing == 0)) ||
-    fail "$missing of $(wc -l <expected.live) keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
-  ((extra == 0)) || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+  now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
+  for file in expected arrived; do
+    awk -v now="$now" '$1 == 0 || $1 > now' $file >live
+    sort -u -T . live >$file
+  done
+  sort -u -T . expected arrived >both
+  missing=$(($(wc -l <both) - $(wc -l <arrived)))
+  extra=$(($(wc -l <both) - $(wc -l <expected)))
+  [ $missing = 0 ] ||
+    fail "$missing of $(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
+  [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
   if [ -f functions ]; then
-    libraries remote >libraries.arrived
-    [ -z "$(comm -23 libraries.expected libraries.arrived)" ] || fail "Functions are missing or different. Restore again."
+    libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $(cause). Restore again."
+    [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
   fi
 }
 
+# Sets "state" to the names of the module data that it did not copy.
 restore() {
-  local mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}} policy=replace reader
+  local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
   [ "$mode" != exact ] || policy=flush
+  state=
   stage "The target was not changed."
   prepare
   stage "The target was changed: its previous data is gone."
@@ -188,13 +266,10 @@ restore() {
   remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $(cause). Fix that and restore again."
   if [ -f functions ]; then
     {
-      printf '*4\r\n'
-      printf '$%d\r\n%s\r\n' 8 function 7 restore
-      printf '$%d\r\n' "$(wc -c <functions)"
-      cat functions
-      printf '\r\n$%d\r\n%s\r\n' ${#policy} $policy
+      printf '*4\r\n' && bulk function && bulk restore
+      printf '$%d\r\n' "$(wc -c <functions)" && cat functions && printf '\r\n'
+      bulk $policy
     } | remote --pipe 2>errors || fail "Copying the functions failed: $(cause). Fix that and restore again."
   fi
   compare
-  : >"$log"
 }
