@@ -6,6 +6,7 @@ kind: JobBackupStrategy
 metadata: { name: redis-volume }
 spec:
   activeDeadlineSeconds: 14400
+  overridableParameters: [ encryptionSecret, restoreMode ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
   template:
@@ -301,35 +302,42 @@ spec:
             - |
               # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
               set -eu
-              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
               export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
 
               fail() {
                 printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
                 exit 1
               }
 
-              case ${VOLUME:+volume:}$URI in
-                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                s3://?*/?*) object=:s3:${URI#s3://} ;;
-                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
-                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
-              esac
-              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-              case $object in
-                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-              esac
-              directory=${object%/*}/
-              name=${object##*/}
+              # Sets URI, and the rclone paths of that artifact.
+              locate() { # URI
+                URI=$1
+                object=
+                case $URI in
+                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+                esac
+                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+                case $object in
+                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+                esac
+                directory=${object%/*}/
+                name=${object##*/}
+              }
+              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
               explain() { # ACTION
                 cat rclone.log >&2
                 cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
-                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
-                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
                 case $cause in
                   *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
                   *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
@@ -345,43 +353,77 @@ spec:
               }
 
               # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() { storage list lsf --files-only "$directory" >listing; }
-              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              list() {
+                : >listing
+                if on_volume && [ ! -e "$directory" ]; then return; fi
+                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+              }
+              # Prints the modification time (1) or size (2) of the file with this suffix.
+              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
               checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The formats that upload and download share.
+              # The record and the encryption of an artifact.
 
               # Prints a top-level string of the record. These follow the nested Backup.
               recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
               is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+              # Prints the encryption header and the first block, which is authenticated by itself.
+              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-              # Makes ":crypt:" the decrypted view of the directory "stored".
-              use_passphrase() { # REASON
-                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
-                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+              use_passphrase() { # VARIABLE
+                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
                 # rclone would use the first line only.
-                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
                 RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
                 export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
                 unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
               }
 
-              report() { printf '{"sizeBytes":%d,"checksum":"%s"}' "$size" "$sum" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+              find_passphrase() { # FILE
+                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+                done
+                return 1
+              }
+              undecryptable() { # URI
+                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+              }
+
+              warning=
+              report() { printf '{"sizeBytes":%d,"checksum":"%s"}%s' "$size" "$sum" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
               read_back() { # SUFFIX CHECKSUM
                 [ "$$(rclone cat "$object$1" | checksum)" = "$2" ] ||
                   fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
               }
               put() { # FILE SUFFIX
                 # In the background, because a trap waits for a foreground command.
-                rclone copyto --ignore-times "$1" "$object$2" 2>rclone.log &
+                # Some servers deny a request for a missing key to credentials that are limited to a prefix.
+                rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
                 wait $! || explain write
-                [ -z "${VOLUME:-}" ] || sync "$object$2" "$directory"
+                ! on_volume || sync "$object$2" "$directory"
                 read_back "$2" "$$(checksum <"$1")"
               }
 
+              # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
+              check_passphrase() (
+                stem=$$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
+                previous=$$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
+                [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
+                secret=$$(recorded passphraseSecret)
+                [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
+                first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
+                find_passphrase head || printf '\nwarning: %s' "$$(undecryptable "${URI%/*}/${previous%.json}")"
+              )
+
+              locate "$URI"
               [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
               taken=$$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-              [ -z "${VOLUME:-}" ] || storage write mkdir "$directory"
+              ! on_volume || storage write mkdir "$directory"
               list
+              mkdir -p stored
+              warning=$$(check_passphrase)
               if exists .json; then
                 storage read cat "$object.json" >record
                 [ "$$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
@@ -394,12 +436,12 @@ spec:
               fi
 
               # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
-              encrypted=false
+              encrypted=false secret=
               if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-                use_passphrase "Encryption is requested"
-                encrypted=true
+                use_passphrase ENCRYPTION_PASSPHRASE ||
+                  fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
+                encrypted=true secret=$KEY_SECRET
               fi
-              mkdir -p stored
               for file in dump roles; do
                 [ -f $file ] || continue
                 if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
@@ -409,13 +451,13 @@ spec:
               echo "${sum#sha256:}" >stored/sha256
               roles=
               [ ! -f stored/roles ] || roles=$$(checksum <stored/roles)
-              printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","backupJobUID":"%s"}\n' \
-                "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$BACKUP_JOB_UID" >record
+              printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
+                "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
               # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
               discard() {
                 rclone lsf --files-only "$directory" >listing || return 0
-                exists .json || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+                grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
               }
               trap discard EXIT
               # An evicted pod must stop at once, because its replacement writes the same key.
@@ -458,6 +500,7 @@ spec:
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
                 optional: true
+            - { prefix: DEFAULT_ENCRYPTION_, secretRef: { name: backup-encryption, optional: true } }
           env:
             - name: URI
               value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
@@ -476,37 +519,42 @@ spec:
               # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
               set -eu
               outcome=" The target was not changed."
-              # Without a recorded URI, the artifact has the name of the Backup.
-              URI=${URI:-$STEM.$EXTENSION}
-              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
               export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
 
               fail() {
                 printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
                 exit 1
               }
 
-              case ${VOLUME:+volume:}$URI in
-                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                s3://?*/?*) object=:s3:${URI#s3://} ;;
-                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
-                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
-              esac
-              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-              case $object in
-                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-              esac
-              directory=${object%/*}/
-              name=${object##*/}
+              # Sets URI, and the rclone paths of that artifact.
+              locate() { # URI
+                URI=$1
+                object=
+                case $URI in
+                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+                esac
+                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+                case $object in
+                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+                esac
+                directory=${object%/*}/
+                name=${object##*/}
+              }
+              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
               explain() { # ACTION
                 cat rclone.log >&2
                 cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
-                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
-                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
                 case $cause in
                   *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
                   *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
@@ -522,28 +570,47 @@ spec:
               }
 
               # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() { storage list lsf --files-only "$directory" >listing; }
-              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              list() {
+                : >listing
+                if on_volume && [ ! -e "$directory" ]; then return; fi
+                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+              }
+              # Prints the modification time (1) or size (2) of the file with this suffix.
+              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
               checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The formats that upload and download share.
+              # The record and the encryption of an artifact.
 
               # Prints a top-level string of the record. These follow the nested Backup.
               recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
               is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+              # Prints the encryption header and the first block, which is authenticated by itself.
+              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-              # Makes ":crypt:" the decrypted view of the directory "stored".
-              use_passphrase() { # REASON
-                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
-                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+              use_passphrase() { # VARIABLE
+                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
                 # rclone would use the first line only.
-                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
                 RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
                 export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
                 unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
               }
 
-              : >listing
-              if [ -z "${VOLUME:-}" ] || [ -d "$directory" ]; then list; fi
+              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+              find_passphrase() { # FILE
+                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+                done
+                return 1
+              }
+              undecryptable() { # URI
+                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+              }
+
+              # Without a recorded URI, the artifact has the name of the Backup.
+              locate "${URI:-$STEM.$EXTENSION}"
+              list
               exists "" || fail "The artifact $URI does not exist. Use another Backup."
               : >record
               if exists .json; then storage read cat "$object.json" >record; fi
@@ -573,7 +640,9 @@ spec:
               fi
 
               if is_encrypted stored/dump; then
-                use_passphrase "$URI is encrypted"
+                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+                find_passphrase dump || fail "$$(undecryptable "$URI")"
                 for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
               else
                 mv stored/* .
@@ -1155,6 +1224,7 @@ spec:
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
                 optional: true
+            - { prefix: DEFAULT_ENCRYPTION_, secretRef: { name: backup-encryption, optional: true } }
           env:
             - name: URI
               value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
@@ -1173,37 +1243,42 @@ spec:
               # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
               set -eu
               outcome=" The target was not changed."
-              # Without a recorded URI, the artifact has the name of the Backup.
-              URI=${URI:-$STEM.$EXTENSION}
-              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
               export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
 
               fail() {
                 printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
                 exit 1
               }
 
-              case ${VOLUME:+volume:}$URI in
-                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                s3://?*/?*) object=:s3:${URI#s3://} ;;
-                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
-                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
-              esac
-              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-              case $object in
-                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-              esac
-              directory=${object%/*}/
-              name=${object##*/}
+              # Sets URI, and the rclone paths of that artifact.
+              locate() { # URI
+                URI=$1
+                object=
+                case $URI in
+                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+                esac
+                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+                case $object in
+                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+                esac
+                directory=${object%/*}/
+                name=${object##*/}
+              }
+              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
               explain() { # ACTION
                 cat rclone.log >&2
                 cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
-                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
-                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
                 case $cause in
                   *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
                   *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
@@ -1219,28 +1294,47 @@ spec:
               }
 
               # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() { storage list lsf --files-only "$directory" >listing; }
-              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              list() {
+                : >listing
+                if on_volume && [ ! -e "$directory" ]; then return; fi
+                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+              }
+              # Prints the modification time (1) or size (2) of the file with this suffix.
+              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
               checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The formats that upload and download share.
+              # The record and the encryption of an artifact.
 
               # Prints a top-level string of the record. These follow the nested Backup.
               recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
               is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+              # Prints the encryption header and the first block, which is authenticated by itself.
+              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-              # Makes ":crypt:" the decrypted view of the directory "stored".
-              use_passphrase() { # REASON
-                passphrase=$$(printf %s "${ENCRYPTION_PASSPHRASE:-}" | tr -d '\r')
-                [ -n "$passphrase" ] || fail "$1, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+              use_passphrase() { # VARIABLE
+                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
                 # rclone would use the first line only.
-                [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || fail "PASSPHRASE in Secret $KEY_SECRET has several lines. Use one line."
+                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
                 RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
                 export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
                 unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
               }
 
-              : >listing
-              if [ -z "${VOLUME:-}" ] || [ -d "$directory" ]; then list; fi
+              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+              find_passphrase() { # FILE
+                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+                done
+                return 1
+              }
+              undecryptable() { # URI
+                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+              }
+
+              # Without a recorded URI, the artifact has the name of the Backup.
+              locate "${URI:-$STEM.$EXTENSION}"
+              list
               exists "" || fail "The artifact $URI does not exist. Use another Backup."
               : >record
               if exists .json; then storage read cat "$object.json" >record; fi
@@ -1270,7 +1364,9 @@ spec:
               fi
 
               if is_encrypted stored/dump; then
-                use_passphrase "$URI is encrypted"
+                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+                find_passphrase dump || fail "$$(undecryptable "$URI")"
                 for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
               else
                 mv stored/* .
@@ -1765,6 +1861,196 @@ spec:
                 fi
               fi
               printf '{"restoreSeconds":%d}' "$seconds" >"$log"
+  checkTemplate:
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      volumes:
+        - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
+        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
+      containers:
+        - name: check
+          image: docker.io/rclone/rclone:1.73
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          terminationMessagePolicy: FallbackToLogsOnError
+          workingDir: /work
+          volumeMounts:
+            - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
+            - { name: backups, mountPath: /backups, readOnly: true }
+          envFrom:
+            - prefix: ENCRYPTION_
+              secretRef:
+                name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
+                optional: true
+            - { prefix: DEFAULT_ENCRYPTION_, secretRef: { name: backup-encryption, optional: true } }
+          env:
+            - { name: ARTIFACTS, value: '{{ Check.Artifacts | replace: "$", "$$" }}' }
+            - { name: VOLUME, value: /backups }
+          command: [ sh, -c ]
+          args:
+            - |
+              # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
+              set -eu
+              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
+              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+
+              fail() {
+                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+                exit 1
+              }
+
+              # Sets URI, and the rclone paths of that artifact.
+              locate() { # URI
+                URI=$1
+                object=
+                case $URI in
+                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+                esac
+                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+                case $object in
+                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+                esac
+                directory=${object%/*}/
+                name=${object##*/}
+              }
+              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
+
+              explain() { # ACTION
+                cat rclone.log >&2
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                case $cause in
+                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+                esac
+                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                case $cause in
+                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+                esac
+              }
+
+              storage() { # ACTION RCLONE_ARGUMENT...
+                action=$1
+                shift
+                rclone "$@" 2>rclone.log || explain "$action"
+              }
+
+              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+              list() {
+                : >listing
+                if on_volume && [ ! -e "$directory" ]; then return; fi
+                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+              }
+              # Prints the modification time (1) or size (2) of the file with this suffix.
+              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
+              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+              # The record and the encryption of an artifact.
+
+              # Prints a top-level string of the record. These follow the nested Backup.
+              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+              # Prints the encryption header and the first block, which is authenticated by itself.
+              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
+
+              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+              use_passphrase() { # VARIABLE
+                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
+                # rclone would use the first line only.
+                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
+                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+              }
+
+              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+              find_passphrase() { # FILE
+                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+                done
+                return 1
+              }
+              undecryptable() { # URI
+                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+              }
+              # Compares artifacts with what their Backups record, and downloads as little as possible.
+
+              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
+              read_failed() {
+                [ -n "$states" ] || explain read
+                return 1
+              }
+
+              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
+              was_rewritten() { # SUFFIX
+                written=$$(listed "$1" 1)
+                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
+              }
+
+              differs() { # SUFFIX CHECKSUM
+                [ -n "$2" ] || return
+                rm -f unread
+                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
+                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+              }
+
+              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
+              inspect() { # SIZE CHECKSUM DEPTH
+                state=M
+                exists "" || return 0
+                : >record
+                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
+                roles=$$(recorded rolesChecksum)
+                [ -z "$roles" ] || exists .roles || return 0
+                state=C
+                whole=${1#-} sum=${2#-}
+                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
+                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
+                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
+                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
+                fi
+                state=P
+                mkdir -p stored
+                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
+                  find_passphrase head || state=U
+                fi
+              }
+
+              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
+              inspect_all() { # COMMAND
+                states='' inspected=''
+                printf '%s\n' "$ARTIFACTS" >artifacts
+                while read -r size expected depth uri <&3; do
+                  [ -n "$uri" ] || continue
+                  locate "$uri"
+                  [ "$directory" = "$inspected" ] || list
+                  inspected=$directory
+                  inspect "$size" "$expected" "$depth"
+                  states=$states$state
+                  "$1"
+                done 3<artifacts
+              }
+
+              print_state() { echo "$state $URI"; }
+              inspect_all print_state
+              printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
   deleteTemplate:
     spec:
       automountServiceAccountToken: false
@@ -1792,6 +2078,13 @@ spec:
             - { name: work, mountPath: /work }
             - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups, readOnly: false }
+          envFrom:
+            - { secretRef: { name: backup-s3, optional: true } }
+            - prefix: ENCRYPTION_
+              secretRef:
+                name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
+                optional: true
+            - { prefix: DEFAULT_ENCRYPTION_, secretRef: { name: backup-encryption, optional: true } }
           env:
             - name: URI
               value: '{{ Backup.Artifact.URI | default: "" | replace: "$", "$$" }}'
@@ -1800,41 +2093,54 @@ spec:
             - name: STEM
               value: pvc://{{ Parameters.claim }}/{{ Backup.Namespace }}/{{ Backup.Name }}
             - { name: EXTENSION, value: rdb }
+            - name: ARTIFACTS
+              value: '{{ Replacement.Artifacts | default: "" | replace: "$", "$$" }}'
+            - name: KEY_SECRET
+              value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
+            - { name: CLAIM, value: "{{ Parameters.claim }}" }
             - { name: VOLUME, value: /backups }
           command: [ sh, -c ]
           args:
             - |
               # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
+              # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
               set -eu
-              # Shared by the storage containers. URI names the artifact; VOLUME is where a claim is mounted.
+              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
               export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
 
               fail() {
                 printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
                 exit 1
               }
 
-              case ${VOLUME:+volume:}$URI in
-                */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                s3://?*/?*) object=:s3:${URI#s3://} ;;
-                volume:pvc://?*/?*) object=$VOLUME/${URI#pvc://*/} ;;
-                *) fail "This strategy cannot use the URI '$URI'. Correct the Backup or its BackupClass." ;;
-              esac
-              # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-              case $object in
-                *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-              esac
-              directory=${object%/*}/
-              name=${object##*/}
+              # Sets URI, and the rclone paths of that artifact.
+              locate() { # URI
+                URI=$1
+                object=
+                case $URI in
+                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+                esac
+                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+                case $object in
+                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
+                esac
+                directory=${object%/*}/
+                name=${object##*/}
+              }
+              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
               explain() { # ACTION
                 cat rclone.log >&2
                 cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
-                  *"bad password"*) fail "The passphrase does not decrypt $URI. Put the one it was taken with into Secret $KEY_SECRET." ;;
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
-                [ -z "${VOLUME:-}" ] || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
+                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
                 case $cause in
                   *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
                   *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
@@ -1850,17 +2156,110 @@ spec:
               }
 
               # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() { storage list lsf --files-only "$directory" >listing; }
-              exists() { grep -qxF -- "$name$1" listing; } # SUFFIX
+              list() {
+                : >listing
+                if on_volume && [ ! -e "$directory" ]; then return; fi
+                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+              }
+              # Prints the modification time (1) or size (2) of the file with this suffix.
+              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
               checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+              # The record and the encryption of an artifact.
 
+              # Prints a top-level string of the record. These follow the nested Backup.
+              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+              # Prints the encryption header and the first block, which is authenticated by itself.
+              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
+
+              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+              use_passphrase() { # VARIABLE
+                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
+                # rclone would use the first line only.
+                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
+                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+              }
+
+              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+              find_passphrase() { # FILE
+                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+                done
+                return 1
+              }
+              undecryptable() { # URI
+                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+              }
+              # Compares artifacts with what their Backups record, and downloads as little as possible.
+
+              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
+              read_failed() {
+                [ -n "$states" ] || explain read
+                return 1
+              }
+
+              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
+              was_rewritten() { # SUFFIX
+                written=$$(listed "$1" 1)
+                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
+              }
+
+              differs() { # SUFFIX CHECKSUM
+                [ -n "$2" ] || return
+                rm -f unread
+                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
+                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+              }
+
+              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
+              inspect() { # SIZE CHECKSUM DEPTH
+                state=M
+                exists "" || return 0
+                : >record
+                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
+                roles=$$(recorded rolesChecksum)
+                [ -z "$roles" ] || exists .roles || return 0
+                state=C
+                whole=${1#-} sum=${2#-}
+                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
+                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
+                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
+                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
+                fi
+                state=P
+                mkdir -p stored
+                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
+                  find_passphrase head || state=U
+                fi
+              }
+
+              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
+              inspect_all() { # COMMAND
+                states='' inspected=''
+                printf '%s\n' "$ARTIFACTS" >artifacts
+                while read -r size expected depth uri <&3; do
+                  [ -n "$uri" ] || continue
+                  locate "$uri"
+                  [ "$directory" = "$inspected" ] || list
+                  inspected=$directory
+                  inspect "$size" "$expected" "$depth"
+                  states=$states$state
+                  "$1"
+                done 3<artifacts
+              }
+
+              own=$URI
+              locate "$own"
               keep="To remove only the record, delete the Backup with kubectl."
               # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
               case $URI in
                 "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
                 *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
               esac
-              [ -z "${VOLUME:-}" ] || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
+              ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
               list
               # Two clusters can have written the same key if it has no uid.
@@ -1868,6 +2267,23 @@ spec:
                 storage read cat "$object.sha256" >sha256
                 [ "sha256:$$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
               fi
+
+              # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
+              if exists ""; then outcome=" Nothing was deleted."; fi
+              unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
+              require_intact() {
+                case $state in
+                  M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
+                  C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
+                  U) fail "$$(undecryptable "$URI")" ;;
+                esac
+              }
+              inspect_all require_intact
+              [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+
+              outcome=
+              locate "$own"
+              list
               for suffix in "" .roles .sha256 .json; do
                 if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
               done

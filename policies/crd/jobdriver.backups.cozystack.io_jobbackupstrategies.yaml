@@ -138,6 +138,36 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                checkTemplate:
+                  description: Pod template that reports daily whether the kept Backups are still in the storage.
+                  type: object
+                  required:
+                    - spec
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the pods.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    spec:
+                      description: The spec of the pods.
+                      type: object
+                      required:
+                        - containers
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        containers:
+                          description: Containers of the pod.
+                          type: array
+                          minItems: 1
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                overridableParameters:
+                  description: Parameters that a restore or restore test may set to any value. Others need a value that a BackupClass has.
+                  type: array
+                  items:
+                    description: The name of a parameter.
+                    type: string
                 backoffLimit:
                   description: Number of retries before the Job fails.
                   type: integer

@@ -26,8 +26,19 @@ const DESTINATIONS = [
 type Database = (typeof DATABASES)[number];
 type Destination = (typeof DESTINATIONS)[number];
 
-const KEY_SECRET = '{{ Parameters.encryptionSecret | default: "backup-encryption" }}';
-const PASSPHRASE = { prefix: 'ENCRYPTION_', secretRef: { name: KEY_SECRET, optional: true } };
+const DEFAULT_KEY_SECRET = 'backup-encryption';
+const keySecret = (parameters: string) =>
+  `{{ ${parameters}.encryptionSecret | default: "${DEFAULT_KEY_SECRET}" }}`;
+const KEY_SECRET = keySecret('Parameters');
+const passphrase = (name: string, prefix = 'ENCRYPTION_') => ({
+  prefix,
+  secretRef: { name, optional: true },
+});
+/** A Backup that records no Secret gets the one of its class, but was encrypted through the default. */
+const passphrases = (name: string) => [
+  passphrase(name),
+  passphrase(DEFAULT_KEY_SECRET, 'DEFAULT_ENCRYPTION_'),
+];
 const BACKUP_SECRET = { secretRef: { name: '{{ Release.Name }}-backup' } };
 const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
 /** A backup checks and records how it would be restored, without the password for that. */
@@ -125,7 +136,9 @@ function specOf(database: Database, destination: Destination) {
     container(name, 'docker.io/rclone/rclone:1.73', `${name}.sh`, {
       envFrom: onVolume ? envFrom : [{ secretRef: { name: 'backup-s3' } }, ...envFrom],
       env: { ...env, ...(onVolume && { VOLUME: '/backups' }) },
-      mounts: onVolume ? [{ name: 'backups', mountPath: '/backups', readOnly: name === 'download' }] : [],
+      mounts: onVolume
+        ? [{ name: 'backups', mountPath: '/backups', readOnly: ['download', 'check'].includes(name) }]
+        : [],
     });
 
   const uri = `${destination.root}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.${database.extension}`;
@@ -136,7 +149,7 @@ function specOf(database: Database, destination: Destination) {
     EXTENSION: database.extension,
   };
   const upload = storage('upload', {
-    envFrom: [PASSPHRASE],
+    envFrom: [passphrase(KEY_SECRET)],
     env: {
       URI: uri,
       BACKUP_JOB_UID: '{{ BackupJob.UID }}',
@@ -146,11 +159,34 @@ function specOf(database: Database, destination: Destination) {
     },
   });
   const download = storage('download', {
-    envFrom: [PASSPHRASE],
+    envFrom: passphrases(KEY_SECRET),
     env: { ...recorded, SIZE: '{{ Backup.Artifact.SizeBytes | default: "" }}', KEY_SECRET },
+  });
+  const check = storage('check', {
+    envFrom: passphrases(KEY_SECRET),
+    env: { ARTIFACTS: literal('Check.Artifacts') },
+  });
+  const replacementKey = keySecret('Replacement.Parameters');
+  const remove = storage('delete', {
+    // The Plan may have moved from the volume to S3.
+    envFrom: [
+      ...(onVolume ? [{ secretRef: { name: 'backup-s3', optional: true } }] : []),
+      ...passphrases(replacementKey),
+    ],
+    env: {
+      ...recorded,
+      ARTIFACTS: literal('Replacement.Artifacts | default: ""'),
+      KEY_SECRET: replacementKey,
+      ...(onVolume && { CLAIM: '{{ Parameters.claim }}' }),
+    },
   });
   return {
     activeDeadlineSeconds: 14400,
+    overridableParameters: [
+      'encryptionSecret',
+      'restoreMode',
+      ...(isPostgres ? ['capacity', 'preloadLibraries'] : []),
+    ],
     artifact: { uri },
     template: pod(
       client('dump', { envFrom: [BACKUP_SECRET], env: isPostgres ? RESTORE_SETTINGS : {} }),
@@ -175,7 +211,8 @@ function specOf(database: Database, destination: Destination) {
         },
       }),
     ),
-    deleteTemplate: pod(storage('delete', { env: recorded })),
+    checkTemplate: pod(check),
+    deleteTemplate: pod(remove),
   };
 }
 

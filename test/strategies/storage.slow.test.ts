@@ -1,8 +1,9 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { chmod, mkdir, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { type ArtifactState, lossIn } from '#api/backups/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
@@ -42,20 +43,31 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     },
   });
 
+  /** For each destination, the line of an intact artifact that replaces the deleted ones. */
+  const replacements: Record<string, string> = {};
+  beforeAll(async () => {
+    for (const destination of ['s3', 'volume'])
+      replacements[destination] = (await stored(backupOn(destination))).line();
+  });
+
   /** A Backup that is not stored yet, by default in a namespace of its own. */
-  function backupOn(destination: string, parameters = {}, Namespace: string = randomUUID()) {
+  function backupOn(destination: string, parameters = {}, Namespace: string = randomUUID(), Name = 'orders') {
     const Parameters = { bucket: 'backups', claim: 'backups', ...parameters };
-    const job = { Name: 'orders', Namespace, UID: `${randomUUID()}`, Record: JSON.stringify(RECORD) };
+    const job = { Name, Namespace, UID: `${randomUUID()}`, Record: JSON.stringify(RECORD) };
     const root = destination === 's3' ? `s3://${Parameters.bucket}` : 'pvc://backups';
-    const artifact = { URI: `${root}/${Namespace}/orders.${job.UID.slice(0, 8)}.pgdump`, Checksum: '' };
+    const artifact = {
+      URI: `${root}/${Namespace}/${Name}.${job.UID.slice(0, 8)}.pgdump`,
+      Checksum: '',
+      SizeBytes: '-',
+    };
     const record = { Name: job.Name, Namespace, Artifact: artifact };
     const file = (suffix = '') =>
       artifact.URI.replace('s3:/', buckets).replace('pvc://backups', volume) + suffix;
-    const run = async (template: string, secrets: Secrets = {}, data = '') => {
+    const run = async (template: string, secrets: Secrets = {}, data = '', more = {}) => {
       const pod = podOf(
         `postgres-${destination}`,
         template,
-        { Parameters, Release: { Name: 'orders' }, BackupJob: job, Backup: record },
+        { Parameters, Release: { Name: 'orders' }, BackupJob: job, Backup: record, ...more },
         { dump: `echo ${data} >dump; echo owners >roles`, restore: 'cat *' },
       );
       return (await runContainers(pod, { ...s3(), ...secrets }, { backups: volume })).at(-1);
@@ -67,10 +79,17 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       file,
       files: () => readdir(dirname(file())).catch(() => []),
       download: (secrets?: Secrets) => run('restoreTemplate', secrets),
-      remove: (secrets?: Secrets) => run('deleteTemplate', secrets),
+      line: (depth = 'listing') =>
+        `${artifact.SizeBytes} ${artifact.Checksum || '-'} ${depth} ${artifact.URI}`,
+      remove: (secrets?: Secrets, Artifacts = replacements[destination], named = {}) =>
+        run('deleteTemplate', secrets, '', { Replacement: { Artifacts, Parameters: named } }),
+      check: (Artifacts: string, secrets?: Secrets) =>
+        run('checkTemplate', secrets, '', { Check: { Artifacts } }),
       async upload(secrets?: Secrets, data = 'customers') {
         const result = await run('template', secrets, data);
-        if (result?.exitCode === 0) artifact.Checksum = JSON.parse(result.message).checksum;
+        if (result?.exitCode !== 0) return result;
+        const { checksum, sizeBytes } = JSON.parse(result.message.split('\n')[0]);
+        Object.assign(artifact, { Checksum: checksum, SizeBytes: sizeBytes });
         return result;
       },
     };
@@ -111,6 +130,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       checksum: `sha256:${sha256(bytes)}`,
       encrypted,
       rolesChecksum: `sha256:${sha256(roles)}`,
+      passphraseSecret: encrypted ? 'backup-encryption' : '',
       backupJobUID: backup.job.UID,
     });
     expect(await backup.download(passphrase(PHRASE))).toMatchObject(RESTORED);
@@ -193,8 +213,8 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     ['a wrong access key', {}, { RCLONE_S3_ACCESS_KEY_ID: 'wrong' }, /denied.*credentials/],
     ['a missing bucket', { bucket: 'absent' }, {}, /bucket .* does not exist/],
   ])('every container reports %s', async (_, parameters, settings, message) => {
-    const { upload, download, remove } = backupOn('s3', parameters);
-    for (const run of [upload, download, remove])
+    const { upload, download, remove, check, line } = backupOn('s3', parameters);
+    for (const run of [upload, download, remove, (secrets) => check(line(), secrets)])
       expect(await run(s3(settings))).toMatchObject(failure(message));
   });
 
@@ -232,6 +252,108 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const backup = backupOn('s3', parameters);
     expect(await backup.upload(secrets)).toMatchObject(failure(/PASSPHRASE/));
     expect(await backup.files()).toEqual([]);
+  });
+
+  const overwrite = (file: string) => writeFile(file, 'x', { flag: 'r+' });
+  const LOSSES: [string, (backup: Backup) => Promise<unknown>, string, ArtifactState][] = [
+    ['is missing', ({ file }) => rm(file()), PHRASE, 'Missing'],
+    ['has lost its directory', ({ file }) => rm(dirname(file()), { recursive: true }), PHRASE, 'Missing'],
+    ['has lost its roles', ({ file }) => rm(file('.roles')), PHRASE, 'Missing'],
+    ['is truncated', ({ file }) => truncate(file(), 40), PHRASE, 'Changed'],
+    ['has another byte', ({ file }) => overwrite(file()), PHRASE, 'Changed'],
+    ['has changed roles', ({ file }) => overwrite(file('.roles')), PHRASE, 'Changed'],
+    ['needs another passphrase', async () => {}, 'other', 'Undecryptable'],
+  ];
+
+  test.each(LOSSES.map((loss, index) => [index % 2 ? 'volume' : 's3', ...loss] as const))(
+    'on %s, an artifact that %s is reported by a check and a restore, and stops a deletion',
+    async (destination, _, damage, phrase, state) => {
+      const old = await stored(backupOn(destination));
+      const newer = await stored(backupOn(destination), passphrase(PHRASE));
+      await damage(newer);
+      const secrets = passphrase(phrase);
+      const check = await newer.check(`${newer.line()}\n${old.line()}`, secrets);
+      expect(check).toMatchObject({ exitCode: 0, message: `{"artifacts":"${state[0]}P"}` });
+      const deletion = await old.remove(secrets, `${replacements[destination]}\n${newer.line()}`);
+      expect(deletion).toMatchObject(failure(/Nothing was deleted\./));
+      expect(await old.files()).toHaveLength(4);
+      for (const result of [deletion, await newer.download(secrets)])
+        expect(lossIn(result.message, newer.artifact.URI), result.message).toBe(state);
+    },
+  );
+
+  test('a change that keeps the size and time is found only by reading the content', async () => {
+    const backup = await stored();
+    await overwrite(backup.file());
+    await utimes(backup.file(), 1000, 1000);
+    const { message } = await backup.check(`${backup.line()}\n${backup.line('content')}`);
+    expect(message).toBe('{"artifacts":"PC"}');
+  });
+
+  test('an artifact that was copied back, and one without a record, are present', async () => {
+    const [backup, old] = [await stored(), await released()];
+    await writeFile(backup.file(), await readFile(backup.file()));
+    expect((await backup.check(`${backup.line()}\n${old.line()}`)).message).toBe('{"artifacts":"PP"}');
+  });
+
+  test('an unreachable endpoint fails a check and a deletion, and reports no loss', async () => {
+    const backup = await stored();
+    const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${await freePort()}` });
+    for (const result of [await backup.check(backup.line(), secrets), await backup.remove(secrets)]) {
+      expect(result).toMatchObject(failure(/Cannot list/));
+      expect(lossIn(result.message, backup.artifact.URI)).toBeUndefined();
+    }
+  });
+
+  test.each([
+    ['no replacement', '', /No artifact is known.*Nothing was deleted/],
+    [
+      'a replacement on another claim',
+      '1 - listing pvc://other/shop/a.pgdump',
+      /Pin this Backup.*Nothing was deleted/,
+    ],
+  ])('a deletion with %s keeps the artifact', async (_, lines, message) => {
+    const backup = await stored(backupOn('volume'));
+    expect(await backup.remove({}, lines)).toMatchObject(failure(message));
+    expect(await backup.files()).toHaveLength(4);
+  });
+
+  test('a replacement in S3 with its own encryption Secret lets a deletion on a volume succeed', async () => {
+    const [named, secrets] = [{ encryptionSecret: 'key' }, { key: { PASSPHRASE: PHRASE } }];
+    const [old, newer] = [await stored(backupOn('volume')), await stored(backupOn('s3', named), secrets)];
+    expect(await old.remove(secrets, newer.line(), named)).toMatchObject({ exitCode: 0 });
+    expect(await old.files()).toEqual([]);
+  });
+
+  test.each<[string, boolean, object, Secrets]>([
+    ['the same passphrase', false, {}, passphrase('first')],
+    ['a replaced passphrase', true, {}, passphrase('second')],
+    ['a deleted Secret', true, {}, {}],
+    [
+      'a kept old passphrase',
+      false,
+      {},
+      { 'backup-encryption': { PASSPHRASE: 'second', PASSPHRASE_OLD: 'first' } },
+    ],
+    ['a new Secret', false, { encryptionSecret: 'key' }, { key: { PASSPHRASE: 'second' } }],
+  ])('the next backup with %s warns: %s', async (_, warns, parameters, secrets) => {
+    const first = await stored(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
+    const { Namespace } = first.job;
+    await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
+    const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
+    expect(message.includes('\nwarning: ')).toBe(warns);
+    expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
+  });
+
+  test.each<[string, Secrets]>([
+    ['an older key of its Secret', { key: { PASSPHRASE: 'new', PASSPHRASE_2025: PHRASE } }],
+    ['the default Secret', { key: { PASSPHRASE: 'new' }, ...passphrase(PHRASE) }],
+  ])('a download finds the passphrase in %s', async (_, secrets) => {
+    const backup = backupOn('s3', { encryptionSecret: 'key' });
+    // The dump has several encrypted blocks.
+    await backup.upload({ key: { PASSPHRASE: PHRASE } }, '$(head -c 99999 /dev/urandom | base64)');
+    expect(await backup.download(secrets)).toMatchObject({ exitCode: 0 });
+    expect((await backup.check(backup.line(), secrets)).message).toBe('{"artifacts":"P"}');
   });
 
   test('only the right passphrase decrypts, also with the documented command', async () => {

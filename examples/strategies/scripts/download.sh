@@ -2,13 +2,12 @@
 # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
 set -eu
 outcome=" The target was not changed."
-# Without a recorded URI, the artifact has the name of the Backup.
-URI=${URI:-$STEM.$EXTENSION}
 . "${0%/*}/storage.sh"
 . "${0%/*}/artifact.sh"
 
-: >listing
-if [ -z "${VOLUME:-}" ] || [ -d "$directory" ]; then list; fi
+# Without a recorded URI, the artifact has the name of the Backup.
+locate "${URI:-$STEM.$EXTENSION}"
+list
 exists "" || fail "The artifact $URI does not exist. Use another Backup."
 : >record
 if exists .json; then storage read cat "$object.json" >record; fi
@@ -38,7 +37,9 @@ elif [ -n "$roles" ]; then
 fi
 
 if is_encrypted stored/dump; then
-  use_passphrase "$URI is encrypted"
+  env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+    fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+  find_passphrase dump || fail "$(undecryptable "$URI")"
   for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
 else
   mv stored/* .

@@ -4,23 +4,39 @@ set -eu
 . "${0%/*}/storage.sh"
 . "${0%/*}/artifact.sh"
 
-report() { printf '{"sizeBytes":%d,"checksum":"%s"}' "$size" "$sum" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+warning=
+report() { printf '{"sizeBytes":%d,"checksum":"%s"}%s' "$size" "$sum" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
 read_back() { # SUFFIX CHECKSUM
   [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
     fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
 }
 put() { # FILE SUFFIX
   # In the background, because a trap waits for a foreground command.
-  rclone copyto --ignore-times "$1" "$object$2" 2>rclone.log &
+  # Some servers deny a request for a missing key to credentials that are limited to a prefix.
+  rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
   wait $! || explain write
-  [ -z "${VOLUME:-}" ] || sync "$object$2" "$directory"
+  ! on_volume || sync "$object$2" "$directory"
   read_back "$2" "$(checksum <"$1")"
 }
 
+# Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
+check_passphrase() (
+  stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
+  previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
+  [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
+  secret=$(recorded passphraseSecret)
+  [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
+  first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
+  find_passphrase head || printf '\nwarning: %s' "$(undecryptable "${URI%/*}/${previous%.json}")"
+)
+
+locate "$URI"
 [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
 taken=$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-[ -z "${VOLUME:-}" ] || storage write mkdir "$directory"
+! on_volume || storage write mkdir "$directory"
 list
+mkdir -p stored
+warning=$(check_passphrase)
 if exists .json; then
   storage read cat "$object.json" >record
   [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
@@ -33,12 +49,12 @@ if exists .json; then
 fi
 
 # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
-encrypted=false
+encrypted=false secret=
 if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-  use_passphrase "Encryption is requested"
-  encrypted=true
+  use_passphrase ENCRYPTION_PASSPHRASE ||
+    fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
+  encrypted=true secret=$KEY_SECRET
 fi
-mkdir -p stored
 for file in dump roles; do
   [ -f $file ] || continue
   if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
@@ -48,13 +64,13 @@ size=$(wc -c <stored/dump)
 echo "${sum#sha256:}" >stored/sha256
 roles=
 [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
-printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","backupJobUID":"%s"}\n' \
-  "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$BACKUP_JOB_UID" >record
+printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
+  "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
 # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
 discard() {
   rclone lsf --files-only "$directory" >listing || return 0
-  exists .json || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+  grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
 }
 trap discard EXIT
 # An evicted pod must stop at once, because its replacement writes the same key.

@@ -16,6 +16,14 @@ export const DELETING_ANNOTATION = 'minutehand.dev/deleting';
 export const IMPORTED_ANNOTATION = 'minutehand.dev/imported';
 /** The warnings of the pod that took a Backup. */
 export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
+/** Facts that the pod of a Backup has reported, such as the space that a restore needs. */
+export const NOTES_ANNOTATION = 'minutehand.dev/notes';
+/** The state in which a Backup's artifact was found, as JSON. It is written when the state changes. */
+export const ARTIFACT_STATE_ANNOTATION = 'minutehand.dev/artifact-state';
+/** The latest check of the storage that a Backup takes part in, as JSON. */
+export const STORAGE_CHECK_ANNOTATION = 'minutehand.dev/storage-check';
+/** The parameters that one request for a restore test overrides, as JSON. */
+export const VERIFY_PARAMETERS_ANNOTATION = 'minutehand.dev/verify-parameters';
 /** The time at which a Backup's latest restore test was requested. */
 export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
 /** The result of a Backup's latest restore test, as JSON. */

@@ -4,6 +4,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { backupStatus, isJobBackup } from './backup-status.ts';
+import { withObservations } from './observed-losses.ts';
 import { applicationOf, looseReference } from './reference.ts';
 import { BACKUP } from './resources.ts';
 import { type RestorePoint, restorePointOf } from './restore-point.ts';
@@ -44,14 +45,19 @@ export function backupsIn(referents: Referents, namespace = ''): NamespaceBackup
 }
 
 /** The Job driver's restorable Backups, newest first. A Backup dated in the future must not displace real ones. */
-export function readyBackups(backups: readonly KubeObject[], now: Instant): readonly ReadyBackup[] {
-  return backups
+export function readyBackups(
+  backups: readonly KubeObject[],
+  referents: Referents,
+  now: Instant,
+): readonly ReadyBackup[] {
+  const ready = backups
     .filter((one) => isJobBackup(one) && one.metadata.deletionTimestamp === undefined)
     .map(restorePointOf)
     .filter(
       (one): one is ReadyBackup => one.phase === 'Ready' && one.takenAt !== undefined && one.takenAt <= now,
     )
     .sort((a, b) => b.takenAt - a.takenAt || compareText(b.key.name, a.key.name));
+  return withObservations(ready, referents);
 }
 
 export function isOfSameApplication(a: KubeObject, b: KubeObject): boolean {
@@ -73,6 +79,7 @@ export function backupsOfPlan(
     index &&
     readyBackups(
       own.filter((one) => isOfSameApplication(one, plan)),
+      referents,
       now,
     )
   );

@@ -35,5 +35,6 @@ export const TEMPLATE_FIELDS = {
   restore: 'restoreTemplate',
   delete: 'deleteTemplate',
   verify: 'verifyTemplate',
+  check: 'checkTemplate',
 } as const;
 export type Mode = keyof typeof TEMPLATE_FIELDS;

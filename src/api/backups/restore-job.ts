@@ -14,3 +14,6 @@ export function targetOf(application: TypedReference, target: TypedReference | u
   const { kind, name } = target ?? application;
   return applicationOf({ apiGroup: target?.apiGroup || (application.apiGroup ?? ''), kind, name });
 }
+
+/** The options that the Job driver reads. */
+export const RestoreOptions = z.looseObject({ parameters: z.optional(z.record(z.string(), z.string())) });

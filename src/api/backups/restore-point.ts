@@ -4,7 +4,8 @@ import { compareText, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { IMPORTED_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
+import { IMPORTED_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
+import { isLost, type StorageState, storageStateOf } from './artifact-state.ts';
 import { backupStatus } from './backup-status.ts';
 import { PLAN_LABEL } from './provenance.ts';
 import { applicationOf, looseReference, type TypedReference } from './reference.ts';
@@ -17,7 +18,7 @@ interface Named {
 }
 
 /** A summary of a Backup. */
-export interface RestorePoint extends VerificationState {
+export interface RestorePoint extends VerificationState, StorageState {
   readonly object: KubeObject;
   readonly key: ObjectKey;
   readonly application: Named;
@@ -33,6 +34,7 @@ export interface RestorePoint extends VerificationState {
   /** Another cluster may own the data. */
   readonly imported: boolean;
   readonly warnings: string | undefined;
+  readonly notes: string | undefined;
 }
 
 function named({ apiGroup = '', kind, name }: TypedReference): Named {
@@ -58,7 +60,9 @@ export function restorePointOf(object: KubeObject): RestorePoint {
     checksum: textMember(artifact, 'checksum'),
     imported: object.metadata.annotations?.[IMPORTED_ANNOTATION] !== undefined,
     warnings: object.metadata.annotations?.[WARNINGS_ANNOTATION],
+    notes: object.metadata.annotations?.[NOTES_ANNOTATION],
     ...verificationOf(object),
+    ...storageStateOf(object),
   };
 }
 
@@ -73,7 +77,7 @@ export function compareRestorePoints(a: RestorePoint, b: RestorePoint): number {
 /** The JSON form. Unknown values are omitted. */
 export function toRestorePointDocument(point: RestorePoint): object {
   const { key, application, plan, strategy, takenAt, phase, uri, sizeBytes, checksum } = point;
-  const { imported, warnings, verification, verifyingSince } = point;
+  const { imported, warnings, notes, observation, verification, verifyingSince } = point;
   return {
     namespace: key.namespace,
     name: key.name,
@@ -87,6 +91,9 @@ export function toRestorePointDocument(point: RestorePoint): object {
     ...(checksum === undefined ? {} : { checksum }),
     ...(imported && { imported }),
     ...(warnings && { warnings }),
+    ...(notes && { notes }),
+    ...(observation &&
+      isLost(point) && { lost: { reason: observation.state, since: formatInstant(observation.at) } }),
     ...(verification && { verification: toVerificationDocument(verification) }),
     ...(verifyingSince && { verifyingSince: formatInstant(verifyingSince) }),
   };

@@ -6,12 +6,14 @@ import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { plural } from '#core/text/plural.ts';
 import { intendedName, PINNED_ANNOTATION } from './annotations.ts';
+import { isBeingChecked, isLost } from './artifact-state.ts';
 import { isJobBackup, isMarkedDeleting } from './backup-status.ts';
+import { storageKey } from './check-schedule.ts';
 import { backupNameOf, openOrdersIn } from './open-restores.ts';
 import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from './plan-backups.ts';
 import { type PlanSettings, planSettings } from './plan-settings.ts';
 import { BACKUP_JOB, RESTORE_JOB } from './resources.ts';
-import { compareRestorePoints } from './restore-point.ts';
+import { compareRestorePoints, type RestorePoint } from './restore-point.ts';
 import { sizeCollapses } from './size-collapse.ts';
 
 function isPin(key: string): boolean {
@@ -47,28 +49,62 @@ function keptByRule(rule: GfsRule, backups: readonly ReadyBackup[]): readonly (R
   return [...keptByGfs(rule, items).keys()].map((id) => backups[Number(id)]);
 }
 
+function isSubject({ object, imported }: RestorePoint): boolean {
+  return !imported && !isPinnedBackup(object);
+}
+
+function isUsable(backup: RestorePoint): boolean {
+  return !isLost(backup) && backup.verification?.result !== 'Failed';
+}
+
+/**
+ * The Backups that must be intact before this one is deleted: the newest usable one, the newest that passed a test,
+ * and the next later one. One pod must be able to read them all. Empty if nothing replaces the Backup.
+ * @param kept of the same application, newest first
+ */
+export function replacementsOf(backup: RestorePoint, kept: readonly ReadyBackup[]): readonly ReadyBackup[] {
+  const intact = kept.filter((one) => !isLost(one) && !one.imported);
+  const later = intact.filter((one) => compareRestorePoints(one, backup) < 0);
+  const usable = (isUsable(backup) ? later : intact).filter(isUsable);
+  const [newest] = usable.length > 0 || isUsable(backup) ? usable : later;
+  if (newest === undefined) return [];
+  const others = [
+    usable.find(({ verification }) => verification?.result === 'Passed'),
+    later.findLast(isUsable),
+  ];
+  const near = others
+    .filter((one) => one !== undefined)
+    .filter((one) => storageKey(one) === storageKey(newest));
+  return [...new Set([newest, ...near])];
+}
+
 /** @param backups of one application, newest first */
 function notKept(
   backups: readonly ReadyBackup[],
   rule: GfsRule,
   { verify, acceptSize }: PlanSettings,
 ): readonly ReadyBackup[] {
-  const own = backups.filter(({ object, imported }) => !imported && !isPinnedBackup(object));
-  const kept = new Set([
-    ...keptByRule(rule, own),
-    // A Backup that failed its test displaces no other.
-    ...keptByRule(
-      rule,
-      own.filter(({ verification }) => verification?.result !== 'Failed'),
-    ),
-    own.find(({ verification }) => verification?.result === 'Passed'),
-    // The latest result is the anchor of the test schedule.
-    verify && own.find(({ verification }) => verification),
-    // A Backup whose pod was lost has no size, and so cannot show a collapse.
-    own.find(({ sizeBytes }) => sizeBytes !== undefined),
-    ...sizeCollapses(backups, acceptSize).keys(),
-  ]);
-  return own.filter((one) => !kept.has(one) && one.verifyingSince === undefined);
+  // A Backup that is lost or has failed its test displaces no other.
+  const kept = new Set(
+    [backups, backups.filter(isUsable)].flatMap((all) => {
+      const own = all.filter(isSubject);
+      return [
+        ...keptByRule(rule, own),
+        own.find(({ verification }) => verification?.result === 'Passed'),
+        // The latest result is the anchor of the test schedule.
+        verify && own.find(({ verification }) => verification),
+        // A Backup whose pod was lost has no size, and so cannot show a collapse.
+        own.find(({ sizeBytes }) => sizeBytes !== undefined),
+        ...sizeCollapses(all, acceptSize).keys(),
+      ];
+    }),
+  );
+  const { going = [], staying = [] } = Object.groupBy(backups, (one) =>
+    isSubject(one) && !kept.has(one) && one.verifyingSince === undefined && !isBeingChecked(one)
+      ? 'going'
+      : 'staying',
+  );
+  return going.filter((one) => isUsable(one) || replacementsOf(one, staying).length > 0);
 }
 
 /**
@@ -88,7 +124,7 @@ export function expiredBackups(
   const index = backupsIn(referents, namespace);
   const inUse = backupsInUse(referents, namespace);
   if (index === undefined || inUse === undefined) return [];
-  const ready = readyBackups([...(index.byPlan.get(name) ?? []), ...future], now);
+  const ready = readyBackups([...(index.byPlan.get(name) ?? []), ...future], referents, now);
   const expired = [...Map.groupBy(ready, ({ application }) => canonicalJson(application)).values()]
     .flatMap((backups) => notKept(backups, retention, own))
     .filter(({ key }) => !inUse.has(key.name));

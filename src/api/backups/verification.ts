@@ -3,9 +3,14 @@ import type { Verification } from '#core/kind/restore-evidence.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { VERIFICATION_ANNOTATION, VERIFY_REQUEST_ANNOTATION } from './annotations.ts';
+import {
+  VERIFICATION_ANNOTATION,
+  VERIFY_PARAMETERS_ANNOTATION,
+  VERIFY_REQUEST_ANNOTATION,
+} from './annotations.ts';
 
-const Time = z.pipe(
+/** A time in an annotation's JSON. */
+export const StoredTime = z.pipe(
   z.pipe(
     z.string(),
     z.transform((text) => parseInstant(text)),
@@ -14,9 +19,9 @@ const Time = z.pipe(
 );
 
 const StoredVerification = z.object({
-  requestedAt: Time,
+  requestedAt: StoredTime,
   result: z.enum(['Passed', 'Failed']),
-  completedAt: Time,
+  completedAt: StoredTime,
   restoreSeconds: z.optional(z.int().check(z.minimum(0))),
   message: z.optional(z.string()),
 });
@@ -37,4 +42,16 @@ export function verificationOf({ metadata: { name, annotations = {} } }: KubeObj
     verification: stored && { ...stored, backup: name },
     verifyingSince: requestedAt === stored?.requestedAt ? undefined : requestedAt,
   };
+}
+
+const TestParameters = z.object({ requestedAt: StoredTime, parameters: z.record(z.string(), z.string()) });
+
+/** The parameters that the request of this time overrides. Later requests do not inherit them. */
+export function testParameters(
+  { metadata }: KubeObject,
+  requestedAt: Instant,
+): Readonly<Record<string, string>> {
+  const text = metadata.annotations?.[VERIFY_PARAMETERS_ANNOTATION] ?? '';
+  const stored = TestParameters.safeParse(parseJson(text)).data;
+  return stored?.requestedAt === requestedAt ? stored.parameters : {};
 }

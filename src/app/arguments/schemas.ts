@@ -12,6 +12,7 @@ const hasMethod = (name: string) => (value: unknown) => typeof Object(value)[nam
 
 export const string = z.string();
 export const strings = z.array(string);
+const parameters = z.record(string, string);
 const boolean = z.boolean();
 const number = is<number>('a non-negative number', (value) => typeof value === 'number' && value >= 0);
 const date = is('a Date', hasMethod('getTime'));
@@ -154,8 +155,8 @@ export const SIGNATURES = {
   getHandovers: [{ store }, common],
   capture: [{ store }, common],
   run: [named, run],
-  restore: [named, { ...run, target: string, name: string }],
-  verify: [named, { ...write, waitSeconds: number }],
+  restore: [named, { ...run, target: string, name: string, parameters }],
+  verify: [named, { ...write, waitSeconds: number, parameters }],
   importBackups: [{ store }, { ...write, own: boolean, source: string }],
   backfill: [named, { ...run, from: date, to: date }, { from: date }],
   suspend: [named, write],

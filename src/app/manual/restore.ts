@@ -1,3 +1,4 @@
+import { lossText } from '#api/backups/artifact-state.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
 import type { Application } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
@@ -10,7 +11,7 @@ import type { Ports } from '#app/ports.ts';
 import type { ApplicationRef } from '#app/query/application-ref.ts';
 import { parseApplicationRef } from '#app/query/application-ref.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
-import type { UseCaseResult } from '#app/result.ts';
+import type { Notice, UseCaseResult } from '#app/result.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
@@ -20,16 +21,19 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
+import { assertOverridable, type OverrideOptions } from './overrides.ts';
 import { checkTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
 
 export type RestoreOptions = RunOptions &
-  Optional<{
-    /** The application to overwrite, as `KIND/NAME` or `KIND.GROUP/NAME`. Default: the Backup's application. */
-    target: string;
-    /** The name of the RestoreJob. Default: derived from the Backup's name and the time. */
-    name: string;
-  }>;
+  Optional<
+    OverrideOptions & {
+      /** The application to overwrite, as `KIND/NAME` or `KIND.GROUP/NAME`. Default: the Backup's application. */
+      target: string;
+      /** The name of the RestoreJob. Default: derived from the Backup's name and the time. */
+      name: string;
+    }
+  >;
 
 export interface RestoreResult extends UseCaseResult<KubeObject> {
   readonly target: Application | undefined;
@@ -55,6 +59,7 @@ function restoreJob(
   now: Instant,
 ): KubeObject {
   const { namespace, name } = key;
+  const { parameters = {} } = options;
   return {
     apiVersion: apiVersionOf(RESTORE_JOB),
     kind: RESTORE_JOB.kind,
@@ -65,6 +70,7 @@ function restoreJob(
     },
     spec: {
       backupRef: { name },
+      ...(Object.keys(parameters).length > 0 && { options: { parameters } }),
       ...(target === undefined
         ? {}
         : {
@@ -76,6 +82,19 @@ function restoreJob(
           }),
     },
   };
+}
+
+/** What the user should know about a Backup before it overwrites the target. */
+function noticesAbout(backup: RestorePoint): readonly Notice[] {
+  const { key, verification, warnings, notes } = backup;
+  const loss = lossText(backup);
+  return [
+    loss && notice(`${key.name} is lost: ${loss}`, 'warning'),
+    verification?.result === 'Failed' &&
+      notice(`${key.name} failed its restore test: ${verification.message}`, 'warning'),
+    warnings && notice(`${key.name} was taken with a warning: ${warnings}`, 'warning'),
+    notes && notice(notes),
+  ].filter((one) => typeof one === 'object');
 }
 
 /** Creates a RestoreJob for a Backup that is Ready. */
@@ -95,10 +114,8 @@ export async function restore(
     const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);
     await warnIfDriverIsIdle(session, backup);
-    if (backup.verification?.result === 'Failed')
-      session.notices.push(
-        notice(`${backupName} failed its restore test: ${backup.verification.message}`, 'warning'),
-      );
+    await assertOverridable(session, backup, options.parameters ?? {});
+    session.notices.push(...noticesAbout(backup));
     const job = restoreJob(backup, await checkTarget(session, backup, target), options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);

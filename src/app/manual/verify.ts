@@ -1,7 +1,13 @@
-import { VERIFY_HINT_ANNOTATION, VERIFY_REQUEST_ANNOTATION } from '#api/backups/annotations.ts';
+import {
+  VERIFY_HINT_ANNOTATION,
+  VERIFY_PARAMETERS_ANNOTATION,
+  VERIFY_REQUEST_ANNOTATION,
+} from '#api/backups/annotations.ts';
+import type { Parameters } from '#api/backups/parameters.ts';
 import { planSettings } from '#api/backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
+import { testParameters } from '#api/backups/verification.ts';
 import { load, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -9,15 +15,18 @@ import { warnOutsideContext } from '#app/query/context-namespace.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
+import { assertOverridable, type OverrideOptions } from './overrides.ts';
 
 export type VerifyOptions = WriteOptions &
-  Optional<{
-    /** Waits this long for the result. The status is then `partial` unless the test has passed. */
-    waitSeconds: number;
-  }>;
+  Optional<
+    OverrideOptions & {
+      /** Waits this long for the result. The status is then `partial` unless the test has passed. */
+      waitSeconds: number;
+    }
+  >;
 
 export interface VerifyResult extends UseCaseResult<object> {
   readonly backup: RestorePoint;
@@ -50,7 +59,12 @@ async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: R
   if (typo) throw new MinutehandError('Rejected', `Plan ${plan}: ${typo.what}; ${typo.fix}`);
 }
 
-async function request(session: Session, { key, plan }: RestorePoint, at: Instant): Promise<void> {
+async function request(
+  session: Session,
+  { key, plan }: RestorePoint,
+  at: Instant,
+  parameters: Parameters,
+): Promise<void> {
   const { store } = session;
   await prepareStore(session);
   const annotate = async (
@@ -65,7 +79,13 @@ async function request(session: Session, { key, plan }: RestorePoint, at: Instan
     const written = await store.annotate(type, target, preconditionOf(read.object), annotations);
     return written.ok ? undefined : written.failure.message;
   };
-  const problem = await annotate(BACKUP, key.name, { [VERIFY_REQUEST_ANNOTATION]: formatInstant(at) });
+  const requestedAt = formatInstant(at);
+  const problem = await annotate(BACKUP, key.name, {
+    [VERIFY_REQUEST_ANNOTATION]: requestedAt,
+    ...(Object.keys(parameters).length > 0 && {
+      [VERIFY_PARAMETERS_ANNOTATION]: canonicalJson({ requestedAt, parameters }),
+    }),
+  });
   if (problem !== undefined)
     throw new MinutehandError('Rejected', `the restore test was not requested: ${problem}`);
   if (session.origin !== 'cluster') return;
@@ -104,7 +124,7 @@ export async function verifyBackup(
   name: string,
   options: VerifyOptions,
 ): Promise<VerifyResult> {
-  const { waitSeconds, dryRun } = options;
+  const { waitSeconds, dryRun, parameters = {} } = options;
   if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
     throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
   return withSession(await load(ports, ref, options), async (session): Promise<VerifyResult> => {
@@ -112,10 +132,16 @@ export async function verifyBackup(
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
     await assertCheckIsKnown(session, found);
+    await assertOverridable(session, found, parameters);
+    if (found.verifyingSince && !sameValue(testParameters(found.object, found.verifyingSince), parameters))
+      throw new MinutehandError(
+        'Rejected',
+        `a test of ${name} with other parameters is in progress: wait for its result`,
+      );
     await warnIfDriverIsIdle(session, found);
     const at =
       found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));
-    if (dryRun !== 'client') await request(session, found, at);
+    if (dryRun !== 'client') await request(session, found, at, parameters);
     const backup = await awaitResult(session, { ...found, verifyingSince: at }, waitSeconds ?? 0);
     const hasPassed = backup.verification?.result === 'Passed' && backup.verification.requestedAt >= at;
     return {

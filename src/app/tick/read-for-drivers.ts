@@ -71,6 +71,9 @@ export async function readForDrivers(store: Store, input: OrdersInput): Promise<
     lists = wants.flatMap((one) => one.followUp?.(live) ?? []).filter((one) => !labelled.has(searchId(one)));
   } while (lists.length > 0);
   const besides = [...labelled.values()].flatMap((one) => (one.state === 'read' ? one.objects : []));
-  const templates = await drivers.find((_, index) => wants[index]?.templates)?.loadTemplates?.();
+  const needed = wants.findIndex((one) =>
+    typeof one.templates === 'function' ? one.templates(live) : one.templates,
+  );
+  const templates = await drivers[needed]?.loadTemplates?.();
   return templates === undefined ? { live, besides } : { live, besides, render: templates.render };
 }

@@ -161,6 +161,22 @@ export function repeatedFlag(placeholder: string, brief: string) {
   return { ...optionalFlag(readText, placeholder, brief), variadic: true } as const;
 }
 
+function readParameter(text: string): readonly [name: string, value: string] {
+  const [, name, value] = /^([^=\s]+)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined || value === undefined)
+    throw new Error('must be NAME=VALUE, such as image=postgres:18');
+  return [name, value];
+}
+
+export const parameterFlag = {
+  ...optionalFlag(
+    readParameter,
+    'NAME=VALUE',
+    'Override a parameter that the Backup has recorded; may be repeated',
+  ),
+  variadic: true,
+} as const;
+
 function checkedSelector(text: string): string {
   readSelector(text);
   return text;

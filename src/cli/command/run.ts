@@ -14,6 +14,7 @@ import {
   inputFlags,
   optionalFlag,
   outputFlags,
+  parameterFlag,
   selectionFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
@@ -44,6 +45,7 @@ const FLAGS = {
     'NAME',
     'restorejob: name of the RestoreJob (default: the Backup name and the time)',
   ),
+  parameter: { ...parameterFlag, brief: 'restorejob: override a recorded parameter; may be repeated' },
   'despite-running': switchFlag('Start even while a conflicting run, backup or restore is unfinished'),
   'dry-run': dryRunFlag,
   ...inputFlags,
@@ -117,14 +119,20 @@ function createdText(
 
 function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<ExitCode> {
   const { backup, name } = flags;
+  const parameters = Object.fromEntries(flags.parameter ?? []);
   if (backup === undefined) throw invalidOptions('run restorejob requires --backup NAME');
-  return present(io, flags, restore(io, storeOf(flags), backup, { ...options, name }), (result) => {
-    const job = result.document();
-    const remark = result.target && ` It overwrites ${escapeText(referenceText(result.target))}.`;
-    return printResult(io, flags, result, () =>
-      createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark),
-    );
-  });
+  return present(
+    io,
+    flags,
+    restore(io, storeOf(flags), backup, { ...options, name, parameters }),
+    (result) => {
+      const job = result.document();
+      const remark = result.target && ` It overwrites ${escapeText(referenceText(result.target))}.`;
+      return printResult(io, flags, result, () =>
+        createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark),
+      );
+    },
+  );
 }
 
 /** Here --target names an application, so it must not reach the code that reads the repository flags. */
@@ -142,9 +150,12 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
     throw invalidOptions(
       `"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly, or restorejob --backup NAME`,
     );
-  const restoreFlag = Object.entries({ backup: flags.backup, target, name: flags.name }).find(
-    ([, value]) => value,
-  )?.[0];
+  const restoreFlag = Object.entries({
+    backup: flags.backup,
+    target,
+    name: flags.name,
+    parameter: flags.parameter?.length,
+  }).find(([, value]) => value)?.[0];
   if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
   return present(io, flags, runSchedule(io, storeOf(flags), name, options), (result) => {
     const { singular, group } = result.entry.kind.resource;

@@ -10,6 +10,7 @@ import {
   inputFlags,
   optionalFlag,
   outputFlags,
+  parameterFlag,
   selectionFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
@@ -28,6 +29,7 @@ const FLAGS = {
     'DURATION',
     'Wait this long for the result, and exit with 3 unless the test passes',
   ),
+  parameter: parameterFlag,
   'dry-run': dryRunFlag,
   ...inputFlags,
   ...clusterFlags,
@@ -76,7 +78,11 @@ function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
       `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,
     );
   const flags = withDefaultState(given);
-  const options = { ...optionsOf(flags), waitSeconds: flags.wait };
+  const options = {
+    ...optionsOf(flags),
+    waitSeconds: flags.wait,
+    parameters: Object.fromEntries(flags.parameter ?? []),
+  };
   return present(io, flags, verifyBackup(io, storeOf(flags), name, options), (result) =>
     printResult(
       io,

@@ -34,6 +34,8 @@ export const STATE_BY_REASON = {
   TargetSkipped: 'failing',
   VerificationFailed: 'failing',
   NoBackup: 'failing',
+  BackupLost: 'failing',
+  StorageCheckFailed: 'failing',
   RetentionBlocked: 'failing',
   RestoreFailed: 'failing',
   RunNotReady: 'unknown',

@@ -44,8 +44,8 @@ export interface Wants {
   readonly labelled: readonly LabelledReference[];
   /** Lists that depend on earlier results. It is called until it names no new list. */
   readonly followUp?: (live: Live) => readonly LabelledReference[];
-  /** The template engine is needed. */
-  readonly templates: boolean;
+  /** Whether the template engine is needed. A function is called after all reads. */
+  readonly templates: boolean | ((live: Live) => boolean);
 }
 
 /** The results of `Wants`. Anything that was not requested is `failed` or `unreadable`. */

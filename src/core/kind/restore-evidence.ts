@@ -18,6 +18,8 @@ export interface BackupProblem {
     | 'VerificationOverdue'
     | 'NotVerified'
     | 'NoBackup'
+    | 'BackupLost'
+    | 'StorageCheckFailed'
     | 'RetentionBlocked'
     | 'RestoreFailed'
     | 'BackupWarning'

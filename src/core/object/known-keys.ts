@@ -35,6 +35,10 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'deleting',
   'imported',
   'warnings',
+  'notes',
+  'artifact-state',
+  'storage-check',
+  'verify-parameters',
   'job-cause',
   // Runs and their Jobs
   'confirm-restore',
@@ -45,6 +49,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'manual',
   'record',
   'pinned-strategy',
+  'checked-backups',
   'backoff',
   // Claims, StatefulSets and databases
   'backup',

@@ -1,46 +1,65 @@
 import { strategyRefOf } from '#api/backups/backup-status.ts';
-import { JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
+import { effectiveParameters, overrideProblem, type Parameters } from '#api/backups/parameters.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
-import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
+import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import { shortened } from '#core/object/label-value.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { parametersIn } from './backup.ts';
-import { artifactContext, sourceOf } from './context.ts';
+import { type ArtifactMode, artifactContext, sourceOf } from './context.ts';
 import { type Built, jobSpec, podTemplate } from './job.ts';
+import { parameterSources } from './parameter-sources.ts';
 import { MODE_LABEL } from './resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
 import { renderValue } from './templates/render-template.ts';
 
 /** A Job that belongs to a Backup and works on its stored data. */
 interface ArtifactTask {
-  readonly mode: 'delete' | 'verify';
+  readonly mode: ArtifactMode;
   readonly name: string;
-  readonly check?: string | undefined;
+  /** The template variables of this mode. */
+  readonly variables: JsonObject;
+  readonly overrides?: Parameters;
+  readonly annotations?: Readonly<Record<string, string>>;
   readonly defaults?: Pick<JobBackupStrategySpec, 'activeDeadlineSeconds' | 'ttlSecondsAfterFinished'>;
 }
 
-/** A tick without unfinished orders does not list the strategies by itself. */
+/** The part of a Backup's plan that a deletion, restore test or storage check decides. */
+export type BackupDecision = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
+
+/** A tick without unfinished orders does not list the strategies and classes by itself. */
 export const ALL_STRATEGIES: LabelledReference = { type: JOB_BACKUP_STRATEGY, namespace: '', labels: {} };
+export const ALL_CLASSES: LabelledReference = { type: BACKUP_CLASS, namespace: '', labels: {} };
+
+/** Says which of the lists that every such Job needs could not be read. */
+export function unreadDefinitions(live: Live): string | undefined {
+  return [ALL_STRATEGIES, ALL_CLASSES].flatMap((list) => {
+    const read = live.labelled(list);
+    return read.state === 'read' ? [] : `${list.type.plural}: ${read.reason}`;
+  })[0];
+}
+
+export function strategyOf(backup: KubeObject, live: Live): KubeObject | undefined {
+  const { kind, name } = strategyRefOf(backup);
+  const listed = live.labelled(ALL_STRATEGIES);
+  return listed.state === 'read'
+    ? listed.objects.find((one) => one.kind === kind && one.metadata.name === name)
+    : undefined;
+}
 
 export function artifactJobsOf(
   { metadata: { namespace = '' } }: KubeObject,
-  mode: ArtifactTask['mode'],
+  mode: ArtifactMode,
 ): LabelledReference {
   return { type: JOB, namespace, labels: { [MODE_LABEL]: mode } };
 }
 
 /** The Backup's Jobs of this mode, if they were read. */
-export function ownArtifactJobs(
-  backup: KubeObject,
-  mode: ArtifactTask['mode'],
-  live: Live,
-): readonly KubeObject[] {
+export function ownArtifactJobs(backup: KubeObject, mode: ArtifactMode, live: Live): readonly KubeObject[] {
   const jobs = live.labelled(artifactJobsOf(backup, mode));
   return jobs.state === 'read' ? jobs.objects.filter((one) => isControlledBy(one, backup.metadata.uid)) : [];
 }
@@ -67,14 +86,14 @@ export function createJobStep(
 export function buildArtifactJob(
   backup: KubeObject,
   task: ArtifactTask,
-  { live, render }: OrderInput,
+  { live, render, referents }: OrderInput,
 ): Built {
   const field = TEMPLATE_FIELDS[task.mode];
   const labels = { [MODE_LABEL]: task.mode };
   const { kind, name } = strategyRefOf(backup);
-  const listed = live.labelled(ALL_STRATEGIES);
-  if (listed.state !== 'read') return { ok: false, problem: `jobbackupstrategies: ${listed.reason}` };
-  const object = listed.objects.find((one) => one.kind === kind && one.metadata.name === name);
+  const unread = unreadDefinitions(live);
+  if (unread !== undefined) return { ok: false, problem: unread };
+  const object = strategyOf(backup, live);
   const strategy = readStrategy(object ? { state: 'found', object } : { state: 'missing' }, name);
   if (strategy.state !== 'found')
     return { ok: false, problem: strategy.state === 'notReady' ? strategy.message : strategy.reason };
@@ -82,14 +101,12 @@ export function buildArtifactJob(
   if (template === undefined) return { ok: false, problem: `${kind} ${name} has no spec.${field}` };
   if (render === undefined) return { ok: false, problem: 'the template engine is not loaded' };
   const source = sourceOf(backup);
-  const parameters = parametersIn(
-    textMembers(isObject(backup.spec) ? backup.spec.driverMetadata : undefined),
-  );
-  const rendered = renderValue(
-    template as Json,
-    ['spec', field],
-    render(artifactContext(task.mode, source, parameters, task.check)),
-  );
+  const sources = parameterSources(backup, strategy.object, referents, live.labelled(ALL_CLASSES));
+  if (typeof sources === 'string') return { ok: false, problem: sources };
+  const problem = overrideProblem(sources, task.overrides ?? {});
+  if (problem !== undefined) return { ok: false, problem };
+  const context = artifactContext(task.mode, source, effectiveParameters(sources, task.overrides));
+  const rendered = renderValue(template as Json, ['spec', field], render({ ...context, ...task.variables }));
   if (!rendered.ok) return { ok: false, problem: `${kind} ${name}: ${rendered.problem}` };
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
@@ -98,7 +115,7 @@ export function buildArtifactJob(
       name: task.name,
       namespace: source.namespace,
       labels,
-      annotations: { [OWNER_UID_ANNOTATION]: backup.metadata.uid ?? '' },
+      annotations: { ...task.annotations, [OWNER_UID_ANNOTATION]: backup.metadata.uid ?? '' },
       ownerReferences: [controllerReference(backup)],
     },
     spec: jobSpec({ ...task.defaults, ...spec }, podTemplate(rendered.value, labels)),

@@ -1,9 +1,10 @@
 import { isJobBackup } from '#api/backups/backup-status.ts';
-import { planNameOf } from '#api/backups/plan-backups.ts';
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#api/backups/plan-backups.ts';
 import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
-import { PLAN } from '#api/backups/resources.ts';
+import { BACKUP, PLAN } from '#api/backups/resources.ts';
+import { expiredBackups } from '#api/backups/retention.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
-import { typeId } from '#core/model/observed.ts';
+import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isManaged } from './finalizers.ts';
@@ -12,14 +13,20 @@ import { isLeaving } from './job-state.ts';
 /** The Backups of one Plan that this tick may write to. */
 export interface BackupGroup {
   readonly backups: readonly KubeObject[];
+  /** Newest first. Empty unless all Backups of the namespace were read. */
+  readonly ready: readonly ReadyBackup[];
+  /** The Backups that retention does not keep, oldest first. */
+  readonly expired: ReadonlySet<KubeObject>;
   readonly plan: KubeObject | undefined;
   readonly isPlanGone: boolean;
   readonly settings: PlanSettings;
 }
 
-export function groupBackups(all: readonly KubeObject[], input: DriverInput): readonly BackupGroup[] {
+export function groupBackups(input: DriverInput): readonly BackupGroup[] {
   if (!isManaged(input)) return [];
-  const own = all.filter((one) => isJobBackup(one) && !isLeaving(one));
+  const own = objectsOf(input.observed, BACKUP)
+    .map(({ object }) => object)
+    .filter((one) => isJobBackup(one) && !isLeaving(one));
   return [...Map.groupBy(own, (one) => `${one.metadata.namespace ?? ''}/${planNameOf(one) ?? ''}`)]
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([id, backups]) => {
@@ -29,6 +36,10 @@ export function groupBackups(all: readonly KubeObject[], input: DriverInput): re
       if (name !== '' && found.state === 'unreadable') return [];
       const plan = found.state === 'found' ? found.object : undefined;
       const isPlanGone = name !== '' && found.state === 'missing' && input.observed.has(typeId(PLAN));
-      return { backups, plan, isPlanGone, settings: planSettings(plan, input.settings) };
+      const ready = backupsIn(input.referents, namespace)
+        ? readyBackups(backups, input.referents, input.now)
+        : [];
+      const expired = new Set(plan ? expiredBackups(plan, input) : []);
+      return { backups, ready, expired, plan, isPlanGone, settings: planSettings(plan, input.settings) };
     });
 }

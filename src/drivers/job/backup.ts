@@ -1,7 +1,7 @@
-import { WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
+import { NOTES_ANNOTATION, WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
 import { type BackupArtifact, newBackup } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP, PARAMETER_PREFIX } from '#api/backups/resources.ts';
+import { BACKUP } from '#api/backups/resources.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
@@ -22,18 +22,17 @@ export interface BackupSource {
   readonly job: KubeObject;
   readonly artifact: BackupArtifact | undefined;
   readonly warnings: string;
+  readonly notes: string;
 }
 
-/** Extracts this driver's parameters from a Backup's `driverMetadata`. */
-export function parametersIn(metadata: Readonly<Record<string, string>>): Record<string, string> {
-  const own = Object.entries(metadata).filter(([key]) => key.startsWith(PARAMETER_PREFIX));
-  return Object.fromEntries(own.map(([key, value]) => [key.slice(PARAMETER_PREFIX.length), value]));
-}
-
-function buildBackup({ order, spec, pinned, job, artifact, warnings }: BackupSource): KubeObject {
+function buildBackup({ order, spec, pinned, job, artifact, warnings, notes }: BackupSource): KubeObject {
   const { name, namespace, uid = '' } = order;
   const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
-  const annotations = { [OWNER_UID_ANNOTATION]: uid, ...(warnings && { [WARNINGS_ANNOTATION]: warnings }) };
+  const annotations = {
+    [OWNER_UID_ANNOTATION]: uid,
+    ...(warnings && { [WARNINGS_ANNOTATION]: warnings }),
+    ...(notes && { [NOTES_ANNOTATION]: notes }),
+  };
   return newBackup({ ...spec, ...pinned, name, namespace, takenAt, artifact, annotations });
 }
 

@@ -1,8 +1,12 @@
+import { type Parameters, recordedParameters } from '#api/backups/parameters.ts';
 import type { Application } from '#api/backups/reference.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Order } from './order.ts';
+
+/** The modes of the Jobs that belong to a Backup. */
+export type ArtifactMode = 'delete' | 'verify' | 'check';
 
 export interface SourceBackup {
   readonly name: string;
@@ -29,7 +33,9 @@ export function sourceOf(backup: KubeObject): SourceBackup {
 
 export interface ContextSource {
   readonly application: KubeObject;
-  readonly parameters: Readonly<Record<string, string>>;
+  readonly parameters: Parameters;
+  /** The parameters that a RestoreJob sets. */
+  readonly overrides?: Parameters | undefined;
   readonly backup: SourceBackup | undefined;
 }
 
@@ -51,7 +57,7 @@ function recordText({ name, namespace, object }: Order): string {
 /** Returns the template variables. Using any other variable is an error. */
 export function templateContext(
   order: Order,
-  { application, parameters, backup }: ContextSource,
+  { application, parameters, overrides = {}, backup }: ContextSource,
 ): JsonObject {
   return {
     Application: isObject(application) ? application : {},
@@ -62,24 +68,43 @@ export function templateContext(
       Name: order.name,
       Namespace: order.namespace,
       UID: order.uid ?? '',
-      ...(backup === undefined && { Record: recordText(order) }),
+      ...(backup === undefined ? { Record: recordText(order) } : { Parameters: overrides }),
     },
     Backup: backup === undefined ? null : backupContext(backup),
   };
 }
 
-/** Deletions and restore tests have no `Application`: a Backup can outlive it, and a test must not reach it. */
+/** One line for each artifact: size, checksum, the depth of its check, and URI. Only its content clears a lost one. */
+export function artifactLines(backups: readonly RestorePoint[]): string {
+  return backups
+    .filter(({ uri }) => uri)
+    .map(({ sizeBytes = '-', checksum, uri, observation }) => {
+      const depth =
+        observation?.state === 'Missing' || observation?.state === 'Changed' ? 'content' : 'listing';
+      return `${sizeBytes} ${checksum?.replace(/\s/g, '') || '-'} ${depth} ${uri?.replace(/\n/g, ' ')}`;
+    })
+    .join('\n');
+}
+
+/** The template variable `Replacement`. The first Backup gives the parameters of all. */
+export function replacementContext(replacements: readonly RestorePoint[]): JsonObject {
+  const [first] = replacements;
+  return {
+    ...(first && { ...backupContext(sourceOf(first.object)), Parameters: recordedParameters(first.object) }),
+    Artifacts: artifactLines(replacements),
+  };
+}
+
+/** These Jobs have no `Application`: a Backup can outlive it, and a test must not reach it. */
 export function artifactContext(
-  mode: 'delete' | 'verify',
+  mode: ArtifactMode,
   backup: SourceBackup,
-  parameters: ContextSource['parameters'],
-  check = '',
+  parameters: Parameters,
 ): JsonObject {
   return {
     Parameters: parameters,
     Release: { Name: backup.application.name, Namespace: backup.namespace },
     Mode: mode,
-    ...(mode === 'verify' && { Verify: { Check: check } }),
     Backup: backupContext(backup),
   };
 }

@@ -53,6 +53,16 @@ const notes: Notes<typeof JobBackupStrategySpec> = {
         'Pod template that restores a Backup into a throwaway server. Restore tests require it.',
       ),
     },
+    checkTemplate: {
+      instead: podTemplate(
+        'Pod template that reports daily whether the kept Backups are still in the storage.',
+      ),
+    },
+    overridableParameters: {
+      description:
+        'Parameters that a restore or restore test may set to any value. Others need a value that a BackupClass has.',
+      items: { description: 'The name of a parameter.' },
+    },
     backoffLimit: {
       description: 'Number of retries before the Job fails.',
       default: DEFAULT_BACKOFF_LIMIT,

@@ -1,3 +1,4 @@
+import { lossText } from '#api/backups/artifact-state.ts';
 import { isJobBackup, recoveredStatus } from '#api/backups/backup-status.ts';
 import { BACKUP_FINALIZERS, carriedFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
 import { isOpenOrder } from '#api/backups/open-restores.ts';
@@ -47,14 +48,18 @@ function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFa
   const { spec } = backup;
   const fields = isObject(spec) ? spec : {};
   const taken = textMember(fields, 'takenAt');
-  const { uri, verification, warnings, imported } = restorePointOf(backup);
+  const point = restorePointOf(backup);
+  const { uri, verification, warnings, notes, imported } = point;
+  const loss = lossText(point);
   return [
     { label: 'application', text: referenceText(applicationOf(looseReference(fields.applicationRef))) },
     { label: 'strategy', text: referenceText(looseReference(fields.strategyRef)) },
     ...(taken === undefined ? [] : [{ label: 'taken', text: taken }]),
     ...(uri === undefined ? [] : [{ label: 'artifact', text: uri }]),
+    ...(loss ? [{ label: 'lost', text: loss }] : []),
     ...(imported ? [{ label: 'imported', text: 'retention ignores it until import backups --own' }] : []),
     ...(warnings ? [{ label: 'warning', text: warnings }] : []),
+    ...(notes ? [{ label: 'note', text: notes }] : []),
     ...(verification ? [{ label: 'restore test', text: verificationText(verification, now) }] : []),
     ...(verification?.message ? [{ label: 'cause', text: verification.message }] : []),
   ];

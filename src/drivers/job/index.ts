@@ -1,23 +1,17 @@
-import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/backup-status.ts';
+import { isJobBackup, isMarkedDeleting } from '#api/backups/backup-status.ts';
 import { KNOWN_FIELDS } from '#api/backups/known-fields.ts';
 import { backupNameOf, isOpenOrder } from '#api/backups/open-restores.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
-import { verificationOf } from '#api/backups/verification.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
-import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
-import { isPartial } from '#core/model/partial-listing.ts';
-import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { ALL_STRATEGIES, artifactJobsOf, ownArtifactJobs } from './artifact-job.ts';
-import { type BackupGroup, groupBackups } from './backup-groups.ts';
+import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { backupReads, needsWork, planBackups } from './backup-decisions.ts';
 import { lookAtBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
-import { decideDeletions, hasDeletions } from './cleanup/deletion.ts';
 import { finishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
-import { retentionWarnings } from './cleanup/warnings.ts';
-import { planBackupRelease } from './finalizers.ts';
 import { followObject } from './follow.ts';
 import { causeReads } from './job-cause.ts';
 import { isLeaving } from './job-state.ts';
@@ -28,7 +22,7 @@ import { podsOf } from './pod-reports.ts';
 import { withRecord } from './recovery/record.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { lookAtRestoreJob } from './restore-order.ts';
-import { decideTest, hintedBackup, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
+import { hintedBackup } from './restore-test.ts';
 import { planRunning, wantsPods } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
@@ -59,46 +53,25 @@ function openIn(observed: Observed): readonly string[] {
   return lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : []));
 }
 
-function needsWork(backup: KubeObject): boolean {
-  return (
-    isJobBackup(backup) &&
-    (isLeaving(backup) ||
-      isMarkedDeleting(backup) ||
-      recoveredStatus(backup) !== undefined ||
-      verificationOf(backup).verifyingSince !== undefined)
-  );
-}
-
-function groupsIn(input: DriverInput): readonly BackupGroup[] {
-  return groupBackups(
-    objectsOf(input.observed, BACKUP).map(({ object }) => object),
-    input,
-  );
-}
-
 function wants(input: DriverInput): Wants {
   const looks = looksOf(input);
-  const groups = groupsIn(input);
-  const deletes = groups.some((group) => hasDeletions(group, input));
-  const marked = groups.flatMap(({ backups }) => backups.filter(isMarkedDeleting));
-  const tests = groups.flatMap((group) => restoreTestsOf(group, input));
+  const backups = backupReads(input);
   return {
-    templates: deletes || tests.length > 0 || looks.some(({ at }) => at === 'start'),
+    templates: (live) => backups.needsTemplates(live) || looks.some(({ at }) => at === 'start'),
     objects: looks.flatMap((look) => (look.at === 'start' ? [applicationReference(look.start)] : [])),
     labelled: [
-      ...tests.flatMap(readsOfTest),
-      ...(deletes ? [ALL_STRATEGIES] : []),
-      ...marked.map((one) => artifactJobsOf(one, 'delete')),
+      ...backups.first,
       ...looks.flatMap((look) =>
         look.at === 'job' && wantsPods(look.running, input) ? [podsOf(look.running.order)] : [],
       ),
     ],
-    followUp: (live) =>
-      [
+    followUp: (live) => [
+      ...backups.next(live),
+      ...[
         ...looks.flatMap((look) => (look.at === 'job' ? look.running.job : [])),
-        ...tests.flatMap((test) => jobOfTest(test, live) ?? []),
-        ...marked.flatMap((backup) => ownArtifactJobs(backup, 'delete', live)),
+        ...backups.jobs(live),
       ].flatMap((job) => causeReads(job, input.now, live)),
+    ],
   };
 }
 
@@ -134,31 +107,9 @@ function works(input: OrderInput): readonly OrderPlan[] {
   return [...orders, ...planBackups(input)];
 }
 
-function planBackups(input: OrderInput): readonly OrderPlan[] {
-  const groups = groupsIn(input);
-  const decisions = new Map([
-    ...decideDeletions(groups, input),
-    ...groups
-      .flatMap((group) => restoreTestsOf(group, input))
-      .map((test) => [test.backup, decideTest(test, input)] as const),
-  ]);
-  const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
-  // Nothing reports the idle Backups of a large archive.
-  const isLarge = isPartial(listingOf(input.observed, BACKUP));
-  const isActive = ({ object }: SourcedObject): boolean =>
-    !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object);
-  return objectsOf(input.observed, BACKUP)
-    .filter(isActive)
-    .map((source) => {
-      const work = { ...planBackupRelease(source, input), ...decisions.get(source.object) };
-      const warning = warnings.get(source.object);
-      return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
-    });
-}
-
 function mayDelete(object: KubeObject, order: KubeObject): boolean {
   if (order.kind === RESTORE_JOB.kind) return object === order && !isOpenOrder(order);
-  return isJobBackup(order) && isMarkedDeleting(order) && (object === order || jobPhase(object) === 'failed');
+  return isJobBackup(order) && (object === order ? isMarkedDeleting(order) : jobPhase(object) === 'failed');
 }
 
 /** Runs BackupJobs and RestoreJobs as Jobs rendered from a JobBackupStrategy. */

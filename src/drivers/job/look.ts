@@ -1,5 +1,7 @@
+import type { Parameters } from '#api/backups/parameters.ts';
 import type { Application, TypedReference } from '#api/backups/reference.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import type { SourceBackup } from './context.ts';
 import type { Order } from './order.ts';
 import type { Running } from './running.ts';
@@ -22,7 +24,9 @@ export interface ReadyStart extends Start {
 export interface Start {
   readonly order: Order;
   readonly strategyRef: TypedReference & { readonly apiGroup: string };
-  readonly parameters: Readonly<Record<string, string>>;
+  readonly parameters: Parameters;
+  /** For a restore: the Backup, and the parameters that the RestoreJob sets. */
+  readonly restore?: { readonly backup: KubeObject; readonly overrides: Parameters };
   /** The backup source or restore target. */
   readonly application: Application;
   /** Undefined for a backup. */

@@ -18,6 +18,7 @@ const MAX_CHECKSUM = 256;
 const MAX_CAUSES = 3;
 
 const RestoreReport = z.object({ restoreSeconds: z.number().check(z.minimum(0), z.maximum(1e9)) });
+const CheckReport = z.object({ artifacts: z.string() });
 const SizeBytes = z.int().check(z.minimum(0));
 const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
@@ -59,9 +60,14 @@ function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly
     .map(({ message }) => message);
 }
 
+/** The JSON of a termination message, which can also have warnings and notes. */
+function reportIn(message: string): unknown {
+  return parseJson(message.replace(/^(warning|note): .*/gm, ''));
+}
+
 /** Parses the size and checksum from a termination message. */
 function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
-  const told = parseJson(message);
+  const told = reportIn(message);
   if (!isObject(told)) return undefined;
   const size = SizeBytes.safeParse(told.sizeBytes);
   const checksum = Checksum.safeParse(told.checksum);
@@ -79,15 +85,24 @@ export function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeOb
 
 export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
   const seconds = successMessages(pods, job)
-    .map((message) => RestoreReport.safeParse(parseJson(message)).data)
+    .map((message) => RestoreReport.safeParse(reportIn(message)).data)
     .find(Boolean)?.restoreSeconds;
   return seconds && Math.round(seconds);
 }
 
-/** Joins the lines that start with `warning:`. Empty if there are none. */
-export function warningsOf(pods: readonly KubeObject[], job: KubeObject): string {
+/** One letter for each artifact that a storage check was given. */
+export function artifactLettersOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
   return successMessages(pods, job)
-    .flatMap((message) => message.match(/(?<=^warning: ).+/gm) ?? [])
+    .map((message) => CheckReport.safeParse(reportIn(message)).data)
+    .find(Boolean)?.artifacts;
+}
+
+/** Joins the lines that start with this word and a colon. Empty if there are none. */
+export function linesOf(word: 'warning' | 'note', pods: readonly KubeObject[], job: KubeObject): string {
+  return successMessages(pods, job)
+    .flatMap((message) => message.split('\n'))
+    .filter((line) => line.startsWith(`${word}: `))
+    .map((line) => line.slice(word.length + 2))
     .map(excerpt)
     .join(' ');
 }

@@ -17,3 +17,6 @@ export const POD_JOB_LABEL = 'batch.kubernetes.io/job-name';
 
 /** Holds a `PinnedStrategy` as JSON. */
 export const PINNED_STRATEGY_ANNOTATION = 'minutehand.dev/pinned-strategy';
+
+/** On the Job of a storage check: the names of its Backups, in the order of its report. */
+export const CHECKED_BACKUPS_ANNOTATION = 'minutehand.dev/checked-backups';

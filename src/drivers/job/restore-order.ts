@@ -1,17 +1,17 @@
 import { backupStatus, recoveryAdvice } from '#api/backups/backup-status.ts';
 import { openOrdersIn } from '#api/backups/open-restores.ts';
+import { recordedParameters } from '#api/backups/parameters.ts';
 import { type Application, applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_JOB } from '#api/backups/resources.ts';
-import { RestoreJobSpec, targetOf } from '#api/backups/restore-job.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#api/backups/restore-job.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { zodFindings } from '#api/zod-findings.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, sameValue, textMembers } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { parametersIn } from './backup.ts';
 import { planBlocked, planFinished, planInvalid } from './barred.ts';
 import { sourceOf } from './context.ts';
 import { restoreRelease } from './finalizers.ts';
@@ -129,6 +129,11 @@ function lookAtBackup(
         : `is ${String(phase)}`;
     return notReady({ ...read, facts }, job, { input, what });
   }
+  const options = RestoreOptions.safeParse(spec.options ?? {});
+  if (!options.success) {
+    const message = 'spec.options.parameters must map names to strings; quote numbers and booleans';
+    return { at: 'rest', work: planFailure(order, message, { facts }) };
+  }
   const taken = looseReference(member(backup, 'applicationRef'));
   const application = targetOf(taken, spec.targetApplicationRef);
   const waiting = heldByBackup({ ...read, facts }, application, input);
@@ -136,7 +141,8 @@ function lookAtBackup(
   const start = {
     order,
     strategyRef,
-    parameters: parametersIn(textMembers(member(backup, 'driverMetadata'))),
+    parameters: recordedParameters(backup),
+    restore: { backup, overrides: options.data.parameters ?? {} },
     application,
     backup: sourceOf(backup),
     facts: [...facts, { label: 'target', text: referenceText(application) }, ...startedFacts(order)],

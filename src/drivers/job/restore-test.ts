@@ -5,9 +5,9 @@ import {
   VERIFY_REQUEST_ANNOTATION,
 } from '#api/backups/annotations.ts';
 import { backupStatus } from '#api/backups/backup-status.ts';
-import { backupsOfPlan } from '#api/backups/plan-backups.ts';
+import { isOfSameApplication } from '#api/backups/plan-backups.ts';
 import { BACKUP } from '#api/backups/resources.ts';
-import { type StoredVerification, verificationOf } from '#api/backups/verification.ts';
+import { type StoredVerification, testParameters, verificationOf } from '#api/backups/verification.ts';
 import { verificationDueAt } from '#api/backups/verify-schedule.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import type {
@@ -16,7 +16,6 @@ import type {
   Live,
   Lookup,
   OrderInput,
-  OrderPlan,
   OrderStep,
 } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
@@ -26,12 +25,13 @@ import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import {
-  ALL_STRATEGIES,
   artifactJobName,
   artifactJobsOf,
+  type BackupDecision,
   buildArtifactJob,
   createJobStep,
   ownArtifactJobs,
+  unreadDefinitions,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
 import { causeOnBackup, failureCause, followBackupJob, readPods } from './job-cause.ts';
@@ -52,15 +52,13 @@ export interface RestoreTest {
   readonly check: string | undefined;
 }
 
-type Decision = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
-
 /** A Plan runs one scheduled test at a time, always of its newest Backup. */
 function dueBackup(
-  { plan, settings: { verify, suspend } }: BackupGroup,
-  { referents, now }: DriverInput,
+  { plan, ready, settings: { verify, suspend } }: BackupGroup,
+  { now }: DriverInput,
 ): KubeObject | undefined {
   if (plan === undefined || verify === undefined || suspend === 'true') return undefined;
-  const backups = backupsOfPlan(plan, referents, now) ?? [];
+  const backups = ready.filter(({ object }) => isOfSameApplication(object, plan));
   const dueAt = verificationDueAt(verify, backups);
   const isBusy = backups.some(({ verifyingSince }) => verifyingSince);
   return dueAt === undefined || dueAt > now || isBusy ? undefined : backups[0]?.object;
@@ -84,7 +82,7 @@ export function hintedBackup({ metadata: { annotations, namespace = '' } }: Kube
 }
 
 export function readsOfTest(test: RestoreTest): readonly LabelledReference[] {
-  return [ALL_STRATEGIES, artifactJobsOf(test.backup, 'verify'), podsOf(test)];
+  return [artifactJobsOf(test.backup, 'verify'), podsOf(test)];
 }
 
 export function jobOfTest({ backup, jobName }: RestoreTest, live: Live): KubeObject | undefined {
@@ -115,7 +113,7 @@ function recordResult(
   test: RestoreTest,
   at: Instant,
   outcome: Omit<StoredVerification, 'requestedAt' | 'completedAt'>,
-): Decision {
+): BackupDecision {
   const stored = { ...outcome, requestedAt: formatInstant(test.requestedAt), completedAt: formatInstant(at) };
   const hasPassed = outcome.result === 'Passed';
   const reason = `Verification${outcome.result}`;
@@ -134,12 +132,16 @@ function recordResult(
   };
 }
 
-function startTest(test: RestoreTest, input: OrderInput): Decision {
-  const { backup, jobName: name, check } = test;
-  const strategies = input.live.labelled(ALL_STRATEGIES);
-  if (strategies.state !== 'read')
-    return { state: 'unreadable', detail: `jobbackupstrategies: ${strategies.reason}` };
-  const built = buildArtifactJob(backup, { mode: 'verify', name, check, defaults: JOB_DEFAULTS }, input);
+function startTest(test: RestoreTest, input: OrderInput): BackupDecision {
+  const { backup, jobName: name, check = '' } = test;
+  const unread = unreadDefinitions(input.live);
+  if (unread !== undefined) return { state: 'unreadable', detail: unread };
+  const [variables, overrides] = [{ Verify: { Check: check } }, testParameters(backup, test.requestedAt)];
+  const built = buildArtifactJob(
+    backup,
+    { mode: 'verify', name, variables, overrides, defaults: JOB_DEFAULTS },
+    input,
+  );
   if (!built.ok) return recordResult(test, input.now, { result: 'Failed', message: built.problem });
   const create = createJobStep(backup, built.job, (message) =>
     testEvent(test, 'Warning', 'VerificationBlocked', message),
@@ -152,7 +154,7 @@ function startTest(test: RestoreTest, input: OrderInput): Decision {
   };
 }
 
-export function decideTest(test: RestoreTest, input: OrderInput): Decision {
+export function decideTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const { backup, jobName } = test;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'verify'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };

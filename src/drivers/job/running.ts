@@ -14,7 +14,7 @@ import { isLeaving, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { artifactOf, podsOf, warningsOf, wasInterrupted } from './pod-reports.ts';
+import { artifactOf, linesOf, podsOf, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -177,8 +177,16 @@ function completeBackup(running: Running, spec: BackupJobSpec, input: OrderInput
         return planUnreadable(order, `pods: ${read.reason}`, facts);
       const pods = knownPods(running, input);
       const artifact = pinned.artifact && artifactOf(pinned.artifact.uri, pods, job);
-      const warnings = warningsOf(pods, job);
-      const steps = backupSteps({ order, spec, pinned, job, artifact, warnings });
+      const warnings = linesOf('warning', pods, job);
+      const steps = backupSteps({
+        order,
+        spec,
+        pinned,
+        job,
+        artifact,
+        warnings,
+        notes: linesOf('note', pods, job),
+      });
       return succeeded(running, { steps, message, warnings, backup: name });
     }
   }
@@ -201,7 +209,7 @@ export function planRunning(running: Running, input: OrderInput): OrderPlan {
       return succeeded(running, {
         steps: [],
         message: `Job ${job.metadata.name} is complete`,
-        warnings: warningsOf(knownPods(running, input), job),
+        warnings: linesOf('warning', knownPods(running, input), job),
       });
     case 'failed':
       return planFailure(order, failureText(running, input), {

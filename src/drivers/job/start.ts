@@ -1,3 +1,4 @@
+import { effectiveParameters, overrideProblem } from '#api/backups/parameters.ts';
 import { referenceText } from '#api/backups/reference.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
@@ -20,6 +21,7 @@ import {
   planWaiting,
   rejectedEnd,
 } from './order-plan.ts';
+import { parameterSources } from './parameter-sources.ts';
 import { cozystackWarnings } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import {
@@ -117,8 +119,19 @@ export function lookAtStart(start: Start, job: JobState, input: DriverInput): Lo
       return { at: 'rest', work: planWaiting(order, { reason: 'StrategyNotReady', message, facts }) };
     }
     case 'found':
-      return { at: 'start', start: { ...start, strategy: strategy.spec } };
+      return withParameters({ ...start, strategy: strategy.spec }, strategy.object, input);
   }
+}
+
+/** Completes a restore's recorded parameters from the BackupClass, and applies its overrides. */
+function withParameters(start: ReadyStart, strategy: KubeObject, { referents }: DriverInput): Look {
+  const { order, restore, facts } = start;
+  if (restore === undefined) return { at: 'start', start };
+  const sources = parameterSources(restore.backup, strategy, referents);
+  if (typeof sources === 'string') return { at: 'rest', work: planUnreadable(order, sources, facts) };
+  const problem = overrideProblem(sources, restore.overrides);
+  if (problem !== undefined) return { at: 'rest', work: planFailure(order, problem, { facts }) };
+  return { at: 'start', start: { ...start, parameters: effectiveParameters(sources, restore.overrides) } };
 }
 
 export function applicationReference({ order, application }: Start): LiveReference {
@@ -178,7 +191,8 @@ export function planStart(start: ReadyStart, { live, render, referents }: OrderI
       break;
   }
   if (render === undefined) return planUnreadable(order, 'the template engine is not loaded', facts);
-  const context = templateContext(order, { application: found.object, parameters, backup });
+  const overrides = start.restore?.overrides;
+  const context = templateContext(order, { application: found.object, parameters, overrides, backup });
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context) });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });

@@ -23,6 +23,8 @@ export const JobBackupStrategySpec = z.object({
   restoreTemplate: z.optional(PodTemplate),
   deleteTemplate: z.optional(PodTemplate),
   verifyTemplate: z.optional(PodTemplate),
+  checkTemplate: z.optional(PodTemplate),
+  overridableParameters: z.optional(z.array(z.string())),
   backoffLimit: z.optional(Count),
   activeDeadlineSeconds: z.optional(z.int().check(z.minimum(1))),
   ttlSecondsAfterFinished: z.optional(Count),
@@ -33,7 +35,7 @@ export type JobBackupStrategySpec = z.infer<typeof JobBackupStrategySpec>;
 export const DEFAULT_BACKOFF_LIMIT = 2;
 
 export type Strategy =
-  | { readonly state: 'found'; readonly spec: JobBackupStrategySpec }
+  | { readonly state: 'found'; readonly object: KubeObject; readonly spec: JobBackupStrategySpec }
   /** The strategy is missing or invalid. */
   | { readonly state: 'notReady'; readonly message: string }
   | { readonly state: 'unreadable'; readonly reason: string };
@@ -57,7 +59,7 @@ export function readStrategy(found: Referent, name: string): Strategy {
       return found;
     case 'found': {
       const parsed = parse(found.object);
-      if (parsed.ok) return { state: 'found', spec: parsed.spec };
+      if (parsed.ok) return { ...found, spec: parsed.spec };
       const what = parsed.findings[0]?.what ?? 'invalid spec';
       return { state: 'notReady', message: `JobBackupStrategy ${name} is invalid: ${what}` };
     }

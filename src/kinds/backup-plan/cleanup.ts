@@ -65,7 +65,7 @@ export function forecastRetention(
       : { apiGroup: JOB_BACKUP_STRATEGY.group };
   const existing = backupsIn(referents, namespace)?.byPlan.get(name) ?? [];
   // The forecast assumes that the size stays the same and that scheduled tests pass.
-  const sizeBytes = readyBackups(existing, context.now)[0]?.sizeBytes ?? null;
+  const sizeBytes = readyBackups(existing, referents, context.now)[0]?.sizeBytes ?? null;
   const { verify } = planSettings(plan, context.settings);
   const passed = (at: string): Record<string, string> => ({
     [VERIFICATION_ANNOTATION]: JSON.stringify({ result: 'Passed', requestedAt: at, completedAt: at }),

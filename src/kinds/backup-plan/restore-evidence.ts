@@ -13,6 +13,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { blockedRetention, failedRestore, missingBackup } from './backup-problems.ts';
+import { passphraseWarning, storageProblem } from './storage-problems.ts';
 
 /** With many Backups, only the hourly sweeps start tests and record their results. */
 const TOLERANCE = 2 * 3600;
@@ -61,6 +62,7 @@ export function restoreEvidence(
   const verification = decidingTest(backups);
   const warnings = [
     backups[0]?.warnings ?? [],
+    passphraseWarning(backups),
     [
       ...sizeCollapses(backups, acceptSize).values(),
       ...findings.filter(({ severity }) => severity === 'warning'),
@@ -76,6 +78,7 @@ export function restoreEvidence(
       : verify && missingTest(verify, backups, context.now);
   const problems = [
     missingBackup(plan, context, inquiry),
+    storageProblem(backups, context),
     test,
     failedRestore(plan, verification, context, inquiry),
     blockedRetention(plan, own, context, inquiry),

@@ -17,6 +17,8 @@ export interface BackupRow {
   readonly uri: string | undefined;
   readonly sizeBytes: number | undefined;
   readonly imported?: boolean;
+  /** The state in which the artifact was last found. */
+  readonly observation?: { readonly state: string } | undefined;
   readonly verification?: Verification | undefined;
   readonly verifyingSince?: Instant | undefined;
 }
@@ -38,6 +40,7 @@ function testText({ verification, verifyingSince }: BackupRow, now: Instant): st
 
 function cells(backup: BackupRow, now: Instant): readonly string[] {
   const { key, application, plan, takenAt, phase, uri, sizeBytes } = backup;
+  const state = backup.observation?.state;
   return [
     key.namespace,
     key.name,
@@ -45,7 +48,7 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
     plan ?? '-',
     takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
     takenAt === undefined ? '?' : distanceText(takenAt - now),
-    (phase || '-') + (backup.imported ? ',Imported' : ''),
+    [phase || '-', backup.imported && 'Imported', state !== 'Present' && state].filter(Boolean).join(','),
     sizeText(sizeBytes),
     testText(backup, now),
     uri ?? '-',

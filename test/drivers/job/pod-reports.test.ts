@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureOf, warningsOf, wasInterrupted } from '#drivers/job/pod-reports.ts';
+import { failureOf, linesOf, wasInterrupted } from '#drivers/job/pod-reports.ts';
 
 const job = (failed: number, reason = 'BackoffLimitExceeded') => ({
   apiVersion: 'batch/v1',
@@ -40,7 +40,7 @@ test('masks and shortens a log, and ignores the pods of another Job', () => {
 });
 
 test('collects the warnings of a succeeded pod', () => {
-  expect(warningsOf(pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0))).toBe(
-    'One. Two.',
-  );
+  expect(
+    linesOf('warning', pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0)),
+  ).toBe('One. Two.');
 });

@@ -1,11 +1,14 @@
 import { DELETING_ANNOTATION } from '#api/backups/annotations.ts';
+import type { Observation } from '#api/backups/artifact-state.ts';
 import { isMarkedDeleting } from '#api/backups/backup-status.ts';
-import type { PlanSettings } from '#api/backups/plan-settings.ts';
+import { observationIn } from '#api/backups/observed-losses.ts';
+import { backupsIn, isOfSameApplication, type ReadyBackup } from '#api/backups/plan-backups.ts';
 import { BACKUP } from '#api/backups/resources.ts';
-import { backupsInUse, expiredBackups, isPinnedBackup } from '#api/backups/retention.ts';
+import { restorePointOf } from '#api/backups/restore-point.ts';
+import { backupsInUse, isPinnedBackup, replacementsOf } from '#api/backups/retention.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
-import type { DriverInput, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -15,11 +18,13 @@ import { formatInstant } from '#core/time/instant.ts';
 import {
   artifactJobName,
   artifactJobsOf,
+  type BackupDecision,
   buildArtifactJob,
   createJobStep,
   ownArtifactJobs,
 } from '#drivers/job/artifact-job.ts';
 import type { BackupGroup } from '#drivers/job/backup-groups.ts';
+import { replacementContext } from '#drivers/job/context.ts';
 import { causeOnBackup, failureCause, followBackupJob } from '#drivers/job/job-cause.ts';
 import { isLeaving, jobEnd } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
@@ -30,17 +35,42 @@ const RETRY_AFTER = 3600;
 const MIN_DELETIONS = 10;
 const RECENT = 2 * 3600;
 
-type Deletion = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
+/** A delete Job says this when it has stopped before it touched the data. */
+const UNTOUCHED = 'Nothing was deleted.';
 
-export function hasDeletions({ backups, plan }: BackupGroup, input: DriverInput): boolean {
-  return backups.some(isMarkedDeleting) || (plan !== undefined && expiredBackups(plan, input).length > 0);
+/** The Backups that are being deleted or have expired. */
+export function deletionsOf({ backups, expired }: BackupGroup): readonly KubeObject[] {
+  return [...backups.filter(isMarkedDeleting), ...expired];
+}
+
+/** The losses because of which the Job has failed. */
+function seenByJob(
+  job: KubeObject,
+  { ready }: BackupGroup,
+  live: Live,
+): readonly (readonly [ReadyBackup, Observation])[] {
+  if (jobPhase(job) !== 'failed') return [];
+  const cause = failureCause(job, undefined, live);
+  return ready.flatMap((backup) => {
+    const observation = observationIn(cause, jobEnd(job, 'Failed'), backup);
+    return observation ? [[backup, observation] as const] : [];
+  });
+}
+
+export function seenByDeletions(
+  group: BackupGroup,
+  input: OrderInput,
+): readonly (readonly [ReadyBackup, Observation])[] {
+  return deletionsOf(group)
+    .flatMap((backup) => ownArtifactJobs(backup, 'delete', input.live))
+    .flatMap((job) => seenByJob(job, group, input.live));
 }
 
 function deleteEvent(type: EventDraft['type'], reason: string, note: string): EventDraft {
   return { type, reason, action: 'Delete', note, identity: 'delete' };
 }
 
-function blocked(problem: string): Deletion {
+function blocked(problem: string): BackupDecision {
   const what = `retention cannot delete the Backup: ${problem}`;
   const why = 'a Backup is kept until its delete Job has succeeded';
   return {
@@ -52,9 +82,34 @@ function blocked(problem: string): Deletion {
   };
 }
 
+function unmarkSteps(backup: KubeObject): OrderStep[] {
+  const change = annotation(BACKUP, backup, DELETING_ANNOTATION, null);
+  return isMarkedDeleting(backup) ? [{ verb: 'annotate', change }] : [];
+}
+
 /** Marks the Backup first, so that it is never restored or counted as kept once its data may be gone. */
-function startDeletion(backup: KubeObject, input: OrderInput): Deletion {
-  const built = buildArtifactJob(backup, { mode: 'delete', name: artifactJobName(backup, '-delete') }, input);
+function startDeletion(
+  backup: KubeObject,
+  { ready, expired }: BackupGroup,
+  input: OrderInput,
+): BackupDecision {
+  const kept = ready.filter(({ object }) => !expired.has(object) && isOfSameApplication(object, backup));
+  const replacements = replacementsOf(restorePointOf(backup), kept);
+  if (replacements.length === 0) {
+    const detail = 'no intact Backup replaces this one, so it is kept';
+    return {
+      state: 'finished',
+      reason: 'DeleteCancelled',
+      detail,
+      steps: unmarkSteps(backup),
+    };
+  }
+  const variables = { Replacement: replacementContext(replacements) };
+  const built = buildArtifactJob(
+    backup,
+    { mode: 'delete', name: artifactJobName(backup, '-delete'), variables },
+    input,
+  );
   if (!built.ok) return blocked(built.problem);
   const { job } = built;
   const mark = annotation(BACKUP, backup, DELETING_ANNOTATION, formatInstant(input.now));
@@ -72,7 +127,12 @@ function startDeletion(backup: KubeObject, input: OrderInput): Deletion {
   };
 }
 
-function followJob(backup: KubeObject, job: KubeObject, input: OrderInput): Deletion {
+function followJob(
+  backup: KubeObject,
+  job: KubeObject,
+  group: BackupGroup,
+  input: OrderInput,
+): BackupDecision {
   const { name } = job.metadata;
   const phase = jobPhase(job);
   if (phase === 'succeeded') {
@@ -95,10 +155,20 @@ function followJob(backup: KubeObject, job: KubeObject, input: OrderInput): Dele
     if (cause !== undefined) return { ...blocked(`Job ${name} has no ready pod: ${cause}`), steps };
     return { state: 'deleting', reason: 'DeleteStarted', detail: `Job ${name} is running`, steps };
   }
-  const cause = failureCause(job, causeOnBackup(backup, job), input.live);
-  const failure = blocked(`Job ${name} failed and is retried after an hour: ${cause}`);
-  const failedAt = jobEnd(job, 'Failed') ?? 0;
-  if (input.now < failedAt + RETRY_AFTER || isLeaving(job)) return failure;
+  return afterFailure(backup, job, group, input);
+}
+
+/** A Backup whose data is untouched becomes restorable again. After a loss, retention decides anew at once. */
+function afterFailure(
+  backup: KubeObject,
+  job: KubeObject,
+  group: BackupGroup,
+  { live, now }: OrderInput,
+): BackupDecision {
+  const { name } = job.metadata;
+  const cause = failureCause(job, causeOnBackup(backup, job), live);
+  const isUntouched = cause.includes(UNTOUCHED);
+  const hasFoundLoss = isUntouched && seenByJob(job, group, live).length > 0;
   const change = {
     verb: 'delete',
     type: JOB,
@@ -106,15 +176,26 @@ function followJob(backup: KubeObject, job: KubeObject, input: OrderInput): Dele
     reason: 'WorkEnded',
     precondition: preconditionOf(job),
   } as const;
-  return { ...failure, steps: [{ verb: 'remove', batch: 0, change, isStill: () => true }] };
+  const isOver = !isLeaving(job) && (hasFoundLoss || now >= (jobEnd(job, 'Failed') ?? 0) + RETRY_AFTER);
+  const steps: OrderStep[] = isUntouched ? unmarkSteps(backup) : [];
+  if (isOver) steps.push({ verb: 'remove', batch: 0, change, isStill: () => true });
+  if (hasFoundLoss)
+    return {
+      state: 'finished',
+      reason: 'DeleteCancelled',
+      detail: `Job ${name} has kept the data: ${cause}`,
+      steps,
+    };
+  return { ...blocked(`Job ${name} failed and is retried after an hour: ${cause}`), steps };
 }
 
-function continueDeletion(backup: KubeObject, settings: PlanSettings, input: OrderInput): Deletion {
+function continueDeletion(backup: KubeObject, group: BackupGroup, input: OrderInput): BackupDecision {
   const { name, namespace = '' } = backup.metadata;
+  const { settings } = group;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'delete'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
   const [job] = ownArtifactJobs(backup, 'delete', input.live);
-  if (job !== undefined) return followJob(backup, job, input);
+  if (job !== undefined) return followJob(backup, job, group, input);
   if (isPinnedBackup(backup))
     return blocked(
       `it was pinned after its deletion began; if its data is intact, remove the annotation ${DELETING_ANNOTATION}`,
@@ -123,44 +204,62 @@ function continueDeletion(backup: KubeObject, settings: PlanSettings, input: Ord
   if (settings.suspend === 'true') return { state: 'deleting', detail: 'its Plan is suspended' };
   if (backupsInUse(input.referents, namespace)?.has(name) !== false)
     return blocked('an unfinished RestoreJob or BackupJob may be using it');
-  return startDeletion(backup, input);
+  if (backupsIn(input.referents, namespace) === undefined)
+    return { state: 'deleting', detail: 'the Backups that replace it are read in the next sweep' };
+  return startDeletion(backup, group, input);
 }
 
 /** Reports one blocked Backup per Plan, because the others usually have the same cause. */
 function startDeletions(
   expired: readonly KubeObject[],
+  group: BackupGroup,
   room: number,
   input: OrderInput,
-): ReadonlyMap<KubeObject, Deletion> {
-  const deletions = new Map<KubeObject, Deletion>();
+): ReadonlyMap<KubeObject, BackupDecision> {
+  const deletions = new Map<KubeObject, BackupDecision>();
   let started = 0;
   for (const backup of expired) {
     if (started >= room) break;
-    const deletion = startDeletion(backup, input);
+    const deletion = startDeletion(backup, group, input);
     if (deletion.steps !== undefined || deletions.size === started) deletions.set(backup, deletion);
     if (deletion.steps !== undefined) started += 1;
   }
   return deletions;
 }
 
+function decideGroup(
+  group: BackupGroup,
+  budget: number,
+  input: OrderInput,
+): ReadonlyMap<KubeObject, BackupDecision> {
+  const { backups, expired } = group;
+  const deletions = new Map(
+    backups.filter(isMarkedDeleting).map((backup) => [backup, continueDeletion(backup, group, input)]),
+  );
+  for (const backup of expired) {
+    const failed = ownArtifactJobs(backup, 'delete', input.live).find((job) => jobPhase(job) === 'failed');
+    if (failed !== undefined) deletions.set(backup, afterFailure(backup, failed, group, input));
+  }
+  // A loss that is not recorded yet changes what has expired.
+  if (seenByDeletions(group, input).length > 0) return deletions;
+  const active = [...deletions.values()].filter(({ reason }) => reason !== 'DeleteCompleted').length;
+  const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
+  const room = Math.min(budget, MIN_DELETIONS + recent.length - active);
+  const waiting = [...expired].filter((backup) => !deletions.has(backup));
+  return new Map([...deletions, ...startDeletions(waiting, group, room, input)]);
+}
+
 /** Decides the next step for each Backup that is expired or being deleted. */
 export function decideDeletions(
   groups: readonly BackupGroup[],
   input: OrderInput,
-): ReadonlyMap<KubeObject, Deletion> {
-  const deletions = new Map<KubeObject, Deletion>();
+): readonly (readonly [KubeObject, BackupDecision])[] {
   let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
-  for (const { backups, plan, settings } of groups) {
-    const marked = backups.filter(isMarkedDeleting);
-    for (const backup of marked) deletions.set(backup, continueDeletion(backup, settings, input));
-    const active = marked.filter((one) => deletions.get(one)?.reason !== 'DeleteCompleted').length;
-    const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
-    const room = Math.min(budget, MIN_DELETIONS + recent.length - active);
-    if (plan === undefined || room <= 0) continue;
-    for (const [backup, deletion] of startDeletions(expiredBackups(plan, input), room, input)) {
-      deletions.set(backup, deletion);
-      if (deletion.steps !== undefined) budget -= 1;
-    }
-  }
-  return deletions;
+  return groups.flatMap((group) => {
+    const deletions = [...decideGroup(group, budget, input)];
+    budget -= deletions.filter(
+      ([backup, { reason }]) => reason === 'DeleteStarted' && !isMarkedDeleting(backup),
+    ).length;
+    return deletions;
+  });
 }

@@ -1,3 +1,4 @@
+import { isLost } from '#api/backups/artifact-state.ts';
 import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#api/backups/plan-backups.ts';
 import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
 import { PLAN } from '#api/backups/resources.ts';
@@ -56,11 +57,12 @@ export function checkExpiry(
     const plan = referents.find(PLAN, namespace, name);
     if (plan.state !== 'found') continue;
     const own = planSettings(plan.object, settings);
-    const ready = readyBackups(backupsIn(referents, namespace)?.byPlan.get(name) ?? [], now);
+    const ready = readyBackups(backupsIn(referents, namespace)?.byPlan.get(name) ?? [], referents, now);
     for (const backup of ready.filter(({ object }) => going.has(object))) {
       const newer = ready
         .slice(0, ready.indexOf(backup))
-        .filter((one) => !going.has(one.object) && sameValue(one.application, backup.application));
+        .filter((one) => !going.has(one.object) && sameValue(one.application, backup.application))
+        .filter((one) => isLost(backup) || backup.verification?.result === 'Failed' || !isLost(one));
       const reason = reasonToKeep(backup, newer, own);
       if (reason === undefined) problems.delete(backup.object);
       else problems.set(backup.object, reason);

@@ -75,6 +75,7 @@ export function templateRuleFindings(spec: JsonObject): readonly Finding[] {
     backup: isForBoth ? [BACKUP_ORDER, RESTORE_ORDER] : [BACKUP_ORDER],
     restore: [RESTORE_ORDER],
     delete: [{ jobSuffix: '-delete', contextName: 'Backup' }],
+    check: [{ jobSuffix: '-check', contextName: 'Backup' }],
     verify: [{ jobSuffix: '-verify', contextName: 'Backup' }],
   };
   return Object.entries(TEMPLATE_FIELDS).flatMap(([mode, field]) =>

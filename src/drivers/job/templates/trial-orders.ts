@@ -1,5 +1,6 @@
 import { BackupSpec } from '#api/backups/backup.ts';
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { effectiveParameters } from '#api/backups/parameters.ts';
 import { type Application, applicationOf, TypedReference } from '#api/backups/reference.ts';
 import {
   BACKUP,
@@ -9,7 +10,7 @@ import {
   RESTORE_JOB,
   TEMPLATE_FIELDS,
 } from '#api/backups/resources.ts';
-import { RestoreJobSpec, targetOf } from '#api/backups/restore-job.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#api/backups/restore-job.ts';
 import { lookUpType } from '#core/checks/absent-referent.ts';
 import type { FollowInput } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -17,9 +18,9 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { parametersIn } from '#drivers/job/backup.ts';
 import { artifactContext, type ContextSource, sourceOf, templateContext } from '#drivers/job/context.ts';
 import { BACKUP_ORDER, type OrderSort, orderOf, RESTORE_ORDER } from '#drivers/job/order.ts';
+import { parameterSources } from '#drivers/job/parameter-sources.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#drivers/job/resources.ts';
 
 /** A sample order for test-rendering a strategy. */
@@ -103,9 +104,18 @@ function ordersOfBackup(
     isObject(restoreTemplate)
       ? trialOrder(source, RESTORE_ORDER, { application, parameters, backup: from }, input)
       : undefined,
-    ...(['delete', 'verify'] as const)
+    ...(['delete', 'verify', 'check'] as const)
       .filter((mode) => isObject(spec[TEMPLATE_FIELDS[mode]]))
-      .map((mode) => ({ mode, text, context: artifactContext(mode, from, parameters) })),
+      .map((mode) => {
+        const context = artifactContext(mode, from, parameters);
+        const Replacement = { ...(context['Backup'] as JsonObject), Parameters: parameters, Artifacts: '' };
+        const own = {
+          delete: { Replacement },
+          verify: { Verify: { Check: '' } },
+          check: { Check: { Artifacts: '' } },
+        };
+        return { mode, text, context: { ...context, ...own[mode] } };
+      }),
   ];
 }
 
@@ -123,10 +133,12 @@ function ordersOfRestore(
     found.state === 'found' ? BackupSpec.safeParse(withoutNulls(found.object.spec ?? {})) : undefined;
   if (found.state !== 'found' || backup?.success !== true || !isOurs(backup.data.strategyRef, strategy))
     return [];
-  const { applicationRef, driverMetadata = {} } = backup.data;
+  const overrides = RestoreOptions.safeParse(order.data.options).data?.parameters;
+  const sources = parameterSources(found.object, strategy, input.referents);
   const parts = {
-    application: targetOf(applicationRef, order.data.targetApplicationRef),
-    parameters: parametersIn(driverMetadata),
+    application: targetOf(backup.data.applicationRef, order.data.targetApplicationRef),
+    parameters: typeof sources === 'string' ? {} : effectiveParameters(sources, overrides),
+    overrides,
     backup: sourceOf(found.object),
   };
   return [trialOrder(source, RESTORE_ORDER, parts, input)];

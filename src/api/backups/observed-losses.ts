@@ -1,0 +1,57 @@
+import type { Referents } from '#core/model/referents.ts';
+import { textMember } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { laterObservation, lossIn, type Observation } from './artifact-state.ts';
+import { backupNameOf } from './open-restores.ts';
+import { orderPhase } from './order-phase.ts';
+import { RESTORE_JOB } from './resources.ts';
+import type { RestorePoint } from './restore-point.ts';
+
+/** The loss that a message from this time reports about the Backup. */
+export function observationIn(
+  message: string | undefined,
+  at: Instant | undefined,
+  { uri }: RestorePoint,
+): Observation | undefined {
+  const state = lossIn(message ?? '', uri);
+  return state && at !== undefined ? { state, at } : undefined;
+}
+
+function seenByRestore(restore: KubeObject, backup: RestorePoint): Observation | undefined {
+  const { status } = restore;
+  if (orderPhase(restore) !== 'succeeded')
+    return observationIn(textMember(status, 'message'), timeOf(readTime(status, 'completedAt')), backup);
+  const at = timeOf(readTime(status, 'startedAt'));
+  return at === undefined ? undefined : { state: 'Present', at };
+}
+
+function seenByTest(backup: RestorePoint): Observation | undefined {
+  const { verification } = backup;
+  return verification?.result === 'Passed'
+    ? { state: 'Present', at: verification.requestedAt }
+    : observationIn(verification?.message, verification?.completedAt, backup);
+}
+
+/**
+ * Updates the recorded state of each artifact with what restores, restore tests and later backups have seen since.
+ * Retention and health thus use a loss before a tick has recorded it.
+ * @param backups of one namespace, newest first
+ */
+export function withObservations<Backup extends RestorePoint>(
+  backups: readonly Backup[],
+  referents: Referents,
+): readonly Backup[] {
+  const listed = referents.inNamespace(RESTORE_JOB, backups[0]?.key.namespace ?? '');
+  const restores = Map.groupBy(listed.state === 'read' ? listed.objects : [], backupNameOf);
+  const warned = backups.filter(({ warnings }) => warnings?.includes('://'));
+  return backups.map((backup) => {
+    const observation = [
+      seenByTest(backup),
+      ...(restores.get(backup.key.name) ?? []).map((restore) => seenByRestore(restore, backup)),
+      ...warned.map(({ warnings, takenAt }) => observationIn(warnings, takenAt, backup)),
+    ].reduce(laterObservation, backup.observation);
+    return { ...backup, observation };
+  });
+}

@@ -1,0 +1,135 @@
+import { laterObservation, type Observation } from '#api/backups/artifact-state.ts';
+import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/backup-status.ts';
+import { BACKUP } from '#api/backups/resources.ts';
+import { verificationOf } from '#api/backups/verification.ts';
+import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
+import { listingOf, objectsOf } from '#core/model/observed.ts';
+import { isPartial } from '#core/model/partial-listing.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import {
+  ALL_CLASSES,
+  ALL_STRATEGIES,
+  artifactJobsOf,
+  type BackupDecision,
+  ownArtifactJobs,
+} from './artifact-job.ts';
+import { type BackupGroup, groupBackups } from './backup-groups.ts';
+import { decideDeletions, deletionsOf, seenByDeletions } from './cleanup/deletion.ts';
+import { retentionWarnings } from './cleanup/warnings.ts';
+import { planBackupRelease } from './finalizers.ts';
+import { isLeaving } from './job-state.ts';
+import { decideTest, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
+import {
+  canRun,
+  decideCheck,
+  jobOfCheck,
+  openChecksOf,
+  readsOfCheck,
+  recordObservation,
+} from './storage-check.ts';
+
+/** The reads for the deletions, restore tests and storage checks of existing Backups. */
+interface BackupReads {
+  readonly first: readonly LabelledReference[];
+  readonly next: (live: Live) => readonly LabelledReference[];
+  readonly jobs: (live: Live) => readonly KubeObject[];
+  readonly needsTemplates: (live: Live) => boolean;
+}
+
+export function needsWork(backup: KubeObject): boolean {
+  return (
+    isJobBackup(backup) &&
+    (isLeaving(backup) ||
+      isMarkedDeleting(backup) ||
+      recoveredStatus(backup) !== undefined ||
+      verificationOf(backup).verifyingSince !== undefined)
+  );
+}
+
+export function backupReads(input: DriverInput): BackupReads {
+  const groups = groupBackups(input);
+  const deletions = groups.flatMap(deletionsOf);
+  const tests = groups.flatMap((group) => restoreTestsOf(group, input));
+  const checks = groups.flatMap((group) => openChecksOf(group, input));
+  const startsJobs = deletions.length + tests.length > 0;
+  return {
+    first: [
+      ...(startsJobs || checks.length > 0 ? [ALL_STRATEGIES] : []),
+      ...(startsJobs ? [ALL_CLASSES] : []),
+      ...tests.flatMap(readsOfTest),
+      ...deletions.map((one) => artifactJobsOf(one, 'delete')),
+    ],
+    next: (live) => checks.filter((check) => canRun(check, live)).flatMap(readsOfCheck),
+    jobs: (live) => [
+      ...tests.flatMap((test) => jobOfTest(test, live) ?? []),
+      ...checks.flatMap((check) => jobOfCheck(check, live) ?? []),
+      ...deletions.flatMap((backup) => ownArtifactJobs(backup, 'delete', live)),
+    ],
+    needsTemplates: (live) => startsJobs || checks.some((check) => canRun(check, live)),
+  };
+}
+
+/** Runs the Plan's checks, and records what any Job has found out about an artifact. */
+function decideStorage(
+  group: BackupGroup,
+  input: OrderInput,
+): readonly (readonly [KubeObject, BackupDecision])[] {
+  const checks = openChecksOf(group, input)
+    .filter((check) => canRun(check, input.live))
+    .map((check) => decideCheck(check, input));
+  const latest = new Map<KubeObject, Observation | undefined>();
+  for (const [{ object }, seen] of [
+    ...checks.flatMap(({ seen = [] }) => seen),
+    ...seenByDeletions(group, input),
+  ])
+    latest.set(object, laterObservation(latest.get(object), seen));
+  return [
+    ...checks.flatMap(({ decisions }) => decisions),
+    ...group.ready.flatMap((backup) => {
+      const decision = recordObservation(backup, latest.get(backup.object));
+      return decision ? [[backup.object, decision] as const] : [];
+    }),
+  ];
+}
+
+/** Puts a decision before those in the plan. It gives the state, and its writes come first. */
+function merged(
+  plan: OrderPlan,
+  { steps = [], events = [], findings = [], ...rest }: BackupDecision,
+): OrderPlan {
+  return {
+    ...plan,
+    ...rest,
+    steps: [...steps, ...plan.steps],
+    events: [...plan.events, ...events],
+    findings: [...plan.findings, ...findings],
+  };
+}
+
+export function planBackups(input: OrderInput): readonly OrderPlan[] {
+  const groups = groupBackups(input);
+  const decisions = Map.groupBy(
+    [
+      ...decideDeletions(groups, input),
+      ...groups
+        .flatMap((group) => restoreTestsOf(group, input))
+        .map((test) => [test.backup, decideTest(test, input)] as const),
+      // Last, because these writes accept a Backup that has changed, and a deletion must not.
+      ...groups.flatMap((group) => decideStorage(group, input)),
+    ],
+    ([backup]) => backup,
+  );
+  const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
+  // Nothing reports the idle Backups of a large archive.
+  const isLarge = isPartial(listingOf(input.observed, BACKUP));
+  return objectsOf(input.observed, BACKUP)
+    .filter(({ object }) => !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object))
+    .map((source) => {
+      const own = (decisions.get(source.object) ?? []).map(([, decision]) => decision);
+      const idle = planBackupRelease(source, input);
+      // A status repair waits for a tick without other writes to the Backup.
+      const work = own.reduceRight(merged, own.some(({ steps }) => steps) ? { ...idle, steps: [] } : idle);
+      const warning = warnings.get(source.object);
+      return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
+    });
+}

@@ -1,0 +1,244 @@
+import { ARTIFACT_STATE_ANNOTATION, STORAGE_CHECK_ANNOTATION } from '#api/backups/annotations.ts';
+import {
+  ARTIFACT_STATES,
+  isBeingChecked,
+  laterObservation,
+  lossText,
+  type Observation,
+  type StorageCheck,
+  storageStateOf,
+} from '#api/backups/artifact-state.ts';
+import { checksOn, isCheckDue, storageKey } from '#api/backups/check-schedule.ts';
+import type { ReadyBackup } from '#api/backups/plan-backups.ts';
+import { BACKUP } from '#api/backups/resources.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import type { DriverInput, LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { fnv1a32 } from '#core/object/hash.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { plural } from '#core/text/plural.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import {
+  ALL_CLASSES,
+  artifactJobName,
+  artifactJobsOf,
+  type BackupDecision,
+  buildArtifactJob,
+  createJobStep,
+  ownArtifactJobs,
+  strategyOf,
+  unreadDefinitions,
+} from './artifact-job.ts';
+import type { BackupGroup } from './backup-groups.ts';
+import { artifactLines } from './context.ts';
+import { failureCause, readPods } from './job-cause.ts';
+import { jobEnd } from './job-state.ts';
+import { artifactLettersOf, podsOf } from './pod-reports.ts';
+import { annotation } from './recovery/record.ts';
+import { CHECKED_BACKUPS_ANNOTATION } from './resources.ts';
+
+/** The list of this many Backups fits into one rendered string. */
+const MAX_BACKUPS = 200;
+/** The Job outlives an hourly sweep. If it expires unseen, it runs again. */
+const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * 3600, ttlSecondsAfterFinished: 3 * 3600 };
+
+/** A check that is due or has no result yet. */
+export interface OpenCheck {
+  /** The newest of the Backups. It owns the Job. */
+  readonly owner: ReadyBackup;
+  readonly backups: readonly ReadyBackup[];
+  readonly request: StorageCheck;
+  readonly namespace: string;
+  readonly jobName: string;
+}
+
+/** The next step of a check, and what its Job has seen. */
+export interface CheckProgress {
+  readonly decisions: readonly (readonly [KubeObject, BackupDecision])[];
+  readonly seen?: readonly (readonly [ReadyBackup, Observation])[];
+}
+
+/** The Backups that each check of one storage covers, by the request. */
+function checksOfStorage(
+  all: readonly ReadyBackup[],
+  now: Instant,
+): readonly (readonly [StorageCheck, ReadyBackup[]])[] {
+  const open = all.flatMap((owner, index) => {
+    const request = isBeingChecked(owner) ? owner.storageCheck : undefined;
+    const covered = () => all.slice(index).filter(({ takenAt }) => takenAt >= (request?.from ?? 0));
+    return request ? [[request, covered().slice(0, MAX_BACKUPS)] as const] : [];
+  });
+  if (open.length > 0) return open.map(([request, backups]) => [request, backups]);
+  const checks = checksOn(all);
+  return [...Map.groupBy(all, (_, index) => Math.floor(index / MAX_BACKUPS)).values()]
+    .filter((backups) => backups.some((one) => isCheckDue(one, checks, now)))
+    .map((backups) => [
+      { requestedAt: now, from: backups.at(-1)?.takenAt ?? now, to: backups[0]?.takenAt ?? now },
+      backups,
+    ]);
+}
+
+/** The checks of a Plan's kept Backups, whether or not their strategy can run one. */
+export function openChecksOf(
+  { plan, ready, expired }: BackupGroup,
+  input: DriverInput,
+): readonly OpenCheck[] {
+  if (plan === undefined) return [];
+  const kept = ready.filter(({ object, uri }) => uri && !expired.has(object));
+  return [...Map.groupBy(kept, storageKey).values()]
+    .flatMap((all) => checksOfStorage(all, input.now))
+    .flatMap(([request, backups]) =>
+      backups.slice(0, 1).map((owner) => {
+        const suffix = `-${fnv1a32(`${owner.object.metadata.uid} ${request.requestedAt}`)}-check`;
+        const jobName = artifactJobName(owner.object, suffix);
+        return { owner, backups, request, namespace: owner.key.namespace, jobName };
+      }),
+    );
+}
+
+/** A requested check needs a result even if its strategy has lost the template since. */
+export function canRun({ owner }: OpenCheck, live: Live): boolean {
+  return isBeingChecked(owner) || Boolean(memberAt(strategyOf(owner.object, live)?.spec, 'checkTemplate'));
+}
+
+export function readsOfCheck(check: OpenCheck): readonly LabelledReference[] {
+  const { owner } = check;
+  return [
+    ALL_CLASSES,
+    artifactJobsOf(owner.object, 'check'),
+    ...(isBeingChecked(owner) ? [podsOf(check)] : []),
+  ];
+}
+
+export function jobOfCheck({ owner, jobName }: OpenCheck, live: Live): KubeObject | undefined {
+  return ownArtifactJobs(owner.object, 'check', live).find(({ metadata }) => metadata.name === jobName);
+}
+
+/** A restore may write another annotation of the Backup in the same tick. */
+function annotateStep(backup: KubeObject, name: string, text: string): OrderStep {
+  const isStill = ({ metadata }: KubeObject): boolean =>
+    metadata.annotations?.[name] === backup.metadata.annotations?.[name];
+  return { verb: 'annotate', change: annotation(BACKUP, backup, name, text), isStill };
+}
+
+function recordStep({ object }: ReadyBackup, { message, ...times }: StorageCheck): OrderStep {
+  const stored = Object.entries(times).map(([field, at]) => [field, at && formatInstant(at)]);
+  const text = canonicalJson({ ...Object.fromEntries(stored), message });
+  return annotateStep(object, STORAGE_CHECK_ANNOTATION, text);
+}
+
+function failed(
+  { owner, request, jobName }: OpenCheck,
+  completedAt: Instant,
+  message: string,
+): CheckProgress {
+  const [reason, detail] = ['StorageCheckFailed', `the storage could not be checked: ${message}`];
+  const decision: BackupDecision = {
+    state: 'failed',
+    reason,
+    detail,
+    steps: [recordStep(owner, { ...request, completedAt, message })],
+    events: [{ type: 'Warning', reason, action: 'Check', note: detail, identity: jobName }],
+  };
+  return { decisions: [[owner.object, decision]] };
+}
+
+function start(check: OpenCheck, input: OrderInput): CheckProgress {
+  const { owner, backups, request, jobName: name } = check;
+  if (unreadDefinitions(input.live) !== undefined) return { decisions: [] };
+  const built = buildArtifactJob(
+    owner.object,
+    {
+      mode: 'check',
+      name,
+      variables: { Check: { Artifacts: artifactLines(backups) } },
+      annotations: { [CHECKED_BACKUPS_ANNOTATION]: backups.map(({ key }) => key.name).join(',') },
+      defaults: JOB_DEFAULTS,
+    },
+    input,
+  );
+  if (!built.ok) return failed(check, input.now, built.problem);
+  const create = createJobStep(owner.object, built.job, (note) => ({
+    type: 'Warning',
+    reason: 'StorageCheckFailed',
+    action: 'Check',
+    note,
+    identity: name,
+  }));
+  const decision: BackupDecision = {
+    state: 'started',
+    reason: 'StorageCheckStarted',
+    detail: `Job ${name} looks for ${plural(backups.length, 'Backup')} in the storage`,
+    // The request is stored first, so that retention keeps the Job's owner and a later tick finds the Job.
+    steps: [...(isBeingChecked(owner) ? [] : [recordStep(owner, request)]), create],
+  };
+  return { decisions: [[owner.object, decision]] };
+}
+
+function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): CheckProgress {
+  const { owner, backups, request } = check;
+  const pods = readPods(job, live);
+  if (pods === undefined) return { decisions: [] };
+  const completedAt = jobEnd(job, 'Complete') ?? now;
+  const names = job.metadata.annotations?.[CHECKED_BACKUPS_ANNOTATION]?.split(',') ?? [];
+  const states = [...(artifactLettersOf(pods, job) ?? '')].flatMap(
+    (letter) => ARTIFACT_STATES.find((state) => state[0] === letter) ?? [],
+  );
+  if (states.length !== names.length)
+    return failed(
+      check,
+      completedAt,
+      `no pod of Job ${job.metadata.name} reports the state of each artifact`,
+    );
+  const seen = backups.flatMap((backup) => {
+    const state = states[names.indexOf(backup.key.name)];
+    return state ? [[backup, { state, at: request.requestedAt }] as const] : [];
+  });
+  // The check stays open until its findings are stored, so that a killed tick loses none.
+  if (seen.some(([backup, observation]) => recordObservation(backup, observation)))
+    return { decisions: [], seen };
+  const detail = `${states.filter((one) => one === 'Present').length} of ${plural(states.length, 'artifact')} can be read`;
+  // Retention soon deletes either the newest or the oldest Backup, depending on its rule.
+  const ends = [...new Set([owner, backups.findLast((one) => !isBeingChecked(one)) ?? owner])];
+  return {
+    decisions: ends.map((one) => [
+      one.object,
+      {
+        state: 'succeeded',
+        reason: 'StorageChecked',
+        detail,
+        steps: [recordStep(one, { ...request, completedAt })],
+      },
+    ]),
+  };
+}
+
+export function decideCheck(check: OpenCheck, input: OrderInput): CheckProgress {
+  const { live, now } = input;
+  if (live.labelled(artifactJobsOf(check.owner.object, 'check')).state !== 'read') return { decisions: [] };
+  const job = jobOfCheck(check, live);
+  if (job === undefined) return start(check, input);
+  const phase = jobPhase(job);
+  if (phase === 'failed')
+    return failed(check, jobEnd(job, 'Failed') ?? now, failureCause(job, undefined, live));
+  return phase === 'succeeded' ? finish(check, job, input) : { decisions: [] };
+}
+
+/** Stores the latest observation of an artifact on its Backup, if that changes the state. */
+export function recordObservation(backup: ReadyBackup, seen?: Observation): BackupDecision | undefined {
+  const observation = laterObservation(backup.observation, seen);
+  const known = [backup, storageStateOf(backup.object)].map((one) => one.observation?.state ?? 'Present');
+  if (observation === undefined || known.every((state) => state === observation.state)) return undefined;
+  const at = formatInstant(observation.at);
+  const loss = lossText({ ...backup, observation });
+  const reason = loss ? 'BackupLost' : 'BackupFound';
+  const detail = loss ? `the Backup cannot be restored: ${loss}` : 'its artifact can be read again';
+  return {
+    state: loss ? 'failed' : 'succeeded',
+    reason,
+    detail,
+    steps: [annotateStep(backup.object, ARTIFACT_STATE_ANNOTATION, canonicalJson({ ...observation, at }))],
+    events: [{ type: loss ? 'Warning' : 'Normal', reason, action: 'Check', note: detail, identity: at }],
+  };
+}

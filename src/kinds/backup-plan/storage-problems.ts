@@ -1,0 +1,56 @@
+import { lossText } from '#api/backups/artifact-state.ts';
+import { checkHistory, checksOn, hasCheckTemplate, storageKey } from '#api/backups/check-schedule.ts';
+import type { ReadyBackup } from '#api/backups/plan-backups.ts';
+import type { OpenContext } from '#core/kind/kind.ts';
+import type { BackupProblem } from '#core/kind/restore-evidence.ts';
+import { plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+
+const DAY = 86_400;
+
+/** Reports the newest Backup if it is lost, or if nothing has seen its artifact for a day. */
+export function storageProblem(
+  backups: readonly ReadyBackup[],
+  { referents, now }: OpenContext,
+): BackupProblem | undefined {
+  const [newest] = backups;
+  if (newest === undefined) return undefined;
+  const { name } = newest.key;
+  const loss = lossText(newest);
+  if (loss !== undefined)
+    return {
+      reason: 'BackupLost',
+      message: `the newest Backup ${name} cannot be restored: ${loss}`,
+      since: newest.observation?.at,
+    };
+  if (!newest.uri || !hasCheckTemplate(newest, referents)) return undefined;
+  const checks = checksOn(
+    backups.filter((one) => one.storageCheck && storageKey(one) === storageKey(newest)),
+  );
+  const { checkedAt, unsuccessful } = checkHistory(newest, checks);
+  if (now - checkedAt < DAY) return undefined;
+  if (unsuccessful?.message !== undefined)
+    return {
+      reason: 'StorageCheckFailed',
+      message: `the storage of Backup ${name} cannot be checked`,
+      cause: unsuccessful.message,
+    };
+  const advice = unsuccessful
+    ? 'its check Job has not finished'
+    : 'check that ticks run with jobDriver: manage';
+  return {
+    reason: 'BackupWarning',
+    message: `Backup ${name} was last seen in the storage ${spanText(now - checkedAt)} ago; ${advice}`,
+  };
+}
+
+/** Unlike a missing artifact, which a lifecycle rule may have removed on purpose, a lost passphrase can be put back. */
+export function passphraseWarning(backups: readonly ReadyBackup[]): readonly string[] {
+  const locked = backups.filter(({ observation }) => observation?.state === 'Undecryptable');
+  return locked
+    .slice(0, 1)
+    .map(
+      ({ key }) =>
+        `the encryption Secret does not decrypt ${plural(locked.length, 'Backup')}, the newest being ${key.name}; add the old passphrase to it as PASSPHRASE_OLD`,
+    );
+}
