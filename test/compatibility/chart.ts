@@ -1,13 +1,27 @@
+import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { parse, parseAllDocuments } from 'yaml';
-import { type Facts, valueFacts } from './interfaces.ts';
+import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
 
 const GIVEN = /= \S*given\S*$|^\.(kind|config)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =/;
 
-/** The objects that the chart renders for the released values, and the places that those values reach. */
-export async function chartFacts(root: string): Promise<Facts> {
-  const values = join(import.meta.dirname, 'released/0.2.0/values.yaml');
+/**
+ * The objects that the chart renders, and the places that the values reach. Each values file of a release is applied
+ * on top of values.yaml of the earlier releases.
+ */
+export async function chartFacts(root: string, release: string): Promise<Facts> {
+  const earlier = RELEASES.slice(1, RELEASES.indexOf(release)).map((one) =>
+    join(RELEASED, one, 'values.yaml'),
+  );
+  const facts: Facts = {};
+  for (const file of globSync(join(RELEASED, release, 'values*.yaml')).sort())
+    for (const [object, found] of Object.entries(await renderedFacts(root, [...earlier, file].join(','))))
+      facts[object] = [...new Set([...(facts[object] ?? []), ...found])];
+  return facts;
+}
+
+async function renderedFacts(root: string, values: string): Promise<Facts> {
   const { stdout } = await execa({
     cwd: root,
   })`helm template minutehand charts/minutehand -n minutehand --kube-version 1.34.0 -f ${values}`;
@@ -15,9 +29,11 @@ export async function chartFacts(root: string): Promise<Facts> {
   return Object.fromEntries(
     objects.map((object) => [
       `${object.kind} ${object.metadata.namespace ?? ''}/${object.metadata.name}`,
-      valueFacts({ ...object, config: parse(object.data?.['config.yaml'] ?? '{}') }).filter((fact) =>
-        GIVEN.test(fact),
-      ),
+      valueFacts({
+        ...object,
+        url: atob(object.data?.url ?? ''),
+        config: parse(object.data?.['config.yaml'] ?? '{}'),
+      }).filter((fact) => GIVEN.test(fact)),
     ]),
   );
 }

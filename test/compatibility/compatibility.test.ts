@@ -1,4 +1,7 @@
-/** Holds every commit to releases 0.1.0 (df14d49) and 0.2.0 (a7072dc9). Additions pass; removals and renames fail. */
+/**
+ * Holds every commit to release 0.1.0 (df14d49) and to both releases with the number 0.2.0 (a7072dc9 and 56adae44).
+ * Additions pass; removals and renames fail.
+ */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -11,10 +14,13 @@ import {
   jsonFacts,
   missingFacts,
   nameFacts,
+  RELEASES,
   type Run,
   released,
+  releasedFixture,
   storedFacts,
 } from './interfaces.ts';
+import { continueFrom } from './notifications.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const run: Run = (line, cwd) =>
@@ -23,22 +29,27 @@ const run: Run = (line, cwd) =>
     { cwd },
   );
 
-test.each(['commands', '0.2.0/commands'])('%s: keeps commands, flags and exit codes', async (name) => {
-  expect(missingFacts(released(name), await helpFacts(run, ROOT))).toEqual([]);
-});
+test.each(RELEASES.map((one) => `${one}/commands`))(
+  '%s: keeps commands, flags and exit codes',
+  async (name) => {
+    expect(missingFacts(released(name), await helpFacts(run, ROOT))).toEqual([]);
+  },
+);
 
-test.each(['names', '0.2.0/names'])('%s: keeps the names and defaults in published files', (name) => {
-  expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
-});
+test.each(RELEASES.map((one) => `${one}/names`))(
+  '%s: keeps the names and defaults in published files',
+  (name) => {
+    expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
+  },
+);
 
-const RECORDINGS = Object.keys(FIXTURES).flatMap((name) => {
-  const [first, second] = [released(name), released(`0.2.0/${name}`)];
-  for (const path of second.unchanged) second.files[path] = first.files[path];
-  return [
-    { version: '0.1.0', name, fixture: first },
-    { version: '0.2.0', name, fixture: second },
-  ];
-});
+const RECORDINGS = Object.keys(FIXTURES).flatMap((name) =>
+  RELEASES.map((one) => ({
+    version: one === '.' ? '0.1.0' : one,
+    name,
+    fixture: releasedFixture(one, name),
+  })),
+);
 
 describe.each(RECORDINGS)('$name of $version', ({ name, fixture }) => {
   const plan: string = fixture.files['plan.json'];
@@ -65,6 +76,22 @@ describe.each(RECORDINGS)('$name of $version', ({ name, fixture }) => {
 
   test('rejects a plan for other objects', async () => {
     expect((await apply(plan.replaceAll('"name": "', '$&other-'))).code).toBe(4);
+  });
+});
+
+describe.each(RELEASES.slice(2))('the notification Lease of %s', (release) => {
+  const { lease, ticks, payloads } = released(`${release}/notifications`);
+
+  test('is read whole, and later ticks send what the release sends', async () => {
+    const current = await continueFrom(run, lease);
+    expect(current.ticks[0]).toEqual([expect.stringMatching(/^exit/), 'the state is kept']);
+    expect(current.ticks).toEqual(ticks);
+    expect(missingFacts(payloads, current.payloads)).toEqual([]);
+  });
+
+  test('sends its alerts again if it has an unknown format', async () => {
+    const current = await continueFrom(run, lease.replace('formatVersion', 'version'));
+    expect(current.ticks[0]).toContainEqual(expect.stringMatching(/^ops: firing open /));
   });
 });
 

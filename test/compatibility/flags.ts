@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { type RequestListener, request } from 'node:http';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
+import { CLAIM, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { LEASE } from '#store/cluster/lease/lease.ts';
@@ -12,7 +13,10 @@ import {
   type Facts,
   type Files,
   inDirectory,
+  jsonFacts,
+  RELEASED,
   type Run,
+  readAll,
   released,
   valueFacts,
   withServer,
@@ -53,12 +57,25 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: {name: deny}
 spec: {policyName: deny, validationActions: [Deny]}
 `,
+  'claim.yaml':
+    'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: uploads, namespace: shop}\nspec: {}\n',
   'off.yaml': 'cronJob: "off"\n',
   'repo/a/kustomization.yaml': 'resources: [dump.yaml]\n',
   'repo/a/dump.yaml': cronJob('dump', '5 * * * *'),
   'repo/b/kustomization.yaml': 'resources: [report.yaml]\n',
   'repo/b/report.yaml': cronJob('report'),
 };
+
+/** The commands that were added after a7072dc9 need Plans, strategies and Backups with records. */
+const SITE = join(RELEASED, '0.2.0-56adae44');
+const siteFiles = (): Files => ({
+  'in/site.yaml': readAll(SITE, 'strategies/statefulsets.yaml'),
+  'in/postgres.yaml': readAll(SITE, 'strategies/postgres-s3.yaml'),
+  'in/redis.yaml': readAll(SITE, 'strategies/redis-s3.yaml'),
+  'in/backups.yaml': readAll(SITE, 'backups.yaml'),
+});
+const SINKS =
+  'notifications: {sinks: [{name: a, type: webhook, urlFile: hook}, {name: b, type: slack, urlFile: hook}]}';
 
 /** Leaves out sentences, and values that vary or that grow with a new diagnostic, rule or event. */
 const UNSTABLE =
@@ -72,13 +89,21 @@ function printedFacts(stdout: string): string[] {
   return markup === null ? [] : [`prints ${markup[0]}`];
 }
 
-/** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback. */
-export async function lineFacts(run: Run, line: string): Promise<string[]> {
+/** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback, and `BUCKET` for the recorded bucket. */
+export async function lineFacts(run: Run, line: string, describe = printedFacts): Promise<string[]> {
+  const site = /^(coverage|verify|import) /.test(line) ? siteFiles() : undefined;
+  // An import must find the Backups missing.
+  if (site && line.startsWith('import')) site['in/backups.yaml'] = '';
   const objects = line.includes('--kubeconfig')
-    ? Object.values(MANIFESTS).flatMap((text) => parseAllDocuments(text).map((one) => one.toJS()))
+    ? Object.values(site ?? MANIFESTS).flatMap((text) => parseAllDocuments(text).map((one) => one.toJS()))
     : [];
   const api = await fakeApiServer({
-    kinds: [...typesOf(REGISTRY.kinds, REGISTRY.drivers), EVENT, LEASE],
+    kinds: [
+      ...typesOf(REGISTRY.kinds, REGISTRY.drivers),
+      EVENT,
+      LEASE,
+      ...(site ? [CLAIM, STATEFUL_SET] : []),
+    ],
     objects,
   });
   const sent = new Set<string>();
@@ -102,16 +127,31 @@ export async function lineFacts(run: Run, line: string): Promise<string[]> {
       clusters: ['main', 'other'].map((name) => ({ name, cluster: { server: `${url}/${name}` } })),
       users: [{ name: 'other', user: { as: 'other' } }],
     });
-    return inDirectory({ ...FILES, kubeconfig }, async (cwd) => {
-      const before = readdirSync(cwd);
-      const { code, stdout } = await run(
-        line.replace('URL', `${url}/hook`).replace(' kubeconfig', ` ${join(cwd, 'kubeconfig')}`),
-        cwd,
-      );
-      const created = readdirSync(cwd).filter((name) => !before.includes(name) && name !== '.cache');
-      const printed = printedFacts(stdout).filter((fact) => !UNSTABLE.test(fact));
-      return [`exit ${code}`, ...sent, ...created.map((name) => `creates ${name}`), ...printed];
-    });
+    return inDirectory(
+      {
+        ...FILES,
+        ...site,
+        kubeconfig,
+        'data.yaml': readAll(SITE, 'data.yaml'),
+        hook: `${url}/hook`,
+        'sinks.yaml': SINKS,
+      },
+      async (cwd) => {
+        const before = readdirSync(cwd);
+        const { code, stdout } = await run(
+          line
+            .replace('URL', `${url}/hook`)
+            .replace('BUCKET', join(SITE, 'bucket'))
+            .replace(' kubeconfig', ` ${join(cwd, 'kubeconfig')}`),
+          cwd,
+        );
+        const created = readdirSync(cwd).filter(
+          (name) => !before.includes(name) && !/^\.(cache|config)$/.test(name),
+        );
+        const printed = describe(stdout).filter((fact) => describe !== printedFacts || !UNSTABLE.test(fact));
+        return [`exit ${code}`, ...sent, ...created.map((name) => `creates ${name}`), ...printed];
+      },
+    );
   }).finally(api.close);
 }
 
@@ -125,10 +165,29 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   suspend: 'cj/dump',
   resume: 'etcddefragpolicy/monthly-full',
   adopt: 'etcddefragpolicy/nightly',
+  verify: 'backup/sessions-29971680',
+  import: 'backups --source BUCKET',
+  notify: 'test --config sinks.yaml',
 };
 const CLUSTER = '--kubeconfig kubeconfig';
 const RESTORE = 'restorejob --backup sessions-before-upgrade';
 const SAVED = '-f manifests --config config.yaml';
+
+/** The fields that the commands without a fixture print. */
+export async function commandFacts(run: Run): Promise<Facts> {
+  const facts: Facts = {};
+  for (const line of [
+    'coverage -f data.yaml',
+    `coverage ${CLUSTER}`,
+    `verify ${ARGUMENTS['verify']} -n shop ${CLUSTER}`,
+    `import ${ARGUMENTS['import']} ${CLUSTER}`,
+    `notify ${ARGUMENTS['notify']}`,
+  ]) {
+    const now = line.startsWith('notify') ? '' : ' --now 2026-12-26T21:00:00Z';
+    facts[line] = await lineFacts(run, `${line}${now} -o json`, (stdout) => jsonFacts(JSON.parse(stdout)));
+  }
+  return facts;
+}
 
 /** For each flag: its values, the input on which it has an effect, and other arguments than the usual ones. */
 const USES: Readonly<Record<string, readonly [values: string, input?: string, args?: string]>> = {
@@ -210,12 +269,25 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'run --despite-running': ['', '-f in', 'etcddefragpolicy/quota'],
   'backfill --despite-running': ['', '-f in', 'etcddefragpolicy/quota --from 2026-11-29T02:00:00Z'],
   'backfill --from': ['2026-11-28T22:00:00Z'],
+  '--checkout': ['https://git.invalid/other=repo/b', '--repo repo/a'],
+  '--rejected-writes': ['report fail'],
+  '--wait': ['1s', CLUSTER],
+  '--sink': ['b'],
+  '--source': ['BUCKET', CLUSTER, 'backups --source missing'],
+  'coverage --fail-on': ['unprotected unknown missing-source', '-f data.yaml'],
+  'coverage --selector': ['app=none'],
+  'diff --fail-on': ['unresolved-schedule unprotected', '-f claim.yaml', '--base data.yaml'],
+  'get --detailed-exitcode': ['', '-f in', 'handovers'],
+  'verify --namespace': ['shop other'],
+  'import --config': ['config.yaml'],
+  'notify --config': ['sinks.yaml', '', 'test'],
 };
 
 /** Returns a line without the flag, followed by one line for each of its values. */
 function linesFor(command: string, flag: string, help: readonly string[]): string[] {
   const listed = help.flatMap((fact) => (fact.startsWith(`${flag}=`) ? fact.slice(flag.length + 1) : []));
-  const usual = /adopt|suspend|resume/.test(command) ? CLUSTER : command === 'version' ? '' : '-f in';
+  const hasInput = !/version|notify/.test(command);
+  const usual = /adopt|suspend|resume|import/.test(command) ? CLUSTER : hasInput ? '-f in' : '';
   const [values, input = usual, args = ARGUMENTS[command] ?? ''] = USES[`${command} ${flag}`] ??
     USES[flag] ?? [listed.join(' ')];
   const line = (source: string, given: string): string => {
@@ -223,18 +295,18 @@ function linesFor(command: string, flag: string, help: readonly string[]): strin
     const rest = `${isLiveDiff ? '-f in --base cluster' : args} ${source}`;
     const kept = given === '' ? rest : rest.replace(new RegExp(`${flag} \\S+`), '');
     const words = `${command} ${kept} ${given}`;
-    const now = help.includes('--now') && !words.includes('--now') ? `--now ${etcd.now}` : '';
+    const now = help.includes('--now') && !/--(now|wait)/.test(words) ? `--now ${etcd.now}` : '';
     return `${words} ${now} ${/ (-o|--output) /.test(words) ? '' : '-o json'}`.trim().replace(/ +/g, ' ');
   };
   // A line without input would look for the user's cluster.
   return [
-    line(input || (command === 'version' ? '' : '-f missing'), ''),
+    line(input || (hasInput ? '-f missing' : ''), ''),
     ...values.split(' ').map((value) => line(input, `${flag} ${value}`)),
   ];
 }
 
 /** Keeps the exit code, a few facts that the flag adds, and a few that it removes, which start with `not`. */
-export async function recordFlags(run: Run, commands: Facts): Promise<Facts> {
+export async function recordFlags(run: Run, commands: Facts, earlier: Facts): Promise<Facts> {
   const results: Facts = {};
   const recorded: Facts = {};
   const only = (facts: string[], others: string[]) =>
@@ -245,8 +317,8 @@ export async function recordFlags(run: Run, commands: Facts): Promise<Facts> {
   for (const [command, help] of Object.entries(commands))
     for (const flag of help.filter((fact) => /^--(?!help)[\w-]+$/.test(fact))) {
       const [plain = '', ...lines] = linesFor(command, flag, help);
-      results[plain] ??= await lineFacts(run, plain);
-      for (const line of lines) {
+      for (const line of lines.filter((one) => earlier[one] === undefined)) {
+        results[plain] ??= await lineFacts(run, plain);
         const facts = await lineFacts(run, line);
         const removed = only(results[plain], facts).map((fact) => `not ${fact}`);
         recorded[line] = [

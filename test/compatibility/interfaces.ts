@@ -26,16 +26,33 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
     'explain etcddefragpolicy/quota',
     'backfill etcddefragpolicy/nightly --from 2026-11-24T00:00:00Z --despite-running --state state',
   ],
-  'cron-job-dump': ['explain cj/pg-backup', 'run cj/pg-backup --despite-running --state state'],
+  'cron-job-dump': [
+    'explain cj/pg-backup',
+    'get handovers',
+    'run cj/pg-backup --despite-running --state state',
+  ],
   'snapshot-nightly': [],
   'backup-plan': ['explain backupjob/sessions-before-upgrade'],
   restore: ['get backups'],
   'indexed-job': ['explain job/shards', 'simulate job/shards --for 10m'],
 };
 
-/** Reads a recording. Those of 0.1.0 are at the top; a later release holds only the facts and files that differ. */
+/** The directory of each release, oldest first. A later release holds only the facts and files that differ. */
+export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44'];
+export const RELEASED = join(import.meta.dirname, 'released');
+
+/** Reads a recording. It is null if the release has none of this name. */
 export function released(name: string) {
-  return parse(readAll(import.meta.dirname, `released/${name}.yaml`));
+  return parse(readAll(RELEASED, `${name}.yaml`));
+}
+
+/** Reads a fixture, with the files that it shares with the release before it. */
+export function releasedFixture(release: string, name: string) {
+  const fixture = released(`${release}/${name}`);
+  if (fixture.unchanged === undefined) return fixture;
+  const { files } = releasedFixture(RELEASES[RELEASES.indexOf(release) - 1], name);
+  for (const path of fixture.unchanged) fixture.files[path] = files[path];
+  return fixture;
 }
 
 export function missingFacts(released: Facts, current: Facts): string[] {
@@ -98,7 +115,7 @@ async function outputFacts(run: Run, line: string, files: Files): Promise<string
 /** Commands, flags, flag values and documented exit codes. */
 export async function helpFacts(run: Run, root: string): Promise<Facts> {
   const commands = `reconcile plan diff validate next timeline simulate explain get run backfill suspend
-    resume adopt capture completion version status`.split(/\s+/);
+    resume adopt capture completion version status coverage verify import notify`.split(/\s+/);
   const facts: Facts = { 'version -o json': await outputFacts(run, 'version', {}) };
   for (const command of commands) {
     const { stdout } = await run(`${command} --help`, root);
@@ -124,7 +141,15 @@ export function readAll(root: string, pattern: string): string {
 /** Names in published files. No file lists all codes and annotations, so the source text is searched for them. */
 export function nameFacts(root: string): Facts {
   const source = readAll(root, 'src/**/*.ts');
-  const schemas = ['change-set', 'comparison', 'config', 'log-line', 'status'].map((name) => [
+  const schemas = [
+    'change-set',
+    'comparison',
+    'config',
+    'coverage',
+    'log-line',
+    'notification',
+    'status',
+  ].map((name) => [
     `${name} schema`,
     unique(schemaFacts(JSON.parse(readAll(root, `examples/${name}.schema.json`)))),
   ]);
@@ -140,6 +165,7 @@ export function nameFacts(root: string): Facts {
     'chart schema': unique(schemaFacts(JSON.parse(readAll(root, 'charts/minutehand/values.schema.json')))),
     codes: matches(source, /'([A-Z][A-Za-z]+)'/g),
     annotations: matches(source, /'(minutehand\.dev\/[a-z-]+)'/g),
+    'known keys': matches(readAll(root, 'src/**/known-keys.ts'), /'([a-z-]+)'/g),
     alerts: matches(readAll(root, 'examples/monitoring/rules.yaml'), /alert: (\w+)/g),
     metrics: matches(readAll(root, 'examples/monitoring/*.{yaml,json}'), /minutehand_\w+/g),
   };
@@ -153,6 +179,7 @@ export async function fixtureFacts(run: Run, name: string, { now, files }: Fixtu
     'reconcile',
     'next',
     'status',
+    'coverage',
     'timeline --window 1d',
     'simulate --for 1h',
   ];

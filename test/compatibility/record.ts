@@ -1,10 +1,14 @@
-/** Records a release: `node test/compatibility/record.ts BUILT_CHECKOUT`. Never record to make the test pass. */
+/**
+ * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. Write its values.yaml and
+ * consumer.mts yourself. Never record to make the test pass.
+ */
 import { execFile } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { stringify } from 'yaml';
+import { PATH } from '#test/cluster/backups/services.ts';
 import { chartFacts } from './chart.ts';
-import { recordFlags } from './flags.ts';
+import { commandFacts, recordFlags } from './flags.ts';
 import {
   type Facts,
   FIXTURES,
@@ -14,11 +18,16 @@ import {
   INPUT,
   inDirectory,
   nameFacts,
+  RELEASED,
+  RELEASES,
   type Run,
   readAll,
   released,
+  releasedFixture,
   storedFacts,
 } from './interfaces.ts';
+import { recordNotifications } from './notifications.ts';
+import { recordBackups } from './record-backups.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
 const EVERY_SETTING = `${CONFIG}etcdDefragPolicy: manage
@@ -48,19 +57,23 @@ const run: Run = (line, cwd) =>
     execFile(
       process.execPath,
       argv,
-      { cwd, env: { PATH: process.env['PATH'], HOME: cwd }, maxBuffer: 2 ** 26 },
+      { cwd, env: { PATH, HOME: cwd }, maxBuffer: 2 ** 26 },
       (error, stdout, stderr) => done({ code: Number(error?.code ?? 0), stdout, stderr }),
     );
   });
 
-const { version } = JSON.parse(readAll(root, 'package.json'));
-const directory = join(import.meta.dirname, 'released', version);
+const [previous = '', release = ''] = RELEASES.slice(-2);
+const directory = join(RELEASED, release);
+const earlier = (name: string) => RELEASES.slice(0, -1).flatMap((one) => released(`${one}/${name}`) ?? []);
 mkdirSync(directory, { recursive: true });
 
-function added(facts: Facts, earlier: Facts): Facts {
+function added(facts: Facts, known: Facts[]): Facts {
   return Object.fromEntries(
     Object.entries(facts)
-      .map(([topic, all]) => [topic, all.filter((fact) => !earlier[topic]?.includes(fact))] as const)
+      .map(
+        ([topic, all]) =>
+          [topic, all.filter((fact) => !known.some((one) => one[topic]?.includes(fact)))] as const,
+      )
       .filter(([, rest]) => rest.length > 0),
   );
 }
@@ -72,10 +85,15 @@ function save(name: string, value: unknown): void {
 const codes = readAll(root, 'src/**/*.ts')
   .match(/type DiagnosticCode =[^;]*/)?.[0]
   .match(/(?<=')\w+(?=')/g);
-save('names', added({ ...nameFacts(root), codes: codes ?? [] }, released('names')));
+save('names', added({ ...nameFacts(root), codes: codes ?? [] }, earlier('names')));
 const commands = await helpFacts(run, root);
-save('commands', added(commands, released('commands')));
-save('chart', await chartFacts(root));
+save('commands', added(commands, earlier('commands')));
+save('chart', added(await chartFacts(root, release), earlier('chart')));
+save('notifications', await recordNotifications(run));
+// Each run would give other uids and checksums.
+if (!existsSync(join(directory, 'bucket'))) await recordBackups(root, directory);
+
+copyFileSync(join(root, 'examples/coverage/shop.yaml'), join(directory, 'data.yaml'));
 
 for (const name of Object.keys(FIXTURES)) {
   const example = join(root, 'examples', name);
@@ -98,13 +116,17 @@ for (const name of Object.keys(FIXTURES)) {
     }
   });
   const fixture = { now, files };
-  const first = released(name);
+  const before = releasedFixture(previous, name);
   save(name, {
     now,
-    files: Object.fromEntries(Object.entries(files).filter(([path, text]) => first.files[path] !== text)),
-    unchanged: Object.keys(files).filter((path) => first.files[path] === files[path]),
+    files: Object.fromEntries(Object.entries(files).filter(([path, text]) => before.files[path] !== text)),
+    unchanged: Object.keys(files).filter((path) => before.files[path] === files[path]),
     stored: await storedFacts(run, fixture),
-    output: added(await fixtureFacts(run, name, fixture), first.output),
+    output: added(
+      await fixtureFacts(run, name, fixture),
+      earlier(name).map(({ output }) => output),
+    ),
   });
 }
-save('flags', await recordFlags(run, commands));
+save('output', added(await commandFacts(run), earlier('output')));
+save('flags', await recordFlags(run, commands, Object.assign({}, ...earlier('flags'))));
