@@ -323,15 +323,15 @@ describe('version', () => {
 
   test('tells what decides slots: program, Node, time zone data, platform', async () => {
     const { stdout } = await runMinutehand(['version', '-o', 'json'], { runtime });
-    expect(JSON.parse(stdout)).toEqual({ version: '0.2.0', ...runtime });
+    expect(JSON.parse(stdout)).toEqual({ version: '0.3.0', ...runtime });
   });
 
   test('is one line of text, and YAML when asked', async () => {
     expect((await runMinutehand(['--version'], { runtime })).stdout).toBe(
-      'minutehand 0.2.0 (Node 24.0.0, time zone data 2026c, linux/x64)\n',
+      'minutehand 0.3.0 (Node 24.0.0, time zone data 2026c, linux/x64)\n',
     );
     expect((await runMinutehand(['version', '-oyaml'], { runtime })).stdout).toBe(
-      'version: "0.2.0"\nnode: "24.0.0"\ntimeZoneData: "2026c"\nplatform: "linux/x64"\n',
+      'version: "0.3.0"\nnode: "24.0.0"\ntimeZoneData: "2026c"\nplatform: "linux/x64"\n',
     );
   });
 });
