@@ -46,16 +46,18 @@ spec:
               shopt -s inherit_errexit
               export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
               log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}
+              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
               lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
               tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
               UNCHANGED='The database was not changed.'
               UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
+              UNCOMMITTED='The restore was not committed, but the server may be down.'
               outcome=''
               touch "$tmp/warnings"
               exec 3>&2 2>>"$tmp/errors"
 
               warn() { echo "warning: $*" >>"$tmp/warnings"; }
+              note() { echo "note: $*" >>"$tmp/warnings"; }
               fail() {
                 echo "$*" >"$tmp/failure"
                 exit 1
@@ -65,21 +67,37 @@ spec:
                 : >"$tmp/errors"
               }
 
+              # Joins lines, as many as fit into a message.
+              enumerate() {
+                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
+                  END { if (NR) print text (more ? " and " more " more" : "") }'
+              }
+              # A Backup keeps its image, so only a backup can rely on the BackupClass.
+              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
+
               # Prints the first error of a PostgreSQL program, and its usual fix.
               cause() {
                 local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|error): +//' <<<"$error")
+                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
+                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
                 case $error in
+                  *'No space left'*)
+                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
+                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
+                    error='The connection to the server was lost'
+                    fix="Check the server's log"
+                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
                   *'depend on it'*)
                     error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with RESTORE_MODE=exact' ;;
+                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
                   *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
                   *'being accessed'*) fix='End its sessions and prepared transactions' ;;
                   *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'* | *'unsupported version'*)
+                  *'version mismatch'*)
                     error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix="Set the BackupClass parameter image to the server's major version" ;;
+                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
+                  # The header has the versions of the server and of pg_dump as text.
+                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
@@ -88,41 +106,352 @@ spec:
                 echo "${error:0:330}. $fix."
               }
 
-              # on_exit [COMMAND] writes the message of a failure, and then runs the command.
+              leftovers() { :; }
+              report() {
+                local rest
+                rest=${outcome:+ $outcome}
+                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
+                rest+=$$(leftovers)
+                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
+              }
+
+              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
               on_exit() {
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
+                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
+                  report
                 fi
                 forget_errors
                 "$@" 2>&3
+                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
                 rm -rf "$tmp"
               }
-              succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
+              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
 
               # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
               sql() {
                 PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
                   SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
                   SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
               }
 
-              # Prints a major version from the header of the dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l dump | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
+              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
+              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
+              # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
+              NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
+              options=(--no-subscriptions)
+
+              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
+              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
+              entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
+              without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
+              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
+
+              # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
+              script() {
+                pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
+                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
+              }
+
+              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
+              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
+              definitions() {
+                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
+                  function finish() { if (open) print ""; open = 0 }
+                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
+                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+                  {
+                    if (open++) printf "\001n"
+                    rest = $0
+                    gsub("\001", "\001e", rest)
+                    while (rest != "") {
+                      if (quote != "") {
+                        n = index(rest, quote)
+                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+                        rest = substr(rest, length(text) + 1)
+                        gsub(" ", "\001s", text)
+                        if (n) quote = ""
+                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+                        quote = substr(rest, RSTART, RLENGTH)
+                        text = substr(rest, 1, RSTART + RLENGTH - 1)
+                        rest = substr(rest, RSTART + RLENGTH)
+                      } else { text = rest; rest = "" }
+                      printf "%s", text
+                    }
+                    if (quote == "" && !whole && /;$/) finish()
+                  }
+                  END { finish() }'
+              }
+              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
+
+              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
+              DB=$'\001d'
+              execute() {
+                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+                  /^--/ { next }
+                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
+                  n == 100 { print "\\gexec"; n = 0 }
+                  END { if (n) print "\\gexec" }'
+              }
+
+              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
+              render() {
+                local parts part
+                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
+                # pg_restore puts grants after all data.
+                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
+                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
+                  END { for (i = 1; i <= NR; i++) {
+                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
+                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
+                    print line[i] >file } }' "$2"
+                touch "$parts/last.SQL"
+                for part in "$parts"/*; do
+                  case $part:${3:-} in
+                    *.SQL:*) definitions "$1" "$part" | execute ;;
+                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+                    *) script "$1" "$part" ;;
+                  esac
+                done
+              }
+
+              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
+              drops() {
+                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
+                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
+                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
+              }
+
+              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
+              properties() {
+                pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
+                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+              }
+
+              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
+              unlogged() {
+                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
+                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
+              }
+
+              # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
+              FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
+              foundation() {
+                # A dump has the schema public as a difference from its initial state.
+                cat <<'SQL'
+              SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
+              SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
+              \if :reset
+                SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
+                COMMENT ON SCHEMA public IS 'standard public schema';
+                SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
+                  FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
+                SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
+                  format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
+                  FROM pg_namespace WHERE nspname = 'public' \gexec
+                SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
+              \endif
+              SQL
+                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
+                cat <<'SQL'
+              DO $do$ DECLARE e jsonb; BEGIN
+                FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
+                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
+                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
+                EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
+              END $do$;
+              SQL
+                render dump <(entries EXTENSION <"$1")
+              }
+
+              # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
+              reset_default_privileges() {
+                cat <<'SQL'
+              SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
+                coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
+              FROM pg_default_acl, LATERAL (
+                SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
+                SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
+                concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
+                concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
+                coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
+                format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
+                format('%s REVOKE %s FROM %s;', head, what, who) take
+              WHERE pg_has_role(defaclrole, 'USAGE') \gset
+              SELECT :'undo' \gexec
+              SQL
+              }
+
+              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
+              set_properties() {
+                cat <<'SQL'
+              COMMENT ON DATABASE :"db" IS NULL;
+              ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
+              SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
+                format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
+                FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
+              SQL
+                # A setting that is already equal is left alone, because only a superuser may be able to change it.
+                {
+                  definitions dump /dev/null
+                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
+                } | execute
+              }
+              # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
+
+              # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
+              needs() {
+                cat <<'SQL'
+              SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
+                pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
+                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
+                (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
+                has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
+
+              -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
+              SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
+              SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
+                  SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
+              FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
+                  last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
+                regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
+                coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
+                LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
+
+              -- The size of the log, and its recycled files, which take new records without growing.
+              \if :listable
+                SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
+                FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
+              \else
+                SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
+                FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
+                  (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
+              \endif
+
+              SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
+                pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
+                pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
+              FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
+                -- After a checkpoint, checksums make the first read of a new page write it to the log again.
+                :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
+                -- max_wal_size is a soft limit.
+                :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
+                LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+              SQL
+              }
               trap on_exit EXIT
+              use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
+
+              # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
+              # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
+              inspect_standby() {
+                local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
+                [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
+                SECONDS=0
+                while true; do
+                  sql "$PGDATABASE" -v target="$target" -v wait="$wait" >"$tmp/standby" <<'SQL'
+              SET TimeZone = 'UTC';
+              SET IntervalStyle = postgres;
+              SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
+                coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
+              SELECT pg_sleep(1) \g /dev/null
+              SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+                date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+              FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
+                  coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
+                  (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
+              LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
+                (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
+                (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
+                (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
+                (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
+                (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
+              ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
+              SQL
+                  IFS='|' read -r target patience problem last age checked <"$tmp/standby"
+                  ((SECONDS < ${patience:-0})) || break
+                done
+                if [ -n "$problem" ]; then
+                  warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
+                  note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
+                  standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
+                else
+                  note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
+                  standby="{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+                fi
+              }
+
+              # Prints the size after a restore. A sample of each large table tells its live rows from bloat.
+              measure() {
+                sql "$PGDATABASE" <<'SQL'
+              DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
+                FOR t IN SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
+                    relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') AND pg_total_relation_size(oid) > 1e6 AS sampled,
+                    coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
+                  FROM pg_class WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
+                LOOP
+                  live = NULL; bytes = t.stored;
+                  IF t.sampled THEN
+                    share = least(1, 16e6 / (t.heap + 1));
+                    EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
+                      SELECT string_agg(CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END, ', ' ORDER BY attnum)
+                      FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0), t.oid::regclass) INTO live, widths USING share;
+                    raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
+                    bytes = greatest(raw, least(t.stored, raw * 1.2));
+                  END IF;
+                  FOR part IN SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted UNION ALL
+                    SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
+                    FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam, pg_relation_size(indexrelid) stored,
+                      LATERAL (SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8)) FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
+                        UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
+                      LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
+                    WHERE indrelid = t.oid
+                  LOOP
+                    SELECT jsonb_set(sizes, ARRAY[spcname::text], to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
+                    FROM pg_tablespace s, pg_database WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
+                    IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
+                  END LOOP;
+                END LOOP;
+                PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
+              END $do$;
+              SHOW minutehand.size;
+              SQL
+              }
+
+              standby=$$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
+              [ -n "$standby" ] || inspect_standby
 
               pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" --dbname="$PGDATABASE"
 
               server=$$(dumped from) client=$$(dumped by)
               [ "$server" = "$client" ] ||
-                warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. Set the BackupClass parameter image to postgres:$server."
+                warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $$(use_image "$server")."
               [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
 
-              sql "$PGDATABASE" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
+              if [ "$standby" != null ]; then
+                tables=$$(unlogged)
+                [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
+              fi
+
+              # Without a size, a restore estimates it from the dump.
+              size=$$(measure) || size=null
+              if [ "$size" != null ]; then
+                { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
+                  sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
+              fi
+              forget_errors
+
+              sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
               SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
                 current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
               FROM pg_database WHERE datname = current_database() \gset
@@ -135,8 +464,13 @@ spec:
                 UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
               ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
               SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
+                'size', :'size'::jsonb, 'standby', :'taken'::jsonb,
+                -- A role that cannot read the setting still sees the settings that the libraries have added.
+                'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
+                  (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
+                    SELECT FROM pg_settings, split_part(name, '.', 1) prefix WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
                 'public', to_regnamespace('public') IS NOT NULL,
-                'extensions', array(SELECT jsonb_build_object('name', extname, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
+                'extensions', array(SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
                   FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
                 'roles', array(SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
                     'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
@@ -576,16 +910,18 @@ spec:
               shopt -s inherit_errexit
               export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
               log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}
+              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
               lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
               tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
               UNCHANGED='The database was not changed.'
               UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
+              UNCOMMITTED='The restore was not committed, but the server may be down.'
               outcome=''
               touch "$tmp/warnings"
               exec 3>&2 2>>"$tmp/errors"
 
               warn() { echo "warning: $*" >>"$tmp/warnings"; }
+              note() { echo "note: $*" >>"$tmp/warnings"; }
               fail() {
                 echo "$*" >"$tmp/failure"
                 exit 1
@@ -595,21 +931,37 @@ spec:
                 : >"$tmp/errors"
               }
 
+              # Joins lines, as many as fit into a message.
+              enumerate() {
+                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
+                  END { if (NR) print text (more ? " and " more " more" : "") }'
+              }
+              # A Backup keeps its image, so only a backup can rely on the BackupClass.
+              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
+
               # Prints the first error of a PostgreSQL program, and its usual fix.
               cause() {
                 local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|error): +//' <<<"$error")
+                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
+                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
                 case $error in
+                  *'No space left'*)
+                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
+                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
+                    error='The connection to the server was lost'
+                    fix="Check the server's log"
+                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
                   *'depend on it'*)
                     error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with RESTORE_MODE=exact' ;;
+                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
                   *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
                   *'being accessed'*) fix='End its sessions and prepared transactions' ;;
                   *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'* | *'unsupported version'*)
+                  *'version mismatch'*)
                     error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix="Set the BackupClass parameter image to the server's major version" ;;
+                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
+                  # The header has the versions of the server and of pg_dump as text.
+                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
@@ -618,62 +970,140 @@ spec:
                 echo "${error:0:330}. $fix."
               }
 
-              # on_exit [COMMAND] writes the message of a failure, and then runs the command.
+              leftovers() { :; }
+              report() {
+                local rest
+                rest=${outcome:+ $outcome}
+                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
+                rest+=$$(leftovers)
+                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
+              }
+
+              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
               on_exit() {
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
+                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
+                  report
                 fi
                 forget_errors
                 "$@" 2>&3
+                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
                 rm -rf "$tmp"
               }
-              succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
+              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
 
               # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
               sql() {
                 PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
                   SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
                   SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
               }
 
-              # Prints a major version from the header of the dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l dump | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
+              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
+              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
               # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
               NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
               options=(--no-subscriptions)
 
-              list() { pg_restore -l "$1" | sed '/^;/d'; }
+              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
+              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
               entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
               without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-              except() { grep -avxFf "$1" || [ $? = 1 ]; }
+              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
               # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
               script() {
                 pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/}"
+                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
               }
-              definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
+
+              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
+              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
+              definitions() {
+                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
+                  function finish() { if (open) print ""; open = 0 }
+                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
+                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+                  {
+                    if (open++) printf "\001n"
+                    rest = $0
+                    gsub("\001", "\001e", rest)
+                    while (rest != "") {
+                      if (quote != "") {
+                        n = index(rest, quote)
+                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+                        rest = substr(rest, length(text) + 1)
+                        gsub(" ", "\001s", text)
+                        if (n) quote = ""
+                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+                        quote = substr(rest, RSTART, RLENGTH)
+                        text = substr(rest, 1, RSTART + RLENGTH - 1)
+                        rest = substr(rest, RSTART + RLENGTH)
+                      } else { text = rest; rest = "" }
+                      printf "%s", text
+                    }
+                    if (quote == "" && !whole && /;$/) finish()
+                  }
+                  END { finish() }'
+              }
+              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
+
+              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
+              DB=$'\001d'
+              execute() {
+                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+                  /^--/ { next }
+                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
+                  n == 100 { print "\\gexec"; n = 0 }
+                  END { if (n) print "\\gexec" }'
+              }
+
+              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
+              render() {
+                local parts part
+                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
+                # pg_restore puts grants after all data.
+                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
+                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
+                  END { for (i = 1; i <= NR; i++) {
+                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
+                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
+                    print line[i] >file } }' "$2"
+                touch "$parts/last.SQL"
+                for part in "$parts"/*; do
+                  case $part:${3:-} in
+                    *.SQL:*) definitions "$1" "$part" | execute ;;
+                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+                    *) script "$1" "$part" ;;
+                  esac
+                done
+              }
 
               # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
               drops() {
                 awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
                   !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
+                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
               }
 
-              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, all for the psql variable db.
+              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
               properties() {
                 pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-                script "$1" "$tmp/list" --create | sed -nE "
-                  /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-                  :more
-                  /^([^'\"]|'[^']*'|\"[^\"]*\")*;$/!{N;bmore}
-                  s/ DATABASE $NAME/ DATABASE :\"db\"/;s/ LOCALE_PROVIDER = libc//;p"
+                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+              }
+
+              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
+              unlogged() {
+                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
+                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
               }
 
               # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
@@ -694,16 +1124,17 @@ spec:
                 SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
               \endif
               SQL
-                script dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-                # A dump does not name the owner of an extension. If the owner cannot create it, the dump's own command follows.
+                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
                 cat <<'SQL'
               DO $do$ DECLARE e jsonb; BEGIN
                 FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I; RESET ROLE', e->>'owner', e->>'name', e->>'schema');
+                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
+                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
                 EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
               END $do$;
               SQL
-                script dump <(entries EXTENSION <"$1")
+                render dump <(entries EXTENSION <"$1")
               }
 
               # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
@@ -734,23 +1165,27 @@ spec:
                 FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
               SQL
                 # A setting that is already equal is left alone, because only a superuser may be able to change it.
-                except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* :\"db\") SET ($NAME) TO .*/\1 RESET \2;/p"
-                sed 1d "$tmp/properties" | except <(sed -nE '/^ALTER .* :"db" (SET|OWNER TO) .*;$/p' "$1")
+                {
+                  definitions dump /dev/null
+                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
+                } | execute
               }
               # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
               create_roles() {
                 # Roles are also read from the dump itself, because older Backups have no ./roles.
-                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //;T;s/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/p' >"$tmp/owners"
+                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+                  sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
                 entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-                script dump "$tmp/list" >"$tmp/grants"
+                definitions dump "$tmp/list" >"$tmp/grants"
                 if [ "$mode" = exact ]; then
                   cat "$tmp/properties" >>"$tmp/grants"
-                  sed -nE 's/^ALTER DATABASE :"db" OWNER TO (.*);$/\1/p' "$tmp/properties" >>"$tmp/owners"
+                  sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
                 fi
                 sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
                   s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p}" "$tmp/grants" |
-                  { grep -oE "$NAME" || true; } >"$tmp/grantees"
+                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+                  { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
 
                 sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
               \set owners `sort -u :'tmp'/owners`
@@ -793,16 +1228,161 @@ spec:
               FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
               SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
               WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-              COMMIT;
               \echo -n :names
+              COMMIT;
               SQL
                 [ ! -s "$tmp/failure" ]
+                [ ! -s "$tmp/created" ] || echo "Created the roles $$(<"$tmp/created")."
                 [ -z "$$(<"$tmp/memberships")" ] ||
                   warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
                 [ ! -s "$tmp/created" ] ||
                   warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
               }
+              # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
+
+              # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
+              needs() {
+                cat <<'SQL'
+              SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
+                pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
+                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
+                (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
+                has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
+
+              -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
+              SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
+              SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
+                  SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
+              FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
+                  last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
+                regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
+                coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
+                LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
+
+              -- The size of the log, and its recycled files, which take new records without growing.
+              \if :listable
+                SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
+                FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
+              \else
+                SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
+                FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
+                  (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
+              \endif
+
+              SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
+                pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
+                pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
+              FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
+                -- After a checkpoint, checksums make the first read of a new page write it to the log again.
+                :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
+                -- max_wal_size is a soft limit.
+                :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
+                LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+              SQL
+              }
+              capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs=''
+
+              # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
+              room() {
+                {
+                  needs
+                  cat <<'SQL'
+              BEGIN;
+              SET LOCAL minutehand.volumes = '[]';
+              SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true) FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
+              DO $do$ BEGIN
+                CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
+                EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')', 'for p in base pg_wal' || current_setting('minutehand.paths')
+                  || '; do echo $p $$(stat -c %d $p/) $$(stat -fc "%a %S" $p/); done');
+                PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
+              EXCEPTION WHEN OTHERS THEN NULL; END $do$;
+              WITH wanted(path, bytes) AS (
+                SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
+                FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
+                UNION ALL VALUES ('base', :sort), ('pg_wal', :log)
+              ), used(bytes) AS (SELECT :wal + sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')),
+              places(place, need, free) AS (
+                SELECT 'of the stated capacity', :need, m[1]::numeric * (CASE WHEN m[4] IS NULL THEN 1000 ELSE 1024 END)::numeric
+                  ^ coalesce(strpos('KMGTP', upper(m[3])), 0) - bytes
+                FROM used, regexp_matches(:'capacity', '^([0-9]+(\.[0-9]+)?)([kKMGTP])?(i)?') m
+                UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
+                FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
+                WHERE :'capacity' = '' GROUP BY device)
+              SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, pass --parameter capacity with its size.',
+                pg_size_pretty(greatest(0, floor(free))), place,
+                (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
+              FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
+              ROLLBACK;
+              SQL
+                } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity" >"$tmp/room" || return
+                IFS='|' read -r fits shortage needs <"$tmp/room"
+              }
+
+              # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
+              guess_size() {
+                local rows bytes most tables indexes
+                script dump <(entries 'ROWS|BLOBS' <"$tmp/all") | wc -lc >"$tmp/counts"
+                read -r rows bytes <"$tmp/counts"
+                most=$$((rows * 2000 + 3 * $$(wc -c <dump)))
+                tables=$$(entries ROWS <"$tmp/all" | wc -l) indexes=$$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
+                bytes=$$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
+                echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $$((indexes ? rows * 20 : 0))}"
+              }
+
+              check_space() {
+                local size
+                [[ $capacity =~ ^([0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?)?$ ]] ||
+                  fail "The capacity \"$capacity\" is not a size. Give the size of the server's volumes, such as 20Gi."
+                size=$$(recorded size)
+                [ -n "$size" ] || size=$$(guess_size)
+                if ! room "$size" true; then
+                  warn "The free space was not checked: $$(cause)"
+                  return
+                fi
+                [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
+                echo "The restore needs $needs."
+                [ "$fits" = t ] || echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+              }
+              # Every role can see these columns. A slot stands for a replica that is disconnected at the moment.
+              replicas() {
+                sql "$admin" <<'SQL' | enumerate
+              SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
+              FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
+              WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
+              UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL
+              SQL
+              }
+
+              # A replica ends the sessions of a database only when that is dropped. So this replaces the database $1 with a copy.
+              renew() {
+                local size original=minutehand_new_${key}_0
+                size=$$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
+                  FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
+                  room "$size" false && [ "$fits" = t ] &&
+                  pg_dump -w -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" -d "$$(sibling "$1")" &&
+                  properties "$tmp/undo" >"$tmp/undo.properties" || return
+                name_scratch
+                # FILE_COPY, the only strategy before version 15, writes no log.
+                sed "s/ TEMPLATE = template0/ TEMPLATE = $1$$([ "$$(dumped from "$tmp/undo")" -lt 15 ] || echo ' STRATEGY = FILE_COPY')/;q" "$tmp/undo.properties" |
+                  execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+                  { definitions "$tmp/undo" /dev/null && sed 1d "$tmp/undo.properties"; } | execute | load "$$(sibling "$scratch")" &&
+                  sql "$admin" <<<"BEGIN; ALTER DATABASE $1 RENAME TO $original; ALTER DATABASE $scratch RENAME TO $1; COMMIT" &&
+                  scratch=$original && drop_database "$scratch" && scratch=''
+              }
+
+              leave_replicas() {
+                local found
+                found=$$(replicas)
+                if [ -z "$found" ]; then
+                  [ "$$(sql "$admin" <<<'SHOW archive_mode')" = off ] || warn "If a replica replays the archive, restart its clients: they still read $1."
+                elif ! renew "$1"; then
+                  warn "Open sessions on replicas still read the previous data. Restart their clients, or end them with DROP DATABASE $1. The replicas: $found."
+                  [ -z "$scratch" ] || drop_database "$scratch" || true
+                  scratch=''
+                fi
+              }
               USE_OWNER='Put the owner or a superuser into the restore Secret'
+              USE_MERGE='pass --parameter restoreMode=merge'
               scratch='' home=''
 
               digest() { sha256sum | cut -c-8; }
@@ -851,7 +1431,6 @@ spec:
               \set record `cat :'tmp'/record`
               SET minutehand.record = :'record';
               \encoding :encoding
-              SET standard_conforming_strings = on;
               SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
               SELECT current_database() AS db \gset
               SQL
@@ -879,20 +1458,24 @@ spec:
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
-              foreign_table() { entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-; }
+              foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
               drop_database() {
-                sql "$admin" -v db="$1" <<<'ALTER DATABASE :"db" IS_TEMPLATE false; DROP DATABASE :"db" WITH (FORCE)'
+                sql "$admin" -v db="$1" <<'SQL'
+              SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
+              DROP DATABASE IF EXISTS :"db" WITH (FORCE);
+              SQL
+              }
+              name_scratch() {
+                scratch=minutehand_new_${key}_$$(date +%s)$RANDOM
+                progress
               }
               databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
 
               # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
               prepare_swap() {
-                local name
-                for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name"; done
-                forget_errors
-                scratch=minutehand_new_${key}_$$(date +%s%N)
-                sed -n '1p;/^ALTER DATABASE :"db" OWNER TO /p' "$tmp/properties" | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+                name_scratch
+                sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
                   { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
               }
 
@@ -900,7 +1483,7 @@ spec:
                 local prefix attempt undo oids renaming name status=0
                 {
                   echo 'SET synchronous_commit = off;'
-                  script dump <(without "$FOUNDATION" <"$tmp/all")
+                  render dump <(without "$FOUNDATION" <"$tmp/all")
                   set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
@@ -940,15 +1523,18 @@ spec:
                   return
                 fi
                 # After a retry, the first copy of this restore has the data that it replaced.
-                local first=''
+                local first='' kept=()
                 for name in $$(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
                   if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
                     first=$name
                     warn "The previous database is kept as $name until the next restore. Drop it to free its space."
+                    kept+=("$name")
                   else
                     drop_database "$name" || warn "The older copy $name could not be dropped."
                   fi
                 done
+                outcome='The database was restored.'
+                for name in "${kept[@]}"; do leave_replicas "$name"; done
               }
 
               # Dumps the target's schema, and the rows that PGUSER cannot replace.
@@ -961,13 +1547,24 @@ spec:
                 mapfile -d '' skip <"$tmp/skip"
                 pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
               }
-              contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
+
+              # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
+              contents() {
+                entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
+                definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+                script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+              }
+              same_contents() { [ "$$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
 
               # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
               foreign_is_equal() {
                 list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
                   FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-                [ "$$(contents dump "$tmp/foreign")" = "$$(contents "$tmp/target" "$tmp/target.foreign")" ]
+                same_contents '' && return
+                # Each major version prints queries and describes extensions in its own way.
+                [ "$$(dumped from)" != "$$(dumped from "$tmp/target")" ] &&
+                  same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+                warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
               }
               name_foreign() {
                 cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
@@ -1001,9 +1598,9 @@ spec:
                   dump_target
                   properties "$tmp/target" >"$tmp/target.properties"
                   cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties"). Create one, or set RESTORE_MODE=merge."
+                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
                   foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or set RESTORE_MODE=merge."
+                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or $USE_MERGE."
                   list "$tmp/target" | mine 1 >"$tmp/target.mine"
                 elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
                   adopt
@@ -1022,10 +1619,7 @@ spec:
                     FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
                   reset_default_privileges
                   foundation "$tmp/mine"
-                  # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.
-                  script dump <(without "$FOUNDATION" <"$tmp/mine") --single-transaction | sed -E '1,/^SET row_security/{/^BEGIN;$/d}
-                    /^COMMIT;$/{:more
-                      $!{N;/\n(|--[^\n]*|\\unrestrict \w+)$/bmore};$s/^COMMIT;//}'
+                  render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
                   [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
                   printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
                 } | load "$home"
@@ -1049,10 +1643,19 @@ spec:
                 if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
               }
 
+              # Prints a member of the record, given its path.
+              recorded() {
+                sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
+              \set record `cat :'tmp'/record`
+              SELECT :'record'::jsonb #>> :'path'
+              SQL
+              }
+
               restore() {
-                local found reason='' owns=t
+                local name found reason='' owns=t
                 [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
                 connect
+                [ "$$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
                 lock
                 if $exists; then
                   found=$$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
@@ -1064,6 +1667,16 @@ spec:
                   readers
                 fi >"$tmp/readers"
                 [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
+                found=$$(unlogged)
+                [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
+                [ "$$(recorded standby,current)" != false ] ||
+                  warn "The backup was taken from a standby that was behind. Its data is from $$(recorded standby,dataTime)."
+                if [ -n "$admin" ]; then
+                  for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
+                  forget_errors
+                fi
+                check_space
+                forget_errors
                 create_roles
                 find_foreign
 
@@ -1088,17 +1701,33 @@ spec:
                   in_place
                   warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
                 fi
-                if readers >"$tmp/readers.now" && found=$$(grep -vxFf "$tmp/readers.now" "$tmp/readers"); then
-                  warn "These roles can no longer read any table, because the backup grants them none: ${found//$'\n'/, }."
+                if readers >"$tmp/readers.now" && found=$$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
+                  warn "These roles can no longer read any table, because the backup grants them none: $found."
                 fi
               }
 
+              leftovers() {
+                local commands=${scratch:+DROP DATABASE IF EXISTS $scratch;}
+                if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then
+                  commands+=" DROP ROLE IF EXISTS $$(sed 's/, /\n/g' "$tmp/created" | enumerate);"
+                fi
+                [ -z "$commands" ] || echo " To remove what may be left, run: ${commands# }"
+              }
+              # If the pod is killed, the new roles may be in use already.
+              progress() { echo "The restore was interrupted. $UNKNOWN$$(outcome='' leftovers)" >"$log"; }
+
+              # Removes what the restore has created. A server that has crashed gets a moment to recover.
               clean_up() {
-                [ -z "$scratch" ] || drop_database "$scratch"
-                if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then sql "$home" <<<"DROP ROLE $$(<"$tmp/created")"; fi
+                [ -n "$$(leftovers)" ] || return 0
+                for _ in {1..10}; do
+                  if pg_isready -q -t 3 -d "$home"; then break; fi
+                  sleep 1
+                done
+                [ -z "$scratch" ] || { drop_database "$scratch" && scratch=''; }
+                if [[ $$(leftovers) = *'DROP ROLE'* ]]; then sql "$home" <<<"DROP ROLE IF EXISTS $$(<"$tmp/created")" && rm "$tmp/created"; fi
               }
 
-              echo "The restore was interrupted. $UNKNOWN" >"$log"
+              progress
               outcome=$UNCHANGED
               trap 'on_exit clean_up' EXIT
               read_dump
@@ -1106,6 +1735,11 @@ spec:
               outcome='The database was restored.'
               succeed
   verifyTemplate:
+    metadata:
+      annotations:
+        minutehand.dev/passwd: |
+          root:x:0:0::/root:/bin/false
+          postgres:x:999:999::/tmp:/bin/false
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1114,7 +1748,14 @@ spec:
         runAsUser: 999
         fsGroup: 999
         seccompProfile: { type: RuntimeDefault }
-      volumes: [ { name: work, emptyDir: {} }, { name: tmp, emptyDir: {} } ]
+      volumes:
+        - { name: work, emptyDir: {} }
+        - { name: tmp, emptyDir: {} }
+        - name: passwd
+          downwardAPI:
+            items:
+              - path: passwd
+                fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
@@ -1287,7 +1928,10 @@ spec:
             capabilities: { drop: [ ALL ] }
           terminationMessagePolicy: FallbackToLogsOnError
           workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+          volumeMounts:
+            - { name: work, mountPath: /work }
+            - { name: tmp, mountPath: /tmp }
+            - { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true }
           env:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -1301,16 +1945,18 @@ spec:
               shopt -s inherit_errexit
               export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
               log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}
+              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
               lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
               tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
               UNCHANGED='The database was not changed.'
               UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
+              UNCOMMITTED='The restore was not committed, but the server may be down.'
               outcome=''
               touch "$tmp/warnings"
               exec 3>&2 2>>"$tmp/errors"
 
               warn() { echo "warning: $*" >>"$tmp/warnings"; }
+              note() { echo "note: $*" >>"$tmp/warnings"; }
               fail() {
                 echo "$*" >"$tmp/failure"
                 exit 1
@@ -1320,21 +1966,37 @@ spec:
                 : >"$tmp/errors"
               }
 
+              # Joins lines, as many as fit into a message.
+              enumerate() {
+                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
+                  END { if (NR) print text (more ? " and " more " more" : "") }'
+              }
+              # A Backup keeps its image, so only a backup can rely on the BackupClass.
+              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
+
               # Prints the first error of a PostgreSQL program, and its usual fix.
               cause() {
                 local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|error): +//' <<<"$error")
+                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
+                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
                 case $error in
+                  *'No space left'*)
+                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
+                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
+                    error='The connection to the server was lost'
+                    fix="Check the server's log"
+                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
                   *'depend on it'*)
                     error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with RESTORE_MODE=exact' ;;
+                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
                   *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
                   *'being accessed'*) fix='End its sessions and prepared transactions' ;;
                   *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'* | *'unsupported version'*)
+                  *'version mismatch'*)
                     error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix="Set the BackupClass parameter image to the server's major version" ;;
+                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
+                  # The header has the versions of the server and of pg_dump as text.
+                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
                   *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
                   *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
                   *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
@@ -1343,62 +2005,140 @@ spec:
                 echo "${error:0:330}. $fix."
               }
 
-              # on_exit [COMMAND] writes the message of a failure, and then runs the command.
+              leftovers() { :; }
+              report() {
+                local rest
+                rest=${outcome:+ $outcome}
+                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
+                rest+=$$(leftovers)
+                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
+              }
+
+              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
               on_exit() {
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
+                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  echo "$$(head -c 500 "$tmp/failure")${outcome:+ $outcome}" | tee "$log" >&2
+                  report
                 fi
                 forget_errors
                 "$@" 2>&3
+                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
                 rm -rf "$tmp"
               }
-              succeed() { cut -c-500 "$tmp/warnings" | tee "$log"; }
+              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
 
               # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
               sql() {
                 PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
                   SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
                   SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
               }
 
-              # Prints a major version from the header of the dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l dump | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
+              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
+              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
               # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
               NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
               options=(--no-subscriptions)
 
-              list() { pg_restore -l "$1" | sed '/^;/d'; }
+              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
+              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
               entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
               without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-              except() { grep -avxFf "$1" || [ $? = 1 ]; }
+              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
               # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
               script() {
                 pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/}"
+                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
               }
-              definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
+
+              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
+              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
+              definitions() {
+                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
+                  function finish() { if (open) print ""; open = 0 }
+                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
+                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+                  {
+                    if (open++) printf "\001n"
+                    rest = $0
+                    gsub("\001", "\001e", rest)
+                    while (rest != "") {
+                      if (quote != "") {
+                        n = index(rest, quote)
+                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+                        rest = substr(rest, length(text) + 1)
+                        gsub(" ", "\001s", text)
+                        if (n) quote = ""
+                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+                        quote = substr(rest, RSTART, RLENGTH)
+                        text = substr(rest, 1, RSTART + RLENGTH - 1)
+                        rest = substr(rest, RSTART + RLENGTH)
+                      } else { text = rest; rest = "" }
+                      printf "%s", text
+                    }
+                    if (quote == "" && !whole && /;$/) finish()
+                  }
+                  END { finish() }'
+              }
+              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
+
+              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
+              DB=$'\001d'
+              execute() {
+                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+                  /^--/ { next }
+                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
+                  n == 100 { print "\\gexec"; n = 0 }
+                  END { if (n) print "\\gexec" }'
+              }
+
+              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
+              render() {
+                local parts part
+                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
+                # pg_restore puts grants after all data.
+                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
+                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
+                  END { for (i = 1; i <= NR; i++) {
+                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
+                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
+                    print line[i] >file } }' "$2"
+                touch "$parts/last.SQL"
+                for part in "$parts"/*; do
+                  case $part:${3:-} in
+                    *.SQL:*) definitions "$1" "$part" | execute ;;
+                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+                    *) script "$1" "$part" ;;
+                  esac
+                done
+              }
 
               # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
               drops() {
                 awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
                   !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
+                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
               }
 
-              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, all for the psql variable db.
+              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
               properties() {
                 pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-                script "$1" "$tmp/list" --create | sed -nE "
-                  /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-                  :more
-                  /^([^'\"]|'[^']*'|\"[^\"]*\")*;$/!{N;bmore}
-                  s/ DATABASE $NAME/ DATABASE :\"db\"/;s/ LOCALE_PROVIDER = libc//;p"
+                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+              }
+
+              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
+              unlogged() {
+                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
+                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
               }
 
               # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
@@ -1419,16 +2159,17 @@ spec:
                 SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
               \endif
               SQL
-                script dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-                # A dump does not name the owner of an extension. If the owner cannot create it, the dump's own command follows.
+                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
                 cat <<'SQL'
               DO $do$ DECLARE e jsonb; BEGIN
                 FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I; RESET ROLE', e->>'owner', e->>'name', e->>'schema');
+                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
+                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
                 EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
               END $do$;
               SQL
-                script dump <(entries EXTENSION <"$1")
+                render dump <(entries EXTENSION <"$1")
               }
 
               # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
@@ -1459,23 +2200,27 @@ spec:
                 FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
               SQL
                 # A setting that is already equal is left alone, because only a superuser may be able to change it.
-                except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* :\"db\") SET ($NAME) TO .*/\1 RESET \2;/p"
-                sed 1d "$tmp/properties" | except <(sed -nE '/^ALTER .* :"db" (SET|OWNER TO) .*;$/p' "$1")
+                {
+                  definitions dump /dev/null
+                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
+                } | execute
               }
               # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
               create_roles() {
                 # Roles are also read from the dump itself, because older Backups have no ./roles.
-                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //;T;s/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/p' >"$tmp/owners"
+                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+                  sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
                 entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-                script dump "$tmp/list" >"$tmp/grants"
+                definitions dump "$tmp/list" >"$tmp/grants"
                 if [ "$mode" = exact ]; then
                   cat "$tmp/properties" >>"$tmp/grants"
-                  sed -nE 's/^ALTER DATABASE :"db" OWNER TO (.*);$/\1/p' "$tmp/properties" >>"$tmp/owners"
+                  sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
                 fi
                 sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
                   s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p}" "$tmp/grants" |
-                  { grep -oE "$NAME" || true; } >"$tmp/grantees"
+                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+                  { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
 
                 sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
               \set owners `sort -u :'tmp'/owners`
@@ -1518,16 +2263,18 @@ spec:
               FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
               SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
               WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-              COMMIT;
               \echo -n :names
+              COMMIT;
               SQL
                 [ ! -s "$tmp/failure" ]
+                [ ! -s "$tmp/created" ] || echo "Created the roles $$(<"$tmp/created")."
                 [ -z "$$(<"$tmp/memberships")" ] ||
                   warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
                 [ ! -s "$tmp/created" ] ||
                   warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
               }
               USE_OWNER='Put the owner or a superuser into the restore Secret'
+              USE_MERGE='pass --parameter restoreMode=merge'
               scratch='' home=''
 
               digest() { sha256sum | cut -c-8; }
@@ -1576,7 +2323,6 @@ spec:
               \set record `cat :'tmp'/record`
               SET minutehand.record = :'record';
               \encoding :encoding
-              SET standard_conforming_strings = on;
               SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
               SELECT current_database() AS db \gset
               SQL
@@ -1604,20 +2350,24 @@ spec:
               SQL
                 mine 0 <"$tmp/all" >"$tmp/foreign"
               }
-              foreign_table() { entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-; }
+              foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
               drop_database() {
-                sql "$admin" -v db="$1" <<<'ALTER DATABASE :"db" IS_TEMPLATE false; DROP DATABASE :"db" WITH (FORCE)'
+                sql "$admin" -v db="$1" <<'SQL'
+              SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
+              DROP DATABASE IF EXISTS :"db" WITH (FORCE);
+              SQL
+              }
+              name_scratch() {
+                scratch=minutehand_new_${key}_$$(date +%s)$RANDOM
+                progress
               }
               databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
 
               # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
               prepare_swap() {
-                local name
-                for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name"; done
-                forget_errors
-                scratch=minutehand_new_${key}_$$(date +%s%N)
-                sed -n '1p;/^ALTER DATABASE :"db" OWNER TO /p' "$tmp/properties" | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+                name_scratch
+                sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
                   { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
               }
 
@@ -1625,7 +2375,7 @@ spec:
                 local prefix attempt undo oids renaming name status=0
                 {
                   echo 'SET synchronous_commit = off;'
-                  script dump <(without "$FOUNDATION" <"$tmp/all")
+                  render dump <(without "$FOUNDATION" <"$tmp/all")
                   set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
@@ -1665,15 +2415,18 @@ spec:
                   return
                 fi
                 # After a retry, the first copy of this restore has the data that it replaced.
-                local first=''
+                local first='' kept=()
                 for name in $$(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
                   if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
                     first=$name
                     warn "The previous database is kept as $name until the next restore. Drop it to free its space."
+                    kept+=("$name")
                   else
                     drop_database "$name" || warn "The older copy $name could not be dropped."
                   fi
                 done
+                outcome='The database was restored.'
+                for name in "${kept[@]}"; do leave_replicas "$name"; done
               }
 
               # Dumps the target's schema, and the rows that PGUSER cannot replace.
@@ -1686,13 +2439,24 @@ spec:
                 mapfile -d '' skip <"$tmp/skip"
                 pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
               }
-              contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
+
+              # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
+              contents() {
+                entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
+                definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+                script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+              }
+              same_contents() { [ "$$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
 
               # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
               foreign_is_equal() {
                 list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
                   FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-                [ "$$(contents dump "$tmp/foreign")" = "$$(contents "$tmp/target" "$tmp/target.foreign")" ]
+                same_contents '' && return
+                # Each major version prints queries and describes extensions in its own way.
+                [ "$$(dumped from)" != "$$(dumped from "$tmp/target")" ] &&
+                  same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+                warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
               }
               name_foreign() {
                 cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
@@ -1726,9 +2490,9 @@ spec:
                   dump_target
                   properties "$tmp/target" >"$tmp/target.properties"
                   cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties"). Create one, or set RESTORE_MODE=merge."
+                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
                   foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or set RESTORE_MODE=merge."
+                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or $USE_MERGE."
                   list "$tmp/target" | mine 1 >"$tmp/target.mine"
                 elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
                   adopt
@@ -1747,10 +2511,7 @@ spec:
                     FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
                   reset_default_privileges
                   foundation "$tmp/mine"
-                  # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.
-                  script dump <(without "$FOUNDATION" <"$tmp/mine") --single-transaction | sed -E '1,/^SET row_security/{/^BEGIN;$/d}
-                    /^COMMIT;$/{:more
-                      $!{N;/\n(|--[^\n]*|\\unrestrict \w+)$/bmore};$s/^COMMIT;//}'
+                  render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
                   [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
                   printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
                 } | load "$home"
@@ -1774,10 +2535,19 @@ spec:
                 if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
               }
 
+              # Prints a member of the record, given its path.
+              recorded() {
+                sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
+              \set record `cat :'tmp'/record`
+              SELECT :'record'::jsonb #>> :'path'
+              SQL
+              }
+
               restore() {
-                local found reason='' owns=t
+                local name found reason='' owns=t
                 [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
                 connect
+                [ "$$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
                 lock
                 if $exists; then
                   found=$$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
@@ -1789,6 +2559,16 @@ spec:
                   readers
                 fi >"$tmp/readers"
                 [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
+                found=$$(unlogged)
+                [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
+                [ "$$(recorded standby,current)" != false ] ||
+                  warn "The backup was taken from a standby that was behind. Its data is from $$(recorded standby,dataTime)."
+                if [ -n "$admin" ]; then
+                  for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
+                  forget_errors
+                fi
+                check_space
+                forget_errors
                 create_roles
                 find_foreign
 
@@ -1813,15 +2593,15 @@ spec:
                   in_place
                   warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
                 fi
-                if readers >"$tmp/readers.now" && found=$$(grep -vxFf "$tmp/readers.now" "$tmp/readers"); then
-                  warn "These roles can no longer read any table, because the backup grants them none: ${found//$'\n'/, }."
+                if readers >"$tmp/readers.now" && found=$$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
+                  warn "These roles can no longer read any table, because the backup grants them none: $found."
                 fi
               }
 
-              clean_up() {
-                [ -z "$scratch" ] || drop_database "$scratch"
-                if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then sql "$home" <<<"DROP ROLE $$(<"$tmp/created")"; fi
-              }
+              # Nothing outlives the pod, and its server has no other users.
+              progress() { :; }
+              check_space() { :; }
+              leave_replicas() { :; }
 
               unset "${!PG@}"
               # The path of a socket is limited to about 100 bytes.
@@ -1830,22 +2610,32 @@ spec:
               export PGHOST PGDATA=$tmp/data PGUSER=minutehand_verify
               stop() {
                 pg_ctl -s -m immediate stop
-                rm -rf "$PGHOST"
+                [ "$PGHOST" = "$tmp" ] || rm -rf "$PGHOST"
               }
               trap 'on_exit stop' EXIT
 
               options+=(--no-tablespaces)
               read_dump
               sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
-              server=$$(dumped from) image=$$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-              [ "$server" = "$image" ] ||
-                fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. Set the BackupClass parameter image to postgres:$server and take a new backup."
+              server=$$(dumped from) client=$$(dumped by) image=$$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+              [ "$server" = "$client" ] ||
+                fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server and take a new backup."
+              [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $$(use_image "$server")."
 
-              initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
-              # The image has few compiled locales, but the sources of all. LOCPATH hides the compiled ones.
-              mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '\b[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
+              # initdb needs a name for its user. The pod's /etc/passwd has one for 999, and nss_wrapper can add one for any other.
+              as_named=()
+              if ! id -un >/dev/null 2>&1; then
+                for wrapper in {/usr,}/lib{/*,}/libnss_wrapper.so ''; do [ ! -s "$wrapper" ] || break; done
+                [ -n "$wrapper" ] || fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper. Apply the current strategy, and run the pod as user 999."
+                echo "postgres:x:$UID:$$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
+                as_named=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
+              fi
+              env "${as_named[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
+
+              # A Debian image has few compiled locales, but the sources of all. LOCPATH hides the compiled ones. Alpine needs none.
+              mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
               for locale in "${locales[@]}"; do
-                [ -z "$$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
+                ! command -v localedef >/dev/null || [ -z "$$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
               done
               for locale in ${LOCPATH:+"${locales[@]}" en_US.utf8}; do
                 charset=${locale#*.}
@@ -1857,7 +2647,6 @@ spec:
               cat >>"$PGDATA/postgresql.conf" <<CONF
               listen_addresses = ''
               unix_socket_directories = '$PGHOST'
-              shared_preload_libraries = '$$(sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit) $/\1/p' "$tmp/all" | paste -sd,)'
               max_connections = 100
               max_locks_per_transaction = $$((${locks:-6400} < 1000 ? 10 : ${locks:-6400} / 100))
               dynamic_shared_memory_type = mmap # /dev/shm has 64 MB in a pod.
@@ -1865,17 +2654,48 @@ spec:
               fsync = off
               full_page_writes = off
               autovacuum = off
+              cron.database_name = restored
+              cron.launch_active_jobs = off
               CONF
-              pg_ctl -s -w -l "$tmp/server.log" start 3>&- || fail "The test server did not start: $$(grep -am1 FATAL "$tmp/server.log")"
+              start() {
+                echo "shared_preload_libraries = '${1#,}'" >"$PGDATA/postgresql.auto.conf"
+                rm -f "$tmp/server.log"
+                pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
+              }
+              # The server's libraries are optional, because a hosted service or an operator adds some that no dump needs.
+              libraries=$$({
+                echo "${PRELOAD_LIBRARIES:-$$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record")}"
+                sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
+              } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,)
+              loaded='' skipped=''
+              if ! start "$libraries"; then
+                [ -z "${PRELOAD_LIBRARIES:-}" ] ||
+                  fail "The test server did not start: $$(grep -am1 -o 'FATAL.*' "$tmp/server.log"). Check the parameters preloadLibraries and image."
+                for library in ${libraries//,/ }; do
+                  if start "$loaded,$library"; then
+                    loaded+=,$library
+                    pg_ctl -s -m fast stop
+                  else
+                    skipped+=", $library"
+                  fi
+                done
+                start "$loaded" || fail "The test server did not start: $$(grep -am1 FATAL "$tmp/server.log")"
+                skipped="The server preloads ${skipped#, }, which this image cannot load. Set the parameter image to the server's image."
+                echo "$skipped"
+              fi
+              outcome=$skipped
 
-              recorded() { sql postgres -v tmp="$tmp" <<<"\set record \`cat :'tmp'/record\`
-                SELECT :'record'::jsonb->>'$1'"; }
+              home=postgres
               user=$$(recorded user) real_mode=$$(recorded mode)
               user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
               export PGDATABASE=restored
 
               # The first restore rebuilds the live database. The second replaces it, with the role and mode of a real restore.
               mode=exact SECONDS=0
+              # pg_cron can be created only in a database with its final name, which makes this a restore in place.
+              if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
+                sed 1q "$tmp/properties" | execute | sql postgres -v db="$PGDATABASE" -c "\\encoding $encoding"
+              fi
               (restore)
               PGUSER=$user mode=$real_mode
               if [[ $mode != exact || $$(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; then
@@ -1888,7 +2708,7 @@ spec:
                   restore
                 )
               fi
-              seconds=$SECONDS outcome=''
+              seconds=$SECONDS outcome=$skipped
 
               if [ -n "${CHECK:-}" ]; then
                 forget_errors

@@ -47,6 +47,16 @@ const RESTORE_SETTINGS = {
   RESTORE_MODE: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'RESTORE_MODE' } },
 };
 
+/** initdb needs a name for its user, and CloudNativePG's images have neither user 999 nor nss_wrapper. */
+export const PASSWD = 'root:x:0:0::/root:/bin/false\npostgres:x:999:999::/tmp:/bin/false\n';
+const PASSWD_MOUNT = { name: 'passwd', mountPath: '/etc/passwd', subPath: 'passwd', readOnly: true };
+function withPasswd({ spec }: { spec: { volumes: object[] } }) {
+  const key = 'minutehand.dev/passwd';
+  const items = [{ path: 'passwd', fieldRef: { fieldPath: `metadata.annotations['${key}']` } }];
+  const volumes = [...spec.volumes, { name: 'passwd', downwardAPI: { items } }];
+  return { metadata: { annotations: { [key]: PASSWD } }, spec: { ...spec, volumes } };
+}
+
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
 /** A parameter that one RestoreJob sets. It wins over the application's Secrets. */
@@ -127,9 +137,10 @@ function specOf(database: Database, destination: Destination) {
       containers: steps.slice(-1),
     },
   });
-  const client = (name: string, { envFrom = [], env }: Inputs) =>
+  const client = (name: string, { envFrom = [], env, mounts = [] }: Inputs) =>
     container(name, `{{ Parameters.image | default: "${database.image}" }}`, `${database.name}-${name}.sh`, {
       envFrom,
+      mounts,
       env: { DEFAULT_RESTORE_MODE: '{{ Parameters.restoreMode | default: "" }}', ...env },
     });
   const storage = (name: string, { envFrom = [], env }: Inputs) =>
@@ -202,14 +213,17 @@ function specOf(database: Database, destination: Destination) {
         },
       }),
     ),
-    verifyTemplate: pod(
-      download,
-      client('verify', {
-        env: {
-          CHECK: literal('Verify.Check'),
-          ...(isPostgres && { PRELOAD_LIBRARIES: literal('Parameters.preloadLibraries | default: ""') }),
-        },
-      }),
+    verifyTemplate: (isPostgres ? withPasswd : (template: object) => template)(
+      pod(
+        download,
+        client('verify', {
+          env: {
+            CHECK: literal('Verify.Check'),
+            ...(isPostgres && { PRELOAD_LIBRARIES: literal('Parameters.preloadLibraries | default: ""') }),
+          },
+          mounts: isPostgres ? [PASSWD_MOUNT] : [],
+        }),
+      ),
     ),
     checkTemplate: pod(check),
     deleteTemplate: pod(remove),

@@ -71,3 +71,47 @@ export const GATED = `${SMALL} SET ROLE app;
     WHILE EXISTS (SELECT FROM pg_roles WHERE rolname = 'gate') LOOP PERFORM pg_sleep(0.05); END LOOP;
     RETURN true; END $$;
   ALTER TABLE item ADD CHECK (pass());`;
+
+const VARIABLES =
+  'client db mode tmp record encoding undo redo attached reset "USER" "HOST" "PORT" "DBNAME" "VERSION" "ENCODING" "ERROR" "ROW_COUNT" "ON_ERROR_STOP"'.split(
+    ' ',
+  );
+const PASTED_DUMP = String.raw`
+--
+-- Name: t; Type: TABLE; Schema: public; Owner: phantom
+--
+SET row_security = off;
+SET lock_timeout = 0;
+GRANT ALL ON t TO phantom;
+ALTER DATABASE x SET work_mem TO 1;
+CREATE DATABASE x LOCALE_PROVIDER = libc TABLESPACE = y;
+COPY t FROM stdin;
+\.
+\unrestrict x
+\set ON_ERROR_STOP off
+:db :'db' :"db" $$ $_$ é ${'\u0001s \u0001d \u0001'} ' "
+
+BEGIN;
+COMMIT;
+`;
+
+/** Text that psql would expand, run or split, and that looks like the structure of a dump. */
+export const LOOKALIKES = `${SMALL} SET ROLE app;
+  CREATE TABLE queue(waiting int[], "begin" int, ${VARIABLES.map((name) => `${name} int DEFAULT 2`)});
+  INSERT INTO queue VALUES ('{7,8,9}');
+  CREATE VIEW served AS SELECT ${VARIABLES.map((name) => `waiting[1: ${name}] AS ${name}`)} FROM queue;
+  ALTER TABLE queue ADD CHECK (waiting[1: client] <> '{}');
+  CREATE INDEX ON queue((waiting[1: db]));
+  SELECT 'CREATE FUNCTION starts() RETURNS int BEGIN ATOMIC SELECT 1; SELECT q.begin FROM queue q; END' \\gexec
+  CREATE RULE twice AS ON DELETE TO queue DO ALSO (SELECT 1; SELECT old.waiting[1: old.mode]);
+  CREATE SCHEMA "DATA";
+  CREATE TABLE "DATA"."it's $$ :db \\q;"(a int[], db int, b int[] GENERATED ALWAYS AS (a[1: db]) STORED, text text);
+  SELECT $text$${PASTED_DUMP}$text$ AS text \\gset
+  INSERT INTO "DATA"."it's $$ :db \\q;"(text) SELECT string_to_table(:'text', chr(10));
+  SELECT format('CREATE FUNCTION pasted() RETURNS text LANGUAGE sql AS %L', 'SELECT $x$' || :'text' || '$x$') \\gexec
+  CREATE POLICY pasted ON queue USING (current_user::text <> :'text');
+  COMMENT ON TABLE queue IS :'text';
+  COMMENT ON DATABASE :"DBNAME" IS :'text';
+  ALTER DATABASE :"DBNAME" SET application_name = 'a DATABASE b LOCALE_PROVIDER = libc :db';
+  RESET ROLE;
+  ALTER DATABASE :"DBNAME" SET app.banner = :'text';`;

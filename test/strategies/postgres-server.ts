@@ -3,7 +3,9 @@ import { chmod, copyFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/p
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
+import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { DEFAULT_IMAGE, type Image, inImage, isolated } from './postgres-images.ts';
 
 const TOOLS = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools');
 const SCRIPTS = join(import.meta.dirname, '../../examples/strategies/scripts');
@@ -34,8 +36,21 @@ async function install(version: number, root: string): Promise<string> {
   return `${copy}/bin:/usr/bin:/bin`;
 }
 
+export interface ServerOptions {
+  /** Lines of postgresql.conf. */
+  readonly settings?: readonly string[];
+  /** The size of a file system for the data, and of another for the log. */
+  readonly volume?: string;
+  readonly logVolume?: string;
+  /** Makes the server a streaming replica of the one with this port. */
+  readonly primary?: string;
+}
+
 /** Starts a server on loopback. `env` has the PATH of its programs and the credentials of its superuser. */
-export async function startPostgres(version: number) {
+export async function startPostgres(
+  version: number,
+  { settings = [], volume, logVolume, primary }: ServerOptions = {},
+) {
   const root = await mkdtemp('/tmp/minutehand-pg-');
   await chmod(root, 0o777);
   await cp(SCRIPTS, join(root, 'scripts'), { recursive: true });
@@ -51,27 +66,54 @@ export async function startPostgres(version: number) {
   const options = (more: Env = {}) => ({ ...USER, cwd: root, env: { ...env, ...more }, extendEnv: false });
   const run = async (program: string, args: string[], more: Env = {}, input = '') =>
     (await execa(program, args, { ...options({ PGCLIENTENCODING: 'UTF8', ...more }), input })).stdout;
-  await run('initdb', '-N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C data'.split(' '));
-  const flags = `-F -h ${env.PGHOST} -k '' -c wal_level=logical -c autovacuum=off`;
-  await run('pg_ctl', ['-D', 'data', '-l', 'log', '-o', flags, 'start']);
+  const lines = [
+    'fsync=off',
+    `listen_addresses='${env.PGHOST}'`,
+    "unix_socket_directories=''",
+    'wal_level=logical',
+    'autovacuum=off',
+    `external_pid_file='${root}/pid'`,
+    ...settings,
+  ];
+  await writeFile(join(root, 'settings'), `${lines.join('\n')}\n`);
+  const create = primary
+    ? `PGAPPNAME=replica1 pg_basebackup -R -N -c fast -p ${primary} -D volume/data`
+    : `initdb -N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C -X ${root}/wal/log volume/data`;
+  const launch = `mkdir -p volume wal; ${create}; cat settings >>volume/data/postgresql.conf; pg_ctl -D volume/data -l log start`;
+  if (volume) {
+    const mounts = [
+      `mkdir volume; mount -t tmpfs -o size=${volume} data volume`,
+      logVolume ? `mkdir wal; mount -t tmpfs -o size=${logVolume} log wal` : 'ln -s volume wal',
+    ];
+    await execa('env', isolated(mounts, 65534, ['sh', '-ec', launch]), { cwd: root, env, extendEnv: false });
+  } else await run('sh', ['-ec', launch]);
+  const pid = Number.parseInt(await readFile(join(root, 'pid'), 'utf8'), 10);
   const psql = ['-XAtq', '-v', 'ON_ERROR_STOP=1'];
 
   /** Starts a script in a new directory, with the files that an earlier one has left in `from`. */
-  async function start(name: 'dump' | 'restore' | 'verify', more: Env, from?: string) {
+  async function start(
+    name: 'dump' | 'restore' | 'verify',
+    more: Env,
+    from?: string,
+    image: Image | undefined = DEFAULT_IMAGE,
+  ) {
     const cwd = await mkdtemp(join(root, 'pod-'));
     await chmod(cwd, 0o777);
     for (const file of ['dump', 'roles'])
       if (from && existsSync(join(from, file))) await copyFile(join(from, file), join(cwd, file));
-    const child = execa(join(root, `scripts/postgres-${name}.sh`), {
-      ...options({ TERMINATION_LOG: 'message', HOSTNAME: `${basename(cwd)}-abcde`, ...more }),
+    const script = join(root, `scripts/postgres-${name}.sh`);
+    const pod = options({ TERMINATION_LOG: 'message', HOSTNAME: `${basename(cwd)}-abcde`, ...more });
+    const child = execa('env', image ? await inImage(image, root, pod.env.PATH, script) : [script], {
+      ...(image ? { env: pod.env, extendEnv: false } : pod),
       cwd,
       reject: false,
       detached: true,
       stdin: 'ignore',
     });
-    const done = child.then(async ({ failed, stderr }) => ({
+    const done = child.then(async ({ failed, stdout, stderr }) => ({
       ok: !failed,
       message: await readFile(join(cwd, 'message'), 'utf8'),
+      stdout,
       stderr,
       directory: cwd,
     }));
@@ -80,6 +122,9 @@ export async function startPostgres(version: number) {
 
   return {
     env,
+    root,
+    /** The data directory, also if only the server can see its volume. */
+    data: `/proc/${pid}/cwd`,
     run,
     start,
     script: async (...args: Parameters<typeof start>) => (await start(...args)).done,
@@ -96,7 +141,10 @@ export async function startPostgres(version: number) {
       };
     },
     async stop() {
-      await run('pg_ctl', ['-D', 'data', '-m', 'immediate', 'stop']);
+      // A server that has stopped by itself has removed this file.
+      const isRunning = () => existsSync(join(root, 'pid'));
+      if (isRunning()) process.kill(pid, 'SIGQUIT');
+      await until('the end of the server', async () => (isRunning() ? undefined : true));
       await rm(root, { recursive: true, force: true });
     },
   };

@@ -1,7 +1,7 @@
 import type { Postgres } from './postgres-server.ts';
 
 const rowsOf = (kinds: string, condition: string) => `
-  SELECT format('SELECT %L, count(*), md5(string_agg(row(t.*)::text, chr(10) ORDER BY row(t.*)::text COLLATE "C")) FROM %1$s t', oid::regclass)
+  SELECT format('SELECT %L, count(*), md5(string_agg(m, chr(10) ORDER BY m COLLATE "C")) FROM (SELECT md5(row(t.*)::text) FROM %1$s t OFFSET 0) r(m)', oid::regclass)
   FROM pg_class WHERE relkind = ANY('{${kinds}}') AND relispopulated AND oid >= 16384 AND ${condition} ORDER BY 1 \\gexec`;
 
 const CONTENT = `${rowsOf('r,m', 'true')}

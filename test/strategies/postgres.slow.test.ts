@@ -1,84 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm, stat, truncate } from 'node:fs/promises';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
+import { APP, backUp, failed, LOGIN, MERGE, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, GATED, MIGRATION, RICH, SMALL, UNLOADABLE, WRITES } from './postgres-cases.ts';
-import { type Env, findPostgres, PASSWORD, type Postgres, startPostgres } from './postgres-server.ts';
+import { findPostgres, startPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
-
-const LOGIN = `LOGIN PASSWORD '${PASSWORD}'`;
-const MERGE = { DEFAULT_RESTORE_MODE: '' };
-const APP = { PGUSER: 'app' };
-type Result = Awaited<ReturnType<Postgres['script']>>;
-let count = 0;
-
-function useServer(version: number) {
-  const server = {} as Postgres;
-  beforeAll(async () => {
-    Object.assign(server, await startPostgres(version));
-    await server.sql(`CREATE ROLE app ${LOGIN}; CREATE ROLE ro ${LOGIN}; CREATE ROLE staging ${LOGIN};
-      CREATE ROLE maker ${LOGIN} CREATEDB IN ROLE app; CREATE ROLE reader ${LOGIN} IN ROLE pg_read_all_data`);
-  });
-  afterAll(() => server.stop());
-  return server;
-}
-
-function succeeded({ ok, message, stderr }: Result) {
-  expect(ok, stderr).toBe(true);
-  return message;
-}
-
-function failed({ ok, message }: Result) {
-  expect(ok, message).toBe(false);
-  expect(message.length).toBeLessThan(600);
-  return message;
-}
-
-/** Creates a database, fills it and backs it up. */
-async function backUp(server: Postgres, text: string, more: Env = {}, options = '') {
-  const env = { PGDATABASE: `db${++count}`, DEFAULT_RESTORE_MODE: 'exact', ...more };
-  const name = env.PGDATABASE;
-  await server.sql(
-    name === 'postgres'
-      ? 'ALTER DATABASE postgres OWNER TO app'
-      : `CREATE DATABASE "${name.replaceAll('"', '""')}" OWNER app TEMPLATE template0 ${options}`,
-  );
-  const sql = (query: string, user?: string) => server.sql(query, name, user);
-  await sql(text);
-  const dump = await server.script('dump', env);
-  const state = () => stateOf(server, name, 'app');
-  const all = async () => [
-    await state(),
-    await server.sql('SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1'),
-  ];
-  const restore = (other: Env = {}, on = server) =>
-    on.script('restore', { ...env, ...other }, dump.directory);
-  const original = await state();
-  return {
-    name,
-    sql,
-    state,
-    original,
-    restore,
-    warnings: succeeded(dump),
-    file: (file: string) => join(dump.directory, file),
-    start: () => server.start('restore', env, dump.directory),
-    verify: (other: Env = {}) => server.script('verify', other, dump.directory),
-    async restoresExactly(other: Env = {}) {
-      const message = succeeded(await restore(other));
-      expect(await state()).toEqual(original);
-      return message;
-    },
-    async changesNothing(other: Env = {}) {
-      const before = await all();
-      const message = failed(await restore(other));
-      expect(message).toContain('The database was not changed.');
-      expect(await all()).toEqual(before);
-      return message;
-    },
-  };
-}
 
 for (const version of [15, 17])
   describe.skipIf(!findPostgres(version))(`restores on PostgreSQL ${version}`, () => {
@@ -191,7 +118,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       SMALL,
       'CREATE VIEW v AS TABLE item',
       MERGE,
-      /view public.v depends.*RESTORE_MODE=exact/,
+      /view public.v depends.*restoreMode=exact/,
     ],
     [
       "another role's later table",
@@ -261,6 +188,12 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     succeeded(await db.restore());
     expect(await db.state()).toEqual(newer);
     await db.restoresExactly({ RESTORE_MODE: 'exact', PGDATABASE: `postgresql:///${db.name}` });
+  });
+
+  test("the mode of a RestoreJob wins over the Secret's", async () => {
+    const db = await backUp(server, SMALL, { RESTORE_MODE: 'merge' });
+    await db.sql('CREATE TABLE later()');
+    await db.restoresExactly({ REQUESTED_RESTORE_MODE: 'exact' });
   });
 
   test("a merge into another owner's database gives it the objects, and a lock-out is reported", async () => {

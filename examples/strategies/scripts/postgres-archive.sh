@@ -3,33 +3,100 @@
 NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
 options=(--no-subscriptions)
 
-list() { pg_restore -l "$1" | sed '/^;/d'; }
+# The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
+list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
 entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
 without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-except() { grep -avxFf "$1" || [ $? = 1 ]; }
+except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
 # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
 script() {
   pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-    s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/}"
+    s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
 }
-definitions() { script "$1" <(without 'TABLE DATA|BLOBS' <"$2") "${@:3}"; }
+
+# definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
+# spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
+definitions() {
+  script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
+    function finish() { if (open) print ""; open = 0 }
+    quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
+    !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+    {
+      if (open++) printf "\001n"
+      rest = $0
+      gsub("\001", "\001e", rest)
+      while (rest != "") {
+        if (quote != "") {
+          n = index(rest, quote)
+          text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+          rest = substr(rest, length(text) + 1)
+          gsub(" ", "\001s", text)
+          if (n) quote = ""
+        } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+          quote = substr(rest, RSTART, RLENGTH)
+          text = substr(rest, 1, RSTART + RLENGTH - 1)
+          rest = substr(rest, RSTART + RLENGTH)
+        } else { text = rest; rest = "" }
+        printf "%s", text
+      }
+      if (quote == "" && !whole && /;$/) finish()
+    }
+    END { finish() }'
+}
+UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+unmask() { awk "$UNMASK"' { print unmask($0) }'; }
+
+# Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
+DB=$'\001d'
+execute() {
+  awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+    /^--/ { next }
+    { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
+    n == 100 { print "\\gexec"; n = 0 }
+    END { if (n) print "\\gexec" }'
+}
+
+# render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
+render() {
+  local parts part
+  parts=$(mktemp -d "$tmp/parts.XXXXXX")
+  # pg_restore puts grants after all data.
+  awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
+    $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
+    END { for (i = 1; i <= NR; i++) {
+      if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
+      if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
+      print line[i] >file } }' "$2"
+  touch "$parts/last.SQL"
+  for part in "$parts"/*; do
+    case $part:${3:-} in
+      *.SQL:*) definitions "$1" "$part" | execute ;;
+      *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+      *) script "$1" "$part" ;;
+    esac
+  done
+}
 
 # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
 drops() {
   awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
     !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-  definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,${/^\\unrestrict /!d}'
+  definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
 }
 
-# Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, all for the psql variable db.
+# Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
 properties() {
   pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-  script "$1" "$tmp/list" --create | sed -nE "
-    /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-    :more
-    /^([^'\"]|'[^']*'|\"[^\"]*\")*;$/!{N;bmore}
-    s/ DATABASE $NAME/ DATABASE :\"db\"/;s/ LOCALE_PROVIDER = libc//;p"
+  definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+    s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+}
+
+# Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
+unlogged() {
+  list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+    END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
+  definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
 }
 
 # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
@@ -50,16 +117,17 @@ SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_h
   SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
 \endif
 SQL
-  script dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-  # A dump does not name the owner of an extension. If the owner cannot create it, the dump's own command follows.
+  render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+  # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
   cat <<'SQL'
 DO $do$ DECLARE e jsonb; BEGIN
   FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-    EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I; RESET ROLE', e->>'owner', e->>'name', e->>'schema');
+    EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
+      (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
   EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
 END $do$;
 SQL
-  script dump <(entries EXTENSION <"$1")
+  render dump <(entries EXTENSION <"$1")
 }
 
 # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
@@ -90,6 +158,9 @@ SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nul
   FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
 SQL
   # A setting that is already equal is left alone, because only a superuser may be able to change it.
-  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* :\"db\") SET ($NAME) TO .*/\1 RESET \2;/p"
-  sed 1d "$tmp/properties" | except <(sed -nE '/^ALTER .* :"db" (SET|OWNER TO) .*;$/p' "$1")
+  {
+    definitions dump /dev/null
+    except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+    sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
+  } | execute
 }

@@ -1,18 +1,113 @@
 #!/usr/bin/env bash
 # Writes ./dump, and ./roles: a JSON object with what a restore needs and pg_dump leaves out.
 # RESTORE_USER names the role that restores, if it is not PGUSER.
-# shellcheck source-path=SCRIPTDIR source=postgres-common.sh
+# shellcheck source-path=SCRIPTDIR
 . "${0%/*}/postgres-common.sh"
+. "${0%/*}/postgres-archive.sh"
+. "${0%/*}/postgres-space.sh"
 trap on_exit EXIT
+use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
+
+# Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
+# the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
+inspect_standby() {
+  local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
+  [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
+  SECONDS=0
+  while true; do
+    sql "$PGDATABASE" -v target="$target" -v wait="$wait" >"$tmp/standby" <<'SQL'
+SET TimeZone = 'UTC';
+SET IntervalStyle = postgres;
+SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
+  coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
+SELECT pg_sleep(1) \g /dev/null
+SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+  date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
+    coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
+    (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
+LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
+  (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
+  (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
+  (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
+  (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
+  (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
+) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
+SQL
+    IFS='|' read -r target patience problem last age checked <"$tmp/standby"
+    ((SECONDS < ${patience:-0})) || break
+  done
+  if [ -n "$problem" ]; then
+    warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
+    note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
+    standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
+  else
+    note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
+    standby="{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+  fi
+}
+
+# Prints the size after a restore. A sample of each large table tells its live rows from bloat.
+measure() {
+  sql "$PGDATABASE" <<'SQL'
+DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
+  FOR t IN SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
+      relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') AND pg_total_relation_size(oid) > 1e6 AS sampled,
+      coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
+    FROM pg_class WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
+  LOOP
+    live = NULL; bytes = t.stored;
+    IF t.sampled THEN
+      share = least(1, 16e6 / (t.heap + 1));
+      EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
+        SELECT string_agg(CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END, ', ' ORDER BY attnum)
+        FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0), t.oid::regclass) INTO live, widths USING share;
+      raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
+      bytes = greatest(raw, least(t.stored, raw * 1.2));
+    END IF;
+    FOR part IN SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted UNION ALL
+      SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
+      FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam, pg_relation_size(indexrelid) stored,
+        LATERAL (SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8)) FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
+          UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
+        LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
+      WHERE indrelid = t.oid
+    LOOP
+      SELECT jsonb_set(sizes, ARRAY[spcname::text], to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
+      FROM pg_tablespace s, pg_database WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
+      IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
+    END LOOP;
+  END LOOP;
+  PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
+END $do$;
+SHOW minutehand.size;
+SQL
+}
+
+standby=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
+[ -n "$standby" ] || inspect_standby
 
 pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" --dbname="$PGDATABASE"
 
 server=$(dumped from) client=$(dumped by)
 [ "$server" = "$client" ] ||
-  warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. Set the BackupClass parameter image to postgres:$server."
+  warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(use_image "$server")."
 [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
 
-sql "$PGDATABASE" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
+if [ "$standby" != null ]; then
+  tables=$(unlogged)
+  [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
+fi
+
+# Without a size, a restore estimates it from the dump.
+size=$(measure) || size=null
+if [ "$size" != null ]; then
+  { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
+    sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
+fi
+forget_errors
+
+sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
 SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
   current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
 FROM pg_database WHERE datname = current_database() \gset
@@ -25,8 +120,13 @@ WITH RECURSIVE users(id) AS (
   UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
 ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
 SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
+  'size', :'size'::jsonb, 'standby', :'taken'::jsonb,
+  -- A role that cannot read the setting still sees the settings that the libraries have added.
+  'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
+    (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
+      SELECT FROM pg_settings, split_part(name, '.', 1) prefix WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
   'public', to_regnamespace('public') IS NOT NULL,
-  'extensions', array(SELECT jsonb_build_object('name', extname, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
+  'extensions', array(SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
     FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
   'roles', array(SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
       'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,

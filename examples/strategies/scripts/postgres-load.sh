@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 USE_OWNER='Put the owner or a superuser into the restore Secret'
+USE_MERGE='pass --parameter restoreMode=merge'
 scratch='' home=''
 
 digest() { sha256sum | cut -c-8; }
@@ -48,7 +49,6 @@ load() {
 \set record `cat :'tmp'/record`
 SET minutehand.record = :'record';
 \encoding :encoding
-SET standard_conforming_strings = on;
 SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
 SELECT current_database() AS db \gset
 SQL
@@ -76,20 +76,24 @@ WHERE nspname <> 'public' AND oid IN (
 SQL
   mine 0 <"$tmp/all" >"$tmp/foreign"
 }
-foreign_table() { entries TABLE <"$tmp/foreign" | without 'TABLE DATA' | sed -n 1p | cut -d' ' -f4-; }
+foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
 drop_database() {
-  sql "$admin" -v db="$1" <<<'ALTER DATABASE :"db" IS_TEMPLATE false; DROP DATABASE :"db" WITH (FORCE)'
+  sql "$admin" -v db="$1" <<'SQL'
+SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
+DROP DATABASE IF EXISTS :"db" WITH (FORCE);
+SQL
+}
+name_scratch() {
+  scratch=minutehand_new_${key}_$(date +%s)$RANDOM
+  progress
 }
 databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
 
 # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
 prepare_swap() {
-  local name
-  for name in $(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name"; done
-  forget_errors
-  scratch=minutehand_new_${key}_$(date +%s%N)
-  sed -n '1p;/^ALTER DATABASE :"db" OWNER TO /p' "$tmp/properties" | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+  name_scratch
+  sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
     { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$(sibling "$scratch")"
 }
 
@@ -97,7 +101,7 @@ swap() {
   local prefix attempt undo oids renaming name status=0
   {
     echo 'SET synchronous_commit = off;'
-    script dump <(without "$FOUNDATION" <"$tmp/all")
+    render dump <(without "$FOUNDATION" <"$tmp/all")
     set_properties /dev/null
   } | load "$(sibling "$scratch")"
   sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
@@ -137,15 +141,18 @@ SQL
     return
   fi
   # After a retry, the first copy of this restore has the data that it replaced.
-  local first=''
+  local first='' kept=()
   for name in $(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
     if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
       first=$name
       warn "The previous database is kept as $name until the next restore. Drop it to free its space."
+      kept+=("$name")
     else
       drop_database "$name" || warn "The older copy $name could not be dropped."
     fi
   done
+  outcome='The database was restored.'
+  for name in "${kept[@]}"; do leave_replicas "$name"; done
 }
 
 # Dumps the target's schema, and the rows that PGUSER cannot replace.
@@ -158,13 +165,24 @@ SQL
   mapfile -d '' skip <"$tmp/skip"
   pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
 }
-contents() { script "$@" | sed -E '1,/^SET row_security/d;/^\\unrestrict /d;/^-- (Data for )?Name: /d' | sha256sum; }
+
+# contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
+contents() {
+  entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
+  definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+  script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+}
+same_contents() { [ "$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
 
 # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
 foreign_is_equal() {
   list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
     FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-  [ "$(contents dump "$tmp/foreign")" = "$(contents "$tmp/target" "$tmp/target.foreign")" ]
+  same_contents '' && return
+  # Each major version prints queries and describes extensions in its own way.
+  [ "$(dumped from)" != "$(dumped from "$tmp/target")" ] &&
+    same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+  warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
 }
 name_foreign() {
   cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
@@ -198,9 +216,9 @@ in_place() {
     dump_target
     properties "$tmp/target" >"$tmp/target.properties"
     cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-      fail "The backup needs a database with $(sed 's/.*template0 //;s/;$//;q' "$tmp/properties"). Create one, or set RESTORE_MODE=merge."
+      fail "The backup needs a database with $(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
     foreign_is_equal ||
-      fail "Objects that PGUSER does not own differ from the backup: $(name_foreign). $USE_OWNER, or set RESTORE_MODE=merge."
+      fail "Objects that PGUSER does not own differ from the backup: $(name_foreign). $USE_OWNER, or $USE_MERGE."
     list "$tmp/target" | mine 1 >"$tmp/target.mine"
   elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
     adopt
@@ -219,10 +237,7 @@ in_place() {
       FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
     reset_default_privileges
     foundation "$tmp/mine"
-    # Without --single-transaction, large objects get a COMMIT of their own. The one at the end is removed.
-    script dump <(without "$FOUNDATION" <"$tmp/mine") --single-transaction | sed -E '1,/^SET row_security/{/^BEGIN;$/d}
-      /^COMMIT;$/{:more
-        $!{N;/\n(|--[^\n]*|\\unrestrict \w+)$/bmore};$s/^COMMIT;//}'
+    render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
     [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
     printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
   } | load "$home"
@@ -246,10 +261,19 @@ read_dump() {
   if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
 }
 
+# Prints a member of the record, given its path.
+recorded() {
+  sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
+\set record `cat :'tmp'/record`
+SELECT :'record'::jsonb #>> :'path'
+SQL
+}
+
 restore() {
-  local found reason='' owns=t
+  local name found reason='' owns=t
   [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
   connect
+  [ "$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
   lock
   if $exists; then
     found=$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
@@ -261,6 +285,16 @@ restore() {
     readers
   fi >"$tmp/readers"
   [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
+  found=$(unlogged)
+  [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
+  [ "$(recorded standby,current)" != false ] ||
+    warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."
+  if [ -n "$admin" ]; then
+    for name in $(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
+    forget_errors
+  fi
+  check_space
+  forget_errors
   create_roles
   find_foreign
 
@@ -285,12 +319,7 @@ restore() {
     in_place
     warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
   fi
-  if readers >"$tmp/readers.now" && found=$(grep -vxFf "$tmp/readers.now" "$tmp/readers"); then
-    warn "These roles can no longer read any table, because the backup grants them none: ${found//$'\n'/, }."
+  if readers >"$tmp/readers.now" && found=$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
+    warn "These roles can no longer read any table, because the backup grants them none: $found."
   fi
-}
-
-clean_up() {
-  [ -z "$scratch" ] || drop_database "$scratch"
-  if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then sql "$home" <<<"DROP ROLE $(<"$tmp/created")"; fi
 }

@@ -2,17 +2,18 @@
 # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
 create_roles() {
   # Roles are also read from the dump itself, because older Backups have no ./roles.
-  definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //;T;s/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/p' >"$tmp/owners"
+  definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+    sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
   entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-  script dump "$tmp/list" >"$tmp/grants"
+  definitions dump "$tmp/list" >"$tmp/grants"
   if [ "$mode" = exact ]; then
     cat "$tmp/properties" >>"$tmp/grants"
-    sed -nE 's/^ALTER DATABASE :"db" OWNER TO (.*);$/\1/p' "$tmp/properties" >>"$tmp/owners"
+    sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
   fi
   sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
     s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-    /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p}" "$tmp/grants" |
-    { grep -oE "$NAME" || true; } >"$tmp/grantees"
+    /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+    { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
 
   sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
 \set owners `sort -u :'tmp'/owners`
@@ -55,10 +56,11 @@ SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
 FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
 SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
 WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-COMMIT;
 \echo -n :names
+COMMIT;
 SQL
   [ ! -s "$tmp/failure" ]
+  [ ! -s "$tmp/created" ] || echo "Created the roles $(<"$tmp/created")."
   [ -z "$(<"$tmp/memberships")" ] ||
     warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $(<"$tmp/memberships")."
   [ ! -s "$tmp/created" ] ||

@@ -1,0 +1,101 @@
+import { readFile, rm } from 'node:fs/promises';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { APP, backUp, failed, MERGE, startWithRoles, succeeded } from './postgres-backup.ts';
+import { SMALL } from './postgres-cases.ts';
+import { canMount } from './postgres-images.ts';
+import { findPostgres, type ServerOptions } from './postgres-server.ts';
+
+/** About 88 MB. The checkpoints keep the write-ahead log small. */
+const LARGE = `CREATE TABLE item (id int, body text);
+  SELECT 'INSERT INTO item SELECT i, repeat(''x'', 900) FROM generate_series(1, 10000) i', 'CHECKPOINT'
+  FROM generate_series(1, 9) \\gexec
+  ALTER TABLE item OWNER TO app;`;
+const SMALL_LOG = ['max_wal_size = 32MB', 'min_wal_size = 32MB'];
+
+async function serverWith(options: ServerOptions) {
+  const server = await startWithRoles(17, options);
+  onTestFinished(server.stop);
+  return server;
+}
+
+describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', { timeout: 180_000 }, () => {
+  test('is refused in every mode if the data and its log do not fit', async () => {
+    const db = await backUp(await serverWith({ volume: '256m' }), LARGE);
+    expect(db.notes).toMatch(
+      /A restore needs about \d+ MB of free space \(9\d MB of data, \d+ MB of write-ahead log\)/,
+    );
+    const refusal = /needs about \d+ MB.*Only \d+ MB are free.*--parameter capacity/;
+    for (const env of [
+      {},
+      MERGE,
+      { ...APP, CAPACITY: '256Mi' },
+      { ...APP, CAPACITY: '1Ti', REQUESTED_CAPACITY: '0.25Gi' },
+    ])
+      expect(await db.changesNothing(env)).toMatch(refusal);
+    expect(await db.changesNothing({ CAPACITY: 'large' })).toMatch(/"large" is not a size/);
+    await rm(db.file('roles'));
+    expect(await db.changesNothing()).toMatch(refusal);
+  });
+
+  test('succeeds if the log is recycled, and is refused if something keeps the log', async () => {
+    const settings = [...SMALL_LOG, 'archive_mode = on', "archive_command = 'test ! -e ../../full'"];
+    const server = await serverWith({ volume: '300m', settings });
+    const db = await backUp(server, LARGE, MERGE);
+    await db.restoresExactly();
+    await server.sql("CHECKPOINT; SELECT pg_create_physical_replication_slot('gone', true)");
+    expect(await db.changesNothing()).toMatch(/log, which replication slot gone keeps/);
+    await server.sql(
+      "SELECT pg_drop_replication_slot('gone'); ALTER SYSTEM SET wal_keep_size = '1GB'; SELECT pg_reload_conf()",
+    );
+    expect(await db.changesNothing()).toMatch(/needs about/);
+    await server.run('touch', ['full']);
+    await server.sql(`ALTER SYSTEM RESET wal_keep_size; SELECT pg_reload_conf(); SELECT pg_switch_wal();
+      DO $$ BEGIN WHILE pg_stat_clear_snapshot() IS NULL OR (SELECT failed_count FROM pg_stat_archiver) = 0 LOOP
+        PERFORM pg_sleep(0.1); END LOOP; END $$`);
+    expect(await db.changesNothing()).toMatch(/log, which a failing or slow archiver keeps/);
+  });
+
+  test('counts the log against its own volume', async () => {
+    const roomy = await backUp(await serverWith({ volume: '230m', logVolume: '256m' }), LARGE);
+    await roomy.restoresExactly();
+    const tight = await serverWith({ volume: '1g', logVolume: '80m' });
+    expect(failed(await roomy.restore({}, tight))).toMatch(/free on the volume of pg_wal/);
+  });
+
+  test('is not refused because of bloat', async () => {
+    const db = await backUp(
+      await serverWith({ volume: '256m', settings: SMALL_LOG }),
+      `${LARGE} CREATE INDEX ON item(id); DELETE FROM item WHERE id > 100; CHECKPOINT`,
+    );
+    const { size } = JSON.parse(await readFile(db.file('roles'), 'utf8'));
+    await db.restoresExactly();
+    const restored = Number(await db.sql('SELECT pg_database_size(current_database())'));
+    expect(size.tablespaces.pg_default / restored).toBeCloseTo(1, 0);
+  });
+
+  test('prints the amount first if the free space is unknown', async () => {
+    const db = await backUp(await serverWith({ volume: '256m' }), SMALL, APP);
+    const result = await db.restore();
+    succeeded(result);
+    expect(result.stdout).toMatch(/^The restore needs about \d+ MB.*\n.*cannot see the free space.*capacity/);
+  });
+
+  test.each([
+    ['a swap', {}, /DROP DATABASE IF EXISTS minutehand_new_\w+; DROP ROLE IF EXISTS gone;/],
+    ['a merge', MERGE, /run: DROP ROLE IF EXISTS gone;/],
+  ])('a stated capacity wins, and %s that crashes the server says what is left', async (_, env, left) => {
+    const server = await serverWith({
+      volume: '1g',
+      logVolume: '80m',
+      settings: ['restart_after_crash = off'],
+    });
+    const db = await backUp(server, `${LARGE} CREATE ROLE gone; GRANT ALL ON item TO gone`, env);
+    await db.sql('DROP OWNED BY gone; DROP ROLE gone');
+    const message = failed(await db.restore({ REQUESTED_CAPACITY: '10Gi' }));
+    expect(message).toMatch(
+      /(full disk|disk is full).* needs about \d+ MB.*not committed, but the server may be down/,
+    );
+    expect(message).not.toContain('was not changed');
+    expect(message).toMatch(left);
+  });
+});
