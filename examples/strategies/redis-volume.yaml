@@ -193,7 +193,7 @@ spec:
               obstacle() { # BYTES_OF_DATA
                 local limit needed theirs comparable
                 limit=$$(number maxmemory)
-                # Valkey reports the version of Redis whose format it reads as redis_version.
+                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
                 theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
                 comparable=$$(field ${program}_version | grep .) || comparable=7.2
                 # The margin is for client buffers and for hash tables while they grow.
@@ -825,7 +825,7 @@ spec:
               obstacle() { # BYTES_OF_DATA
                 local limit needed theirs comparable
                 limit=$$(number maxmemory)
-                # Valkey reports the version of Redis whose format it reads as redis_version.
+                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
                 theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
                 comparable=$$(field ${program}_version | grep .) || comparable=7.2
                 # The margin is for client buffers and for hash tables while they grow.
@@ -1173,7 +1173,7 @@ spec:
                 fi
                 if [ "$$(field aof_enabled now)" = 1 ]; then
                   sync_append_only_file ||
-                    problem="The keys were restored, but may not be on disk yet: WAITAOF did not confirm them, and $$(cause). Run BGREWRITEAOF as an administrator."
+                    problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $$(cause). Run BGREWRITEAOF as an administrator."
                 elif [ "$snapshots" = off ]; then
                   problem="$unsaved, because the target has persistence turned off. A restart loses them."
                 elif [ "$snapshots" = unknown ]; then
@@ -1545,7 +1545,7 @@ spec:
               obstacle() { # BYTES_OF_DATA
                 local limit needed theirs comparable
                 limit=$$(number maxmemory)
-                # Valkey reports the version of Redis whose format it reads as redis_version.
+                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
                 theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
                 comparable=$$(field ${program}_version | grep .) || comparable=7.2
                 # The margin is for client buffers and for hash tables while they grow.

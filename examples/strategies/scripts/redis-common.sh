@@ -156,7 +156,7 @@ minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
 obstacle() { # BYTES_OF_DATA
   local limit needed theirs comparable
   limit=$(number maxmemory)
-  # Valkey reports the version of Redis whose format it reads as redis_version.
+  # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
   theirs=$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $(field redis_version)"
   comparable=$(field ${program}_version | grep .) || comparable=7.2
   # The margin is for client buffers and for hash tables while they grow.

@@ -52,7 +52,7 @@ persist() {
   fi
   if [ "$(field aof_enabled now)" = 1 ]; then
     sync_append_only_file ||
-      problem="The keys were restored, but may not be on disk yet: WAITAOF did not confirm them, and $(cause). Run BGREWRITEAOF as an administrator."
+      problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $(cause). Run BGREWRITEAOF as an administrator."
   elif [ "$snapshots" = off ]; then
     problem="$unsaved, because the target has persistence turned off. A restart loses them."
   elif [ "$snapshots" = unknown ]; then
