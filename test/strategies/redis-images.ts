@@ -60,7 +60,7 @@ export async function buildImage(spec: ImageSpec, root: string) {
 
   const module = join(modules, 'search.so');
   if (spec.hasModules) {
-    await execa('cc', [
+    await execa(locate('cc') ?? '', [
       '-std=gnu11',
       '-shared',
       '-fPIC',
