@@ -13,6 +13,8 @@ export type StoredFiles = ReadonlyMap<
 const Listing = z.array(z.object({ Name: z.string(), Size: z.number() }));
 const LIMITS = { timeoutMs: 600_000, mostBytes: 256 * 1024 * 1024 };
 const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--use-server-modtime', '--quiet'];
+/** rclone would compare each file with its ETag, which is not an MD5 sum in a bucket that KMS encrypts. */
+const RECORDS = ['--include=/*.{json,sha256}', '--max-size=64K', '--transfers=16', '--ignore-checksum'];
 
 /** A Secret may describe its S3 account. It may not run programs here, or use the caller's own credentials. */
 function isStorageSetting([key]: readonly [string, string]): boolean {
@@ -43,7 +45,7 @@ export async function readStorage(
   );
   const copy = await mkdtemp(join(tmpdir(), 'minutehand-records-'));
   try {
-    await rclone('copy', '--include=/*.{json,sha256}', '--max-size=64K', '--transfers=16', '--', path, copy);
+    await rclone('copy', ...RECORDS, '--', path, copy);
     const texts = new Map<string, string>();
     for (const name of await readdir(copy)) texts.set(name, await readFile(join(copy, name), 'utf8'));
     return new Map(files.map(({ Name, Size }) => [Name, { sizeBytes: Size, text: texts.get(Name) }]));
