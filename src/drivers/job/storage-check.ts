@@ -135,7 +135,7 @@ function failed(
 ): CheckProgress {
   const [reason, detail] = ['StorageCheckFailed', `the storage could not be checked: ${message}`];
   const decision: BackupDecision = {
-    state: 'failed',
+    state: 'waiting',
     reason,
     detail,
     steps: [recordStep(owner, { ...request, completedAt, message })],

@@ -87,7 +87,7 @@ test('the shipped strategies are valid', async () => {
   expect([code, JSON.parse(stdout).diagnostics]).toEqual([0, []]);
 });
 
-test.each(['restoreTemplate', 'deleteTemplate', 'verifyTemplate'])(
+test.each(['restoreTemplate', 'deleteTemplate', 'verifyTemplate', 'checkTemplate'])(
   'validate finds a typo in %s',
   async (field) => {
     write('case.yaml', caseText('template-typo').replace('deleteTemplate', field));

@@ -1,0 +1,132 @@
+import { expect, test } from 'vitest';
+import { verificationOf } from '#api/backups/verification.ts';
+import { keyOf } from '#core/object/key.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { backupClass, restoreJob } from './support/given.ts';
+import { statusField } from './support/site.ts';
+import { containersOf, modeOf, StorageSite, variablesOf } from './support/storage-site.ts';
+
+const BACKUP = 'nightly-1-manual';
+const lastJob = (site: StorageSite, mode: string) => site.all('Job').findLast((job) => modeOf(job) === mode);
+const imageOf = (job) => job && containersOf(job).at(-1).image;
+const keySecretOf = (job) => variablesOf(job).KEY_SECRET;
+
+/** A Backup that was taken with one set of class parameters, in a cluster whose class now has another. */
+async function siteWith(recorded: object, today: object) {
+  const site = new StorageSite();
+  site.setParameters({ claim: 'backups', ...recorded });
+  await site.backUp();
+  site.setParameters({ claim: 'backups', ...today });
+  return site;
+}
+
+async function restore(site: StorageSite, parameters?: object) {
+  site.put(
+    restoreJob({}, { spec: { backupRef: { name: BACKUP }, ...(parameters && { options: { parameters } }) } }),
+  );
+  await site.work();
+  return lastJob(site, 'restore');
+}
+
+test.each([
+  { recorded: {}, today: { image: 'new' }, overrides: undefined, image: 'new' },
+  { recorded: { image: 'old' }, today: { image: 'new' }, overrides: undefined, image: 'old' },
+  { recorded: { image: 'old' }, today: { image: 'new' }, overrides: { image: 'new' }, image: 'new' },
+])(
+  'recorded $recorded, class $today and overrides $overrides give the image $image',
+  async ({ recorded, today, overrides, image }) => {
+    const site = await siteWith(recorded, today);
+    const requestedAt = formatInstant(site.now);
+    site.annotate(site.first('Backup'), {
+      'verify-request': requestedAt,
+      'verify-parameters': JSON.stringify({ requestedAt, parameters: overrides ?? {} }),
+    });
+    expect([imageOf(await restore(site, overrides)), imageOf(lastJob(site, 'verify'))]).toEqual([
+      image,
+      image,
+    ]);
+  },
+);
+
+test.each([
+  [{ image: 'mine' }, /image cannot be "mine".*BackupClass/],
+  [{ encryptionsecret: 'key' }, /only capacity, encryptionSecret/],
+  [{ capacity: 20 }, /must map names to strings/],
+])('a restore with the parameters %j fails without a Job', async (parameters, message) => {
+  const site = await siteWith({}, {});
+  expect(await restore(site, parameters)).toBeUndefined();
+  expect(statusField(site.first('RestoreJob'), 'message')).toMatch(message);
+});
+
+test('a restore can name any encryption Secret, mode and capacity', async () => {
+  const site = await siteWith({ encryptionSecret: 'recorded' }, {});
+  const job = await restore(site, { encryptionSecret: 'old', restoreMode: 'merge', capacity: '$(X)' });
+  expect(variablesOf(job)).toMatchObject({
+    KEY_SECRET: 'old',
+    REQUESTED_RESTORE_MODE: 'merge',
+    REQUESTED_CAPACITY: '$$(X)',
+  });
+});
+
+test('a strategy without overridableParameters keeps its default Secret when the class names another', async () => {
+  const site = await siteWith({}, { encryptionSecret: 'new' });
+  site.store.edit(keyOf(site.first('JobBackupStrategy')), (old) => ({
+    ...old,
+    spec: { ...(old.spec as object), overridableParameters: [] },
+  }));
+  expect(keySecretOf(await restore(site))).toBe('backup-encryption');
+});
+
+test.each([
+  ['new', 'new'],
+  ['other', 'docker.io/library/postgres:17'],
+])(
+  'without its Plan, and with a second class that has the image %s, a Backup gets %s',
+  async (second, image) => {
+    const site = await siteWith({}, { image: 'new' });
+    site.store.remove(keyOf(site.first('Plan')));
+    site.put({ ...backupClass({ parameters: { image: second } }), metadata: { name: 'gold' } });
+    expect(imageOf(await restore(site))).toBe(image);
+  },
+);
+
+test('a later restore test does not inherit the overrides of an earlier one', async () => {
+  const site = await siteWith({}, {});
+  const requestedAt = formatInstant(site.now);
+  const parameters = JSON.stringify({ requestedAt, parameters: { image: 'mine' } });
+  site.annotate(site.first('Backup'), { 'verify-request': requestedAt, 'verify-parameters': parameters });
+  await site.work();
+  expect(verificationOf(site.first('Backup')).verification?.message).toContain('image cannot be');
+  site.annotate(site.first('Backup'), { 'verify-request': formatInstant(site.now) });
+  await site.work();
+  expect(verificationOf(site.first('Backup')).verification?.result).toBe('Passed');
+});
+
+test.each([`run restorejob --backup ${BACKUP}`, `verify backup/${BACKUP}`])(
+  '%s passes --parameter to the Job, and rejects a value that no class has',
+  async (line) => {
+    const site = await siteWith({ image: 'old' }, { image: 'new' });
+    site.annotate(site.first('Backup'), { notes: 'A restore needs 2 GiB.' });
+    const items = site.store.objects().filter(({ kind }) => kind !== 'Pod' && kind !== 'Job');
+    const cwd = await temporaryFolder({
+      'site.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+    });
+    const run = (words: string) =>
+      runMinutehand(`${words} -f site.json --state state --now ${formatInstant(site.now)}`.split(' '), {
+        cwd,
+      });
+    expect(await run(`${line} --parameter image`)).toMatchObject({
+      code: 64,
+      stderr: expect.stringContaining('NAME=VALUE'),
+    });
+    expect(await run(`${line} --parameter image=mine`)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('BackupClass'),
+    });
+    const { code, stderr } = await run(`${line} --parameter image=new`);
+    expect([code, stderr.includes('A restore needs 2 GiB.')]).toEqual([0, line.startsWith('run')]);
+    expect((await run('plan -o json')).stdout).toContain('"image": "new"');
+  },
+);

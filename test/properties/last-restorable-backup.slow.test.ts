@@ -1,0 +1,170 @@
+import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, onTestFinished, test } from 'vitest';
+import { isUnhealthy } from '#core/health/health.ts';
+import { keyOf } from '#core/object/key.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import { runContainers } from '#test/cluster/backups/container.ts';
+import { locate } from '#test/cluster/backups/services.ts';
+import { nameOf, statusField } from '#test/drivers/job/support/site.ts';
+import { containersOf, SHIPPED, StorageSite } from '#test/drivers/job/support/storage-site.ts';
+import { largeStore } from '#test/fakes/large-store.ts';
+import { RANDOM_FACTOR } from '#test/support/test-length.ts';
+import { FAULTS } from './support/crash-at-write.ts';
+
+const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
+
+/** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
+class ScriptedSite extends StorageSite {
+  readonly #contents = new Map<string, Buffer>();
+  readonly #volume: string;
+
+  constructor(annotations: Record<string, string>, volume: string) {
+    super(annotations, SHIPPED);
+    this.#volume = volume;
+  }
+
+  override async damage(backup, damage) {
+    const uri = String(statusField(backup, 'artifact', 'uri'));
+    if (this.artifacts.get(uri)?.damage === 'deleted') return;
+    const file = uri.replace('pvc://backups', this.#volume);
+    if (!this.#contents.has(uri)) this.#contents.set(uri, await readFile(file));
+    await rm(file, { force: true });
+    if (damage !== 'missing')
+      await writeFile(file, this.#contents.get(uri).subarray(0, damage ? 40 : undefined));
+    await super.damage(backup, damage);
+  }
+
+  protected override async runPod(job) {
+    await chmod(this.#volume, this.isReachable ? 0o777 : 0);
+    const containers = containersOf(job).map((one) =>
+      one.image.includes('rclone')
+        ? one
+        : {
+            name: one.name,
+            image: '',
+            command: ['sh', '-c', one.name === 'dump' ? 'echo rows >dump' : 'grep -q rows dump'],
+          },
+    );
+    const secrets = { 'backup-encryption': { PASSPHRASE: this.passphrase } };
+    const results = await runContainers(
+      { ...job.spec.template.spec, initContainers: [], containers },
+      secrets,
+      {
+        backups: this.#volume,
+      },
+    );
+    await chmod(this.#volume, 0o777);
+    return results;
+  }
+}
+
+/** Each action takes a number that selects its variant. */
+function actionsOn(site: StorageSite): Record<string, (n: number) => unknown> {
+  const pick = (list, n: number) => list[n % list.length];
+  /** The newest Backup in half of the cases. */
+  const onBackup = (act) => (n: number) => {
+    const backup = n % 2 === 0 ? site.backups().at(-1) : pick(site.backups(), n >> 1);
+    return backup && act(backup, n >> 1);
+  };
+  return {
+    backup: () => site.backUp(),
+    // Stops as soon as the Backup exists, before retention and restore tests have run.
+    'quick backup': async () => {
+      site.requestBackup();
+      await site.tick();
+      await site.runPods();
+      await site.tick();
+    },
+    tick: () => site.tick(),
+    pods: () => site.runPods(),
+    wait: (n) => site.hours(pick([1, 1, 6, 21], n)),
+    test: onBackup((backup) => site.annotate(backup, { 'verify-request': formatInstant(site.now) })),
+    restore: onBackup((backup) => site.restore(`undo-${site.all('RestoreJob').length}`, nameOf(backup))),
+    lose: onBackup((backup, n) =>
+      site.damage(backup, pick(['missing', 'missing', 'truncated', undefined], n)),
+    ),
+    passphrase: () => {
+      site.passphrase = site.passphrase === 'first' ? 'second' : 'first';
+    },
+    outage: (n) => {
+      site.isReachable = n % 3 > 0;
+    },
+    retention: (n) =>
+      site.annotate(site.first('Plan'), {
+        retention: pick(['latest=1', 'latest=1', 'latest=2', 'daily=2', 'keep-all'], n),
+      }),
+    'kill a tick': (n) => {
+      site.fault = { write: site.writes + (n % 7), kind: pick(Object.keys(FAULTS), n) };
+    },
+    'kill a deletion': () => {
+      site.killsDeletion = true;
+    },
+    'delete pods': () => site.all('Pod').map((pod) => site.store.remove(keyOf(pod))),
+  };
+}
+
+const FREQUENT = ['backup', 'quick backup', 'lose', 'retention'];
+const histories = (maxLength: number) =>
+  fc.noBias(
+    fc.record({
+      retention: fc.constantFrom('latest=1', 'latest=2', 'keep-all'),
+      tested: fc.boolean(),
+      steps: fc.array(
+        fc.tuple(
+          fc.constantFrom(...Object.keys(actionsOn(undefined)), ...FREQUENT, ...FREQUENT),
+          fc.nat(999),
+        ),
+        { maxLength, size: 'max' },
+      ),
+    }),
+  );
+const settingsOf = ({ retention, tested }) => ({ retention, ...(tested && { verify: 'each' }) });
+
+/** The site itself throws if a Job deletes the last restorable Backup. */
+async function play(site: StorageSite, steps: [string, number][]): Promise<void> {
+  await site.backUp(2);
+  const actions = actionsOn(site);
+  for (const [name, n] of steps) await actions[name]?.(n);
+  await site.hours(24);
+  const offered = site
+    .restorable()
+    .filter(({ metadata }) => !metadata.annotations?.['minutehand.dev/deleting']);
+  const health = await site.health();
+  if (offered.length === 0)
+    expect(isUnhealthy(health.state), `no Backup is restorable, but: ${health.message}`).toBe(true);
+  if (!site.isReachable) return;
+  const newest = site.backups().at(-1);
+  expect(
+    health.reason === 'BackupLost' && offered.includes(newest),
+    'an intact Backup is reported as lost',
+  ).toBe(false);
+  expect(offered.length > 0, 'the last restorable Backup is marked as deleting').toBe(
+    site.restorable().length > 0,
+  );
+}
+
+test.for(['small', 'large'])(
+  'in a %s cluster, random histories never delete the last restorable Backup, and report its loss within a day',
+  SLOW,
+  async (size) => {
+    const property = fc.asyncProperty(histories(40), async (history) => {
+      const site = new StorageSite(settingsOf(history));
+      if (size === 'large') [site.store, site.reading] = [largeStore(site.store), 'needed'];
+      await play(site, history.steps);
+    });
+    await fc.assert(property, { numRuns: (size === 'small' ? 60 : 15) * RANDOM_FACTOR, endOnFailure: true });
+  },
+);
+
+test('the same holds with the real storage containers', SLOW, async ({ skip }) => {
+  skip(!locate('rclone') || !locate('busybox'), 'needs rclone and busybox');
+  const property = fc.asyncProperty(histories(14), async (history) => {
+    const volume = await mkdtemp(join(tmpdir(), 'minutehand-volume-'));
+    onTestFinished(() => rm(volume, { recursive: true }));
+    await play(new ScriptedSite(settingsOf(history), volume), history.steps);
+  });
+  await fc.assert(property, { numRuns: 4 * RANDOM_FACTOR, endOnFailure: true });
+});
