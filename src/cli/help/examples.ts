@@ -124,6 +124,10 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, readonly Example[]>> = {
       about: 'Restore a Backup into another application',
       line: 'run restorejob --backup sessions-1 --target Redis/sessions-staging',
     },
+    {
+      about: "Restore an old Backup with the image of today's BackupClass",
+      line: 'run restorejob --backup orders-29932800 --parameter image=postgres:18',
+    },
   ],
   backfill: [
     {

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
+import { isSwept } from '#core/read-plan/sweep.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { SCRIPTS } from '#test/gen/strategies.ts';
 import { backupClass, backupJob } from './given.ts';
@@ -187,10 +188,12 @@ export class StorageSite extends Site {
     assert.fail('the ticks never stop writing');
   }
 
+  /** Lets time pass, with ticks in each hourly sweep and at the end. */
   async hours(count: number): Promise<this> {
     const end = this.now + count * 3600;
     while (this.now < end) {
-      this.now = instant(Math.min(end, this.now + 3600));
+      do this.now = instant(this.now + 60);
+      while (this.now < end && !isSwept('shop', instant(this.now + 60)));
       await this.work();
     }
     return this;
