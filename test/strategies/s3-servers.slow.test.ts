@@ -76,7 +76,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
   ]);
   const env = { PATH, HOME: home, MC_HOST_local: `http://admin:admin-secret@${HOST}:${port}` };
   const mc = async (line: string) =>
-    (await execa('mc', ['--json', ...line.split(' ')], { env, extendEnv: false, cwd: home })).stdout;
+    (await execa('env', ['mc', '--json', ...line.split(' ')], { env, extendEnv: false, cwd: home })).stdout;
   const etagOf = async (path: string) => JSON.parse(await mc(`stat --no-list ${path}`)).etag;
   await until('MinIO answers', () => mc('mb --ignore-existing local/plain local/kms').catch(() => undefined));
   await writeFile(join(home, 'policy.json'), JSON.stringify(POLICY));
