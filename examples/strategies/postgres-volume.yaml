@@ -124,8 +124,12 @@ spec:
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
+                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
+                    cp "$tmp/stopped" "$tmp/failure"
+                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+                    touch "$tmp/lost"
+                  fi
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   report
                 fi
@@ -998,8 +1002,12 @@ spec:
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
+                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
+                    cp "$tmp/stopped" "$tmp/failure"
+                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+                    touch "$tmp/lost"
+                  fi
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   report
                 fi
@@ -1294,11 +1302,12 @@ spec:
                 LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
               SQL
               }
-              capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs=''
+              capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs='' watcher=''
 
               # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
               room() {
-                {
+                local answer
+                answer=$$({
                   needs
                   cat <<'SQL'
               BEGIN;
@@ -1328,8 +1337,8 @@ spec:
               FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
               ROLLBACK;
               SQL
-                } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity" >"$tmp/room" || return
-                IFS='|' read -r fits shortage needs <"$tmp/room"
+                } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity") || return
+                IFS='|' read -r fits shortage needs <<<"$answer"
               }
 
               # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
@@ -1341,6 +1350,25 @@ spec:
                 tables=$$(entries ROWS <"$tmp/all" | wc -l) indexes=$$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
                 bytes=$$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
                 echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $$((indexes ? rows * 20 : 0))}"
+              }
+
+              # The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
+              watch_space() {
+                local reserve pause
+                IFS='|' read -r reserve pause < <(sql "$home" -v size="$1" <<'SQL'
+              SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))),
+                CASE WHEN sum(value::numeric) < 5e9 THEN 0.2 ELSE 1 END FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
+              SQL
+                )
+                while sleep "$pause"; do
+                  if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
+                  echo "The restore was stopped, because the server was about to run out of space. ${shortage%%. *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+                  sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
+                done
+              }
+              stop_watching() {
+                [ -z "$watcher" ] || kill "$watcher" || true
+                watcher=''
               }
 
               check_space() {
@@ -1355,7 +1383,12 @@ spec:
                 fi
                 [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
                 echo "The restore needs $needs."
-                [ "$fits" = t ] || echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+                if [ "$fits" = t ]; then
+                  watch_space "$size" >/dev/null 2>&1 3>&- &
+                  watcher=$!
+                else
+                  echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+                fi
               }
               # Every role can see these columns. A slot stands for a replica that is disconnected at the moment.
               replicas() {
@@ -1448,7 +1481,7 @@ spec:
               SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
               SELECT current_database() AS db \gset
               SQL
-                ) - | sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
+                ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
               }
 
               # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
@@ -1474,8 +1507,10 @@ spec:
               }
               foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
+              # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
               drop_database() {
                 sql "$admin" -v db="$1" <<'SQL'
+              SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
               SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
               DROP DATABASE IF EXISTS :"db" WITH (FORCE);
               SQL
@@ -1500,6 +1535,7 @@ spec:
                   render dump <(without "$FOUNDATION" <"$tmp/all")
                   set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
+                stop_watching
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
                 # The pods of one Job have the same name, except for the last five characters.
@@ -1637,6 +1673,7 @@ spec:
                   [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
                   printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
                 } | load "$home"
+                stop_watching
                 [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
                 sql "$home" <<<'ANALYZE' 2>/dev/null || true
               }
@@ -1732,6 +1769,7 @@ spec:
 
               # Removes what the restore has created. A server that has crashed gets a moment to recover.
               clean_up() {
+                stop_watching
                 [ -n "$$(leftovers)" ] || return 0
                 for _ in {1..10}; do
                   if pg_isready -q -t 3 -d "$home"; then break; fi
@@ -2038,8 +2076,12 @@ spec:
                 local status=$?
                 set +e
                 if [ "$status" != 0 ]; then
+                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
+                    cp "$tmp/stopped" "$tmp/failure"
+                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+                    touch "$tmp/lost"
+                  fi
                   [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
                   [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
                   report
                 fi
@@ -2345,7 +2387,7 @@ spec:
               SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
               SELECT current_database() AS db \gset
               SQL
-                ) - | sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
+                ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
               }
 
               # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
@@ -2371,8 +2413,10 @@ spec:
               }
               foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
+              # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
               drop_database() {
                 sql "$admin" -v db="$1" <<'SQL'
+              SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
               SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
               DROP DATABASE IF EXISTS :"db" WITH (FORCE);
               SQL
@@ -2397,6 +2441,7 @@ spec:
                   render dump <(without "$FOUNDATION" <"$tmp/all")
                   set_properties /dev/null
                 } | load "$$(sibling "$scratch")"
+                stop_watching
                 sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
                 # The pods of one Job have the same name, except for the last five characters.
@@ -2534,6 +2579,7 @@ spec:
                   [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
                   printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
                 } | load "$home"
+                stop_watching
                 [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
                 sql "$home" <<<'ANALYZE' 2>/dev/null || true
               }
@@ -2620,6 +2666,7 @@ spec:
               # Nothing outlives the pod, and its server has no other users.
               progress() { :; }
               check_space() { :; }
+              stop_watching() { :; }
               leave_replicas() { :; }
 
               unset "${!PG@}"

@@ -55,6 +55,26 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     expect(await db.changesNothing()).toMatch(/log, which a failing or slow archiver keeps/);
   });
 
+  test.each([
+    ['a superuser', {}],
+    ['an owner who states the capacity', { ...APP, CAPACITY: '300Mi' }],
+  ])('by %s stops before the volume is full, if the archiver slows down during the load', async (_, env) => {
+    const settings = [
+      ...SMALL_LOG,
+      'archive_mode = on',
+      "archive_command = 'test ! -e ../../slow || sleep 8'",
+    ];
+    const server = await serverWith({ volume: '300m', settings });
+    // The load takes at least nine seconds.
+    const slow = `ALTER TABLE item ADD CHECK (id % 500 > 0 OR current_setting('application_name') !~ 'load'
+      OR pg_sleep(0.05) IS NOT NULL)`;
+    const db = await backUp(server, LARGE + slow, env);
+    await server.run('touch', ['slow']);
+    expect(await db.changesNothing()).toMatch(
+      /was stopped, because the server was about to run out of space/,
+    );
+  });
+
   test('counts the log against its own volume', async () => {
     const roomy = await backUp(await serverWith({ volume: '230m', logVolume: '256m' }), LARGE);
     await roomy.restoresExactly();

@@ -77,8 +77,12 @@ on_exit() {
   local status=$?
   set +e
   if [ "$status" != 0 ]; then
+    if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
+      cp "$tmp/stopped" "$tmp/failure"
+    elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+      touch "$tmp/lost"
+    fi
     [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-    ! grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors" || touch "$tmp/lost"
     [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
     report
   fi

@@ -52,7 +52,7 @@ SET minutehand.record = :'record';
 SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
 SELECT current_database() AS db \gset
 SQL
-  ) - | sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$(dumped by)" -v tmp="$tmp"
+  ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$(dumped by)" -v tmp="$tmp"
 }
 
 # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
@@ -78,8 +78,10 @@ SQL
 }
 foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
+# DROP DATABASE waits for every process of the server, even for an archiver that hangs.
 drop_database() {
   sql "$admin" -v db="$1" <<'SQL'
+SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
 SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
 DROP DATABASE IF EXISTS :"db" WITH (FORCE);
 SQL
@@ -104,6 +106,7 @@ swap() {
     render dump <(without "$FOUNDATION" <"$tmp/all")
     set_properties /dev/null
   } | load "$(sibling "$scratch")"
+  stop_watching
   sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
   # The pods of one Job have the same name, except for the last five characters.
@@ -241,6 +244,7 @@ in_place() {
     [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
     printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
   } | load "$home"
+  stop_watching
   [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
   sql "$home" <<<'ANALYZE' 2>/dev/null || true
 }

@@ -21,6 +21,7 @@ progress() { echo "The restore was interrupted. $UNKNOWN$(outcome='' leftovers)"
 
 # Removes what the restore has created. A server that has crashed gets a moment to recover.
 clean_up() {
+  stop_watching
   [ -n "$(leftovers)" ] || return 0
   for _ in {1..10}; do
     if pg_isready -q -t 3 -d "$home"; then break; fi

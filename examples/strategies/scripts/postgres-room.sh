@@ -1,9 +1,10 @@
 # shellcheck shell=bash disable=SC2154,SC2034
-capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs=''
+capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs='' watcher=''
 
 # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
 room() {
-  {
+  local answer
+  answer=$({
     needs
     cat <<'SQL'
 BEGIN;
@@ -33,8 +34,8 @@ SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge 
 FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
 ROLLBACK;
 SQL
-  } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity" >"$tmp/room" || return
-  IFS='|' read -r fits shortage needs <"$tmp/room"
+  } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity") || return
+  IFS='|' read -r fits shortage needs <<<"$answer"
 }
 
 # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
@@ -46,6 +47,25 @@ guess_size() {
   tables=$(entries ROWS <"$tmp/all" | wc -l) indexes=$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
   bytes=$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
   echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
+}
+
+# The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
+watch_space() {
+  local reserve pause
+  IFS='|' read -r reserve pause < <(sql "$home" -v size="$1" <<'SQL'
+SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))),
+  CASE WHEN sum(value::numeric) < 5e9 THEN 0.2 ELSE 1 END FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
+SQL
+  )
+  while sleep "$pause"; do
+    if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
+    echo "The restore was stopped, because the server was about to run out of space. ${shortage%%. *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+    sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
+  done
+}
+stop_watching() {
+  [ -z "$watcher" ] || kill "$watcher" || true
+  watcher=''
 }
 
 check_space() {
@@ -60,5 +80,10 @@ check_space() {
   fi
   [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
   echo "The restore needs $needs."
-  [ "$fits" = t ] || echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+  if [ "$fits" = t ]; then
+    watch_space "$size" >/dev/null 2>&1 3>&- &
+    watcher=$!
+  else
+    echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+  fi
 }

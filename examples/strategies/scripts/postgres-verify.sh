@@ -9,6 +9,7 @@
 # Nothing outlives the pod, and its server has no other users.
 progress() { :; }
 check_space() { :; }
+stop_watching() { :; }
 leave_replicas() { :; }
 
 unset "${!PG@}"
