@@ -7,6 +7,8 @@ import { create, listAll, patchStatus } from '#test/cluster/world/api.ts';
 import { type Claims, type PodSpec, runContainers, type Secrets } from './container.ts';
 
 export type { Secrets };
+/** The PATH of each image, by its name. A pod with none of these images gets the host's programs. */
+export type Images = Record<string, string>;
 
 async function runJob(
   server: ApiServer,
@@ -14,6 +16,7 @@ async function runJob(
   secrets: Secrets,
   at: string,
   claims: Claims,
+  images: Images,
 ): Promise<string | undefined> {
   const { name, namespace = '' } = job.metadata;
   const { metadata, spec } = (job.spec as unknown as { template: { metadata: object; spec: PodSpec } })
@@ -25,7 +28,10 @@ async function runJob(
     ownerReferences: [controllerReference({ ...job, apiVersion: 'batch/v1', kind: 'Job' })],
   };
   await create(server, POD, { metadata: podMetadata, spec });
-  const results = await runContainers(spec, secrets, claims);
+  const path = [...(spec.initContainers ?? []), ...spec.containers]
+    .map(({ image }) => images[image])
+    .find(Boolean);
+  const results = await runContainers(spec, secrets, claims, path ? { path } : {});
   const failed = results.find(({ exitCode }) => exitCode !== 0);
   const failure = failed && `${failed.name}: ${failed.output}`;
   const statusOf = (container: { name: string }) => {
@@ -70,10 +76,11 @@ export async function runJobs(
   secrets: Secrets,
   at: string,
   claims: Claims = {},
+  images: Images = {},
 ): Promise<string[]> {
   const jobs = (await listAll(server, JOB, namespace)) as unknown as KubeObject[];
   const fresh = jobs.filter(({ status }) => Object.keys(status ?? {}).length === 0);
-  return (await Promise.all(fresh.map((job) => runJob(server, job, secrets, at, claims)))).filter(
+  return (await Promise.all(fresh.map((job) => runJob(server, job, secrets, at, claims, images)))).filter(
     (one) => one !== undefined,
   );
 }

@@ -11,7 +11,7 @@ import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-
 import { listAll, must } from '#test/cluster/world/api.ts';
 import { runHere } from '#test/cluster/world/command-line.ts';
 import type { Claims } from './container.ts';
-import { runJobs, type Secrets } from './kubelet.ts';
+import { type Images, runJobs, type Secrets } from './kubelet.ts';
 
 export const EXAMPLES = join(POLICIES, '../examples/strategies');
 /** Seconds between the slots of the example Plans. */
@@ -22,7 +22,7 @@ export type Site = Awaited<ReturnType<typeof installSite>>;
 /** Installs Minutehand and the example strategies, and returns commands for the namespace "shop". */
 export async function installSite(
   server: ApiServer,
-  services: { secrets: Secrets; claims?: Claims },
+  services: { secrets: Secrets; claims?: Claims; images?: Images },
   now = Math.floor(Date.now() / 1000),
 ) {
   const kubectl = (line: string, input?: JsonObject) =>
@@ -86,6 +86,7 @@ export async function installSite(
         secrets,
         formatInstant(instant(site.now)),
         services.claims,
+        services.images,
       );
       await site.minutehand(tick, site.account);
       return failures;
