@@ -159,12 +159,21 @@ test.for(['small', 'large'])(
   },
 );
 
-test('the same holds with the real storage containers', SLOW, async ({ skip }) => {
-  skip(!locate('rclone') || !locate('busybox'), 'needs rclone and busybox');
-  const property = fc.asyncProperty(histories(14), async (history) => {
-    const volume = await mkdtemp(join(tmpdir(), 'minutehand-volume-'));
-    onTestFinished(() => rm(volume, { recursive: true }));
-    await play(new ScriptedSite(settingsOf(history), volume), history.steps);
-  });
-  await fc.assert(property, { numRuns: 4 * RANDOM_FACTOR, endOnFailure: true });
-});
+/** The newest Backup is missing, or needs a passphrase that was taken back, when retention starts. */
+const KNOWN_HISTORIES = [['lose'], ['passphrase', 'backup', 'passphrase']].map((names) => [
+  { retention: 'keep-all', tested: false, steps: [...names, 'retention'].map((name) => [name, 0]) },
+]);
+
+test(
+  'with the real storage containers, random histories never delete the last restorable Backup',
+  SLOW,
+  async ({ skip }) => {
+    skip(!locate('rclone') || !locate('busybox'), 'needs rclone and busybox');
+    const property = fc.asyncProperty(histories(14), async (history) => {
+      const volume = await mkdtemp(join(tmpdir(), 'minutehand-volume-'));
+      onTestFinished(() => rm(volume, { recursive: true }));
+      await play(new ScriptedSite(settingsOf(history), volume), history.steps);
+    });
+    await fc.assert(property, { numRuns: 5 * RANDOM_FACTOR, examples: KNOWN_HISTORIES, endOnFailure: true });
+  },
+);
