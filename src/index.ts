@@ -39,19 +39,19 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type ReconcileOptions, reconcileWithSinks } from './library-tick.ts';
 import { nodePorts } from './node-ports.ts';
 
+export type { Guard, GuardName } from '#analysis/diff/diff.ts';
+export type { Acknowledgement } from '#analysis/diff/guard.ts';
+export type { PartRule } from '#analysis/simulation/orders/part-ends.ts';
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';
 export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
 export { otlpSink, pingSink, pushgatewaySink } from '#app/sinks/http-sinks.ts';
 export type { Sink } from '#app/sinks/sink.ts';
 export type { ChangeSetDocument } from '#core/change/document.ts';
-export type { Guard, GuardName } from '#core/comparison/comparison.ts';
-export type { Acknowledgement } from '#core/comparison/guard.ts';
 export type { Driver } from '#core/kind/driver.ts';
 export type { ScheduleKind } from '#core/kind/kind.ts';
 export type { JsonObject } from '#core/object/object.ts';
 export type { Shard } from '#core/reconcile/shard.ts';
-export type { PartRule } from '#core/simulation/orders/part-ends.ts';
 export type { KubeConfigLike } from '#store/port.ts';
 export type {
   BackfillOptions,

@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
  */
 const LAYERS = {
   '#core/': '',
+  '#analysis/': '#core/',
   '#api/': '#core/ zod',
   '#admission/': '#core/ #api/ @marcbachmann/cel-js re2js',
   '#kinds/*/': '#core/ #api/ zod',
@@ -17,12 +18,12 @@ const LAYERS = {
   '#source/': '#core/ node: yaml execa cron-parser ignore p-limit picomatch zod',
   '#net/': 'node: hpagent http-proxy-agent socks-proxy-agent',
   '#push/': '#core/ #net/ node:',
-  '#render/': '#core/ yaml',
+  '#render/': '#core/ #analysis/ yaml',
   '#store/*/': '#core/ #net/ #store/port.ts #store/in-lanes.ts node:',
   '#store/': '#core/',
-  '#app/': '#core/ #api/ #source/ #admission/ #store/*.ts zod',
-  '#schemas/': '#core/ #render/log/ zod',
-  '#cli/': '#app/ #render/ #core/ #api/ @stricli/core',
+  '#app/': '#core/ #analysis/ #api/ #source/ #admission/ #store/*.ts zod',
+  '#schemas/': '#core/ #analysis/ #render/log/ zod',
+  '#cli/': '#app/ #render/ #analysis/ #core/ #api/ @stricli/core',
   '#build/': 'node: esbuild',
 };
 
@@ -31,7 +32,7 @@ const EXCEPTIONS = {
   '#app/sinks/': '#render/metrics/ #render/text/',
   '#app/notify/': '#render/notify/ #render/text/',
   '#core/time/zone.ts': 'luxon',
-  '#core/change/diff.ts': 'rfc6902',
+  '#core/change/field-diff.ts': 'rfc6902',
   '#kinds/forecast-only/rules.ts': 'node:crypto',
   '#drivers/job/templates/': 'liquidjs',
   '#store/cluster/auth/': 'yaml zod @kubernetes/client-node/dist/config.js',
@@ -40,8 +41,8 @@ const EXCEPTIONS = {
 /** Within these layers, a directory may import only the directories to its left. */
 const ORDER = {
   '#core/':
-    'text time object slot model run kind checks change decide forecast reconcile read-plan manual explain ' +
-    'health coverage telemetry notify capture timeline simulation comparison',
+    'text time object slot model run kind checks change decide forecast reconcile read-plan manual capture',
+  '#analysis/': 'explain health coverage telemetry notify timeline simulation diff',
   '#render/': 'text diagnostics plan explain simulation manual',
   '#store/cluster/': 'http auth read write lease',
 };
@@ -79,6 +80,10 @@ test.each([
   ['#core/slot/a.ts', 'luxon'],
   ['#core/slot/a.ts', '#core/decide/b.ts'],
   ['#core/time/zone.ts', 'node:fs'],
+  ['#core/reconcile/a.ts', '#analysis/health/b.ts'],
+  ['#drivers/job/a.ts', '#analysis/health/b.ts'],
+  ['#analysis/health/a.ts', '#analysis/diff/b.ts'],
+  ['#analysis/diff/a.ts', 'node:fs'],
   ['#api/a.ts', '#kinds/index.ts'],
   ['#admission/a.ts', '#store/port.ts'],
   ['#kinds/cron-job/a.ts', '#kinds/backup-plan/b.ts'],

@@ -1,4 +1,4 @@
-import { type Cause, isLivePod, jobCause } from '#core/health/pod-cause.ts';
+import { type Cause, isLivePod, jobCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,4 +1,4 @@
-import type { PushRequest } from '#core/telemetry/push.ts';
+import type { PushRequest } from '#core/model/push.ts';
 
 const REDACTED = '***';
 /** Shorter secrets are redacted only as whole words, to avoid accidental matches. */

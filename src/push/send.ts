@@ -1,4 +1,4 @@
-import type { PushReply, PushRequest } from '#core/telemetry/push.ts';
+import type { PushReply, PushRequest } from '#core/model/push.ts';
 import type { Environment } from '#net/proxy.ts';
 import { describeFailure, requestOnce, type SingleResponse } from '#net/request.ts';
 import { readPartialSuccess } from './partial-success.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { COVERAGE_STATES } from '#core/coverage/coverage.ts';
+import { COVERAGE_STATES } from '#analysis/coverage/coverage.ts';
 import { count, objectKey, place, time } from './schema-parts.ts';
 
 function located() {

@@ -1,13 +1,13 @@
 import * as z from 'zod/mini';
+import { HEALTH_STATES } from '#analysis/health/health.ts';
+import { PHASES } from '#analysis/telemetry/tick-record.ts';
+import { CHANGE_VERBS } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
-import { HEALTH_STATES } from '#core/health/health.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
+import { ANSWER_CLASSES, REQUEST_VERBS } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { ANSWER_CLASSES, REQUEST_VERBS } from '#core/telemetry/requests.ts';
-import { PHASES } from '#core/telemetry/tick-record.ts';
-import { CHANGE_VERBS } from '#core/telemetry/tick-totals.ts';
 import { LEVELS } from '#render/log/log-line.ts';
 import { count, diagnosticShape, objectRef, time } from './schema-parts.ts';
 

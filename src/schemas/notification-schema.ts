@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { HEALTH_STATES } from '#core/health/health.ts';
-import { EVENT_STATUSES } from '#core/notify/outbox.ts';
+import { HEALTH_STATES } from '#analysis/health/health.ts';
+import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
 import { count, time } from './schema-parts.ts';
 
 function described<T extends z.ZodMiniType>(schema: T, description: string): T {

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { HEALTH_STATES } from '#core/health/health.ts';
+import { HEALTH_STATES } from '#analysis/health/health.ts';
 import { count, objectRef, time } from './schema-parts.ts';
 
 export function statusJsonSchema(): object {

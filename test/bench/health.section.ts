@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { StatusDocument } from '#core/health/status-document.ts';
+import type { StatusDocument } from '#analysis/health/status-document.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';

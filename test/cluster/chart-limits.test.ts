@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB, POD } from '#api/resources.ts';
-import { podCause } from '#core/health/pod-cause.ts';
+import { podCause } from '#core/decide/pod-cause.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import type { CoverageDocument } from '#core/coverage/coverage-document.ts';
+import type { CoverageDocument } from '#analysis/coverage/coverage-document.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import {
   backupBy,
@@ -16,7 +16,7 @@ import {
   statefulSet,
   velero,
   volsync,
-} from '#test/core/coverage/objects.ts';
+} from '#test/analysis/coverage/objects.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { operatorDefinitions, schemaless } from './health/operators.ts';

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
+import { applyOnto } from '#analysis/diff/live-state.ts';
 import { checkJobUpdate } from '#api/job-update.ts';
 import { meansTheSame } from '#api/meaning.ts';
 import { JOB } from '#api/resources.ts';
-import { applyOnto } from '#core/comparison/live-state.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { validateJob } from '#drivers/managed-job/check.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';

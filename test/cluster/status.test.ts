@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import type { HealthState } from '#analysis/health/health.ts';
+import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
 import { BACKUP } from '#api/backups/resources.ts';
-import type { HealthState } from '#core/health/health.ts';
-import { HEALTH_STATES, isUnhealthy } from '#core/health/health.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -15,7 +15,7 @@ import {
   repository,
   snapshotPolicy,
   snapshotSchedule,
-} from '#test/core/simulation/support/schedules.ts';
+} from '#test/analysis/simulation/support/schedules.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { endConditions } from './support/server-version.ts';

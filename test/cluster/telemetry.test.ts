@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
-import { answerClass } from '#core/telemetry/requests.ts';
+import { answerClass } from '#core/model/requests.ts';
 import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import type { AuditEntry } from './support/audit-log.ts';

@@ -1,7 +1,7 @@
 import { configJsonSchema } from '#app/config/config-schema.ts';
 import { changeSetJsonSchema } from '#schemas/change-set-schema.ts';
-import { comparisonJsonSchema } from '#schemas/comparison-schema.ts';
 import { coverageJsonSchema } from '#schemas/coverage-schema.ts';
+import { comparisonJsonSchema } from '#schemas/diff-schema.ts';
 import { logLineJsonSchema } from '#schemas/log-line-schema.ts';
 import { notificationJsonSchema } from '#schemas/notification-schema.ts';
 import { statusJsonSchema } from '#schemas/status-schema.ts';

@@ -6,7 +6,7 @@ import { reconcile } from '#core/reconcile/reconcile.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
-import { observe, SETTINGS } from '#test/core/simulation/support/both-ways.ts';
+import { observe, SETTINGS } from '#test/analysis/simulation/support/both-ways.ts';
 import {
   cronJob,
   defragPolicy,
@@ -14,7 +14,7 @@ import {
   repository,
   snapshotPolicy,
   snapshotSchedule,
-} from '#test/core/simulation/support/schedules.ts';
+} from '#test/analysis/simulation/support/schedules.ts';
 import { at } from '#test/support/given-tick.ts';
 
 const CREATED = at('2026-06-10T00:00:00Z');

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { PHASES } from '#analysis/telemetry/tick-record.ts';
+import { ANSWER_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { ANSWER_CLASSES } from '#core/telemetry/requests.ts';
-import { PHASES } from '#core/telemetry/tick-record.ts';
 import { KINDS } from '#kinds/index.ts';
 import { METRICS } from '#render/metrics/definitions.ts';
 import { allRules } from './files.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { isUnhealthy } from '#core/health/health.ts';
+import { isUnhealthy } from '#analysis/health/health.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { runContainers } from '#test/cluster/backups/container.ts';

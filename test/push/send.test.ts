@@ -2,7 +2,7 @@ import { createServer as createPlainServer } from 'node:http';
 import { createServer, type ServerOptions } from 'node:https';
 import type { TLSSocket } from 'node:tls';
 import { describe, expect, test } from 'vitest';
-import type { PushRequest } from '#core/telemetry/push.ts';
+import type { PushRequest } from '#core/model/push.ts';
 import { sendPush } from '#push/send.ts';
 import { freshTick } from '#test/cli/telemetry/ticking.ts';
 import { selfSigned } from '#test/support/certificate.ts';

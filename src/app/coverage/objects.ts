@@ -1,7 +1,7 @@
+import { CRON_JOB } from '#analysis/coverage/annotations.ts';
+import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
+import { whyUnread } from '#analysis/coverage/links.ts';
 import { observeTypes } from '#app/tick/staged-read.ts';
-import { CRON_JOB } from '#core/coverage/annotations.ts';
-import { WORKLOAD_TYPES } from '#core/coverage/inventory.ts';
-import { whyUnread } from '#core/coverage/links.ts';
 import { DATA_TYPES } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

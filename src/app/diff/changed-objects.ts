@@ -1,5 +1,5 @@
+import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { isSelected } from '#app/load/select.ts';
-import type { ComparedSide } from '#core/comparison/lookup.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';

@@ -1,7 +1,7 @@
+import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import type { Selection } from '#app/load/select.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type Tick, wholeChangeSet } from '#app/tick/tick.ts';
-import type { ComparedSide } from '#core/comparison/lookup.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { scheduleKinds } from '#core/kind/types-of.ts';

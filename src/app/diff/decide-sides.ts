@@ -1,3 +1,6 @@
+import type { Assumed } from '#analysis/diff/assume-settled.ts';
+import { assumeSettled } from '#analysis/diff/assume-settled.ts';
+import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import type { Input } from '#app/load/input.ts';
 import { connectCluster } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -6,9 +9,6 @@ import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
 import { observeTypes } from '#app/tick/staged-read.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { decideTick, unreachableDiagnostics } from '#app/tick/tick.ts';
-import type { Assumed } from '#core/comparison/assume-settled.ts';
-import { assumeSettled } from '#core/comparison/assume-settled.ts';
-import type { ComparedSide } from '#core/comparison/lookup.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Listing, Observed } from '#core/model/observed.ts';
 import { listingOf, typeId } from '#core/model/observed.ts';

@@ -1,7 +1,7 @@
+import type { Assumed } from '#analysis/diff/assume-settled.ts';
+import { applyOnto, withLiveState } from '#analysis/diff/live-state.ts';
 import { meansTheSame } from '#api/meaning.ts';
 import type { Input } from '#app/load/input.ts';
-import type { Assumed } from '#core/comparison/assume-settled.ts';
-import { applyOnto, withLiveState } from '#core/comparison/live-state.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';

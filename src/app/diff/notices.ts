@@ -1,11 +1,11 @@
+import type { Comparison, GuardName } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import type { Selection } from '#app/load/select.ts';
 import { emptySelectionNotices, leftOutText } from '#app/load/select.ts';
 import type { Notice } from '#app/result.ts';
 import { notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
-import type { Comparison, GuardName } from '#core/comparison/comparison.ts';
-import { GUARD_NAMES } from '#core/comparison/comparison.ts';
-import type { Acknowledgement } from '#core/comparison/guard.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { DiffOptions } from './request.ts';
 

@@ -1,3 +1,4 @@
+import { byEvidence, type UnresolvedChange, unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
 import type { RenderedSource, RepositorySource } from '#app/load/manifest-source.ts';
 import {
   asOneTarget,
@@ -7,7 +8,6 @@ import {
   toSource,
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
-import { byEvidence, type UnresolvedChange, unresolvedChanges } from '#core/comparison/unresolved-changes.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { whyKept, whyPostponed } from '#source/repository/deployment.ts';

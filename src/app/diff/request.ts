@@ -1,3 +1,5 @@
+import type { Guard } from '#analysis/diff/diff.ts';
+import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import type { OpenedCapture } from '#app/capture/read-capture.ts';
 import { openCapture } from '#app/capture/read-capture.ts';
 import type { TickSettings } from '#app/config/settings.ts';
@@ -11,8 +13,6 @@ import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
-import type { Guard } from '#core/comparison/comparison.ts';
-import type { Acknowledgement } from '#core/comparison/guard.ts';
 import { SECRET_KINDS } from '#core/kind/backup-rules.ts';
 import { scheduleKinds } from '#core/kind/types-of.ts';
 import type { Instant } from '#core/time/instant.ts';

@@ -1,5 +1,5 @@
+import type { SameMeaning } from '#analysis/diff/declared-fields.ts';
 import { compareQuantity, parseQuantity } from '#api/quantity.ts';
-import type { SameMeaning } from '#core/comparison/declared-fields.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';
 

@@ -1,7 +1,7 @@
+import { problemsNotIn } from '#analysis/diff/lookup.ts';
 import type { Input } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef } from '#app/load/session.ts';
-import { problemsNotIn } from '#core/comparison/lookup.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isError } from '#core/model/diagnostic.ts';
 

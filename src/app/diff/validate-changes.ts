@@ -1,8 +1,8 @@
+import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { checkContext } from '#app/validate/check-context.ts';
 import { checkChange, checkObject } from '#app/validate/check-object.ts';
-import type { ComparedSide } from '#core/comparison/lookup.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

@@ -1,7 +1,7 @@
 import type { SinkSettings } from '#app/config/notifications.ts';
 import { urlProblem } from '#app/config/telemetry.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import type { PushRequest } from '#core/telemetry/push.ts';
+import type { PushRequest } from '#core/model/push.ts';
 import { alertmanagerRequest } from '#render/notify/alertmanager.ts';
 import { ntfyRequest, slackRequest } from '#render/notify/chat.ts';
 import { type Notification, type SinkRequest, webhookRequest } from '#render/notify/notification.ts';

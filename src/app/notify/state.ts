@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
+import { HEALTH_STATES } from '#analysis/health/health.ts';
+import { type Alert, ENDINGS, PROGRESS } from '#analysis/notify/alerts.ts';
+import type { SinkState } from '#analysis/notify/outbox.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
-import { HEALTH_STATES } from '#core/health/health.ts';
 import { preconditionOf } from '#core/model/change.ts';
-import { type Alert, ENDINGS, PROGRESS } from '#core/notify/alerts.ts';
-import type { SinkState } from '#core/notify/outbox.ts';
 import { keyText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';

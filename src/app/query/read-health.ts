@@ -1,10 +1,10 @@
+import { assessSchedule, worstFirst } from '#analysis/health/assess.ts';
+import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
 import { POD } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
 import { observeTypes } from '#app/tick/staged-read.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
-import { assessSchedule, worstFirst } from '#core/health/assess.ts';
-import type { Evidence, ScheduleHealth } from '#core/health/health.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Listing, Observed } from '#core/model/observed.ts';
 import { gapIn, typeId } from '#core/model/observed.ts';

@@ -1,10 +1,10 @@
+import type { PlayedOrders } from '#analysis/simulation/course.ts';
+import type { PartEnds, PartRule, PlaceRange } from '#analysis/simulation/orders/part-ends.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import type { PlayedOrders } from '#core/simulation/course.ts';
-import type { PartEnds, PartRule, PlaceRange } from '#core/simulation/orders/part-ends.ts';
 
 /** The active driver that supports simulation, if any. */
 function simulatedDriver({ tick }: Evaluation): (Driver & Required<Pick<Driver, 'play'>>) | undefined {

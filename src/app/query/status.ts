@@ -1,3 +1,6 @@
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { HealthReport, StatusDocument } from '#analysis/health/status-document.ts';
+import { toStatusDocument } from '#analysis/health/status-document.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import type { Loaded, Session, StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
@@ -6,9 +9,6 @@ import type { UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { readStatus } from '#app/tick/evaluate.ts';
 import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
-import type { ScheduleHealth } from '#core/health/health.ts';
-import type { HealthReport, StatusDocument } from '#core/health/status-document.ts';
-import { toStatusDocument } from '#core/health/status-document.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';

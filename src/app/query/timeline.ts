@@ -1,3 +1,7 @@
+import { startOfDay } from '#analysis/timeline/days.ts';
+import { toTimelineDocument } from '#analysis/timeline/document.ts';
+import type { Timeline } from '#analysis/timeline/timeline.ts';
+import { timelineOf } from '#analysis/timeline/timeline.ts';
 import type { StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import { toInstant } from '#app/options.ts';
@@ -9,10 +13,6 @@ import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { startOfDay } from '#core/timeline/days.ts';
-import { toTimelineDocument } from '#core/timeline/document.ts';
-import type { Timeline } from '#core/timeline/timeline.ts';
-import { timelineOf } from '#core/timeline/timeline.ts';
 import { findSchedules, withAllSchedules } from './find-schedule.ts';
 import { readHealth } from './read-health.ts';
 

@@ -1,10 +1,16 @@
 /** Finds the schedules that no tick will start, before they miss a slot. */
+
+import { worstFirst } from '#analysis/health/assess.ts';
+import {
+  type Diagnosis,
+  isUnhealthy,
+  type ScheduleHealth,
+  STATE_BY_REASON,
+} from '#analysis/health/health.ts';
 import { type ChartPermissions, listTickCronJobs, readChartPermissions } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { worstFirst } from '#core/health/assess.ts';
-import { type Diagnosis, isUnhealthy, type ScheduleHealth, STATE_BY_REASON } from '#core/health/health.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';

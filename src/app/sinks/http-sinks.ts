@@ -1,9 +1,9 @@
+import { isCompleted, type TickRecord } from '#analysis/telemetry/tick-record.ts';
 import { urlProblem } from '#app/config/telemetry.ts';
 import type { Optional } from '#app/options.ts';
 import { invalidOptions } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
-import type { PushRequest } from '#core/telemetry/push.ts';
-import { isCompleted, type TickRecord } from '#core/telemetry/tick-record.ts';
+import type { PushRequest } from '#core/model/push.ts';
 import { expositionText } from '#render/metrics/exposition.ts';
 import { type Attributes, otlpRequest } from '#render/metrics/otlp.ts';
 import { otlpProtobuf } from '#render/metrics/otlp-protobuf.ts';

@@ -1,7 +1,7 @@
+import type { Phase, TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { TelemetryOptions } from '#app/config/telemetry.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
-import type { PushReply, PushRequest } from '#core/telemetry/push.ts';
-import type { Phase, TickRecord } from '#core/telemetry/tick-record.ts';
+import type { PushReply, PushRequest } from '#core/model/push.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,7 @@
+import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { NotifyRequest, NotifyResult } from '#app/notify/notify.ts';
 import { healthAfterTick } from '#app/query/status.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import type { TickRecord } from '#core/telemetry/tick-record.ts';
 import type { Store } from '#store/port.ts';
 import type { TickResult } from './report.ts';
 

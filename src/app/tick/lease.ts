@@ -1,11 +1,11 @@
+import type { Lag } from '#analysis/telemetry/lag.ts';
+import { lagOf } from '#analysis/telemetry/lag.ts';
+import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { MinutehandError, notice } from '#app/result.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
-import type { Lag } from '#core/telemetry/lag.ts';
-import { lagOf } from '#core/telemetry/lag.ts';
-import type { TickOutcome } from '#core/telemetry/tick-record.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AcquiredLease, Holder, Watermark } from '#store/port.ts';

@@ -1,3 +1,6 @@
+import type { Lag } from '#analysis/telemetry/lag.ts';
+import { toLagDocument } from '#analysis/telemetry/lag-document.ts';
+import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import { MinutehandError, type ResultStatus } from '#app/result.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
@@ -7,9 +10,6 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isReported } from '#core/reconcile/orders.ts';
-import type { Lag } from '#core/telemetry/lag.ts';
-import { toLagDocument } from '#core/telemetry/lag-document.ts';
-import type { TickOutcome } from '#core/telemetry/tick-record.ts';
 import { type Evaluation, readStatus } from './evaluate.ts';
 import type { PlanResult } from './plan.ts';
 import { wholeChangeSet } from './tick.ts';

@@ -1,3 +1,4 @@
+import type { Phase } from '#analysis/telemetry/tick-record.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Input } from '#app/load/input.ts';
 import { isSelective, type Selection, selectSchedules, unselected } from '#app/load/select.ts';
@@ -25,7 +26,6 @@ import {
   withoutKnownEvents,
 } from '#core/reconcile/reconcile.ts';
 import { isOfShard, type Shard, servesOrder } from '#core/reconcile/shard.ts';
-import type { Phase } from '#core/telemetry/tick-record.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { readForDrivers } from './read-for-drivers.ts';
 import { observeForHealth } from './read-for-health.ts';

@@ -1,6 +1,6 @@
+import { GUARD_NAMES, type Guard } from '#analysis/diff/diff.ts';
+import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import { isGuardName } from '#app/diff/notices.ts';
-import { GUARD_NAMES, type Guard } from '#core/comparison/comparison.ts';
-import type { Acknowledgement } from '#core/comparison/guard.ts';
 
 // The error messages of these parsers are appended to the flag or setting and its value.
 

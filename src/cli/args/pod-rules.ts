@@ -1,7 +1,7 @@
+import type { GivenEnd, PartRule, PlaceRange } from '#analysis/simulation/orders/part-ends.ts';
 import { readDuration } from '#app/config/parsers.ts';
 import { parseOption } from '#app/result.ts';
 import type { PartEnd } from '#core/run/part-play.ts';
-import type { GivenEnd, PartRule, PlaceRange } from '#core/simulation/orders/part-ends.ts';
 
 /** The pseudo exit code of an evicted pod. */
 const DISRUPTED = 'disrupted';

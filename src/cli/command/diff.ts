@@ -1,3 +1,6 @@
+import type { Tripped } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import { comparisonDiagnostics, comparisonNotices } from '#analysis/diff/diff-diagnostics.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import type { DiffResult } from '#app/diff/diff.ts';
 import { diff, UnreadableSidesError } from '#app/diff/diff.ts';
@@ -29,12 +32,9 @@ import type { Renderers } from '#cli/output/reports.ts';
 import { writeReports } from '#cli/output/reports.ts';
 import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
-import type { Tripped } from '#core/comparison/comparison.ts';
-import { GUARD_NAMES } from '#core/comparison/comparison.ts';
-import { comparisonDiagnostics, comparisonNotices } from '#core/comparison/comparison-diagnostics.ts';
-import { comparisonText } from '#render/comparison/comparison-text.ts';
-import { guardText, isUnchanged } from '#render/comparison/totals-lines.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
+import { comparisonText } from '#render/diff/diff-text.ts';
+import { guardText, isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { shortened } from '#render/markdown/inert.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
@@ -155,7 +155,7 @@ function isPathUnused({ filename = [], base = '', head }: Flags): boolean {
 }
 
 async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promise<string> {
-  const { comparisonMarkdown } = await import('#render/comparison/comparison-markdown.ts');
+  const { comparisonMarkdown } = await import('#render/diff/diff-markdown.ts');
   const { 'comment-id': id = 'default', 'comment-limit': limit, 'full-report': fullReport } = flags;
   return comparisonMarkdown(comparison, tripped, {
     id,

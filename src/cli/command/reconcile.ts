@@ -1,3 +1,4 @@
+import { withoutAdvice } from '#analysis/telemetry/advice.ts';
 import { REJECTED_WRITES } from '#app/config/notifications.ts';
 import { readDuration, readLease, readText } from '#app/config/parsers.ts';
 import { LOG_FORMATS } from '#app/config/telemetry.ts';
@@ -31,7 +32,6 @@ import type { TelemetryFlags } from '#cli/telemetry/options.ts';
 import { telemetryProblem } from '#cli/telemetry/options.ts';
 import { withTelemetry } from '#cli/telemetry/with-telemetry.ts';
 import { reconcileCode } from '#cli/tick-exit-code.ts';
-import { withoutAdvice } from '#core/telemetry/advice.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.
 const telemetryFlags = {

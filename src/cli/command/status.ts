@@ -1,3 +1,4 @@
+import { isUnhealthy } from '#analysis/health/health.ts';
 import { status } from '#app/query/status.ts';
 import { inputFlags, lookFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
@@ -8,7 +9,6 @@ import type { ExitCode } from '#cli/exit-code.ts';
 import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
-import { isUnhealthy } from '#core/health/health.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
 
 const FLAGS = {

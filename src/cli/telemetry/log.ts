@@ -1,10 +1,10 @@
+import { exitCauses } from '#analysis/telemetry/exit-causes.ts';
+import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { LogFormat } from '#app/config/telemetry.ts';
 import { VERSION } from '#app/version.ts';
 import type { Io, Output } from '#cli/io.ts';
 import { retryReporter } from '#cli/output/stderr.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
-import { exitCauses } from '#core/telemetry/exit-causes.ts';
-import type { TickRecord } from '#core/telemetry/tick-record.ts';
 import { changeLines } from '#render/log/change-lines.ts';
 import { diagnosticLine, messageLine } from '#render/log/diagnostic-line.ts';
 import { type AnyLine, lineText } from '#render/log/log-line.ts';

@@ -1,4 +1,3 @@
-import { type FieldDiff, fieldDiffs } from '#core/change/diff.ts';
 import { type Mask, maskSecrets } from '#core/change/mask.ts';
 import type {
   AnnotateChange,
@@ -11,6 +10,7 @@ import type {
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { type FieldDiff, fieldDiffs } from './field-diff.ts';
 
 /** An object reference. `namespace` is omitted for cluster-scoped kinds. */
 export interface ObjectDocument {

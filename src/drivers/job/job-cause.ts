@@ -2,7 +2,7 @@ import { CAUSE_ANNOTATION } from '#api/backups/annotations.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { eventsFor, isSuspect, isWorking, troubleOf } from '#api/job-trouble.ts';
-import { causeText } from '#core/health/pod-cause.ts';
+import { causeText } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { BackupArtifact } from '#api/backups/backup.ts';
 import { POD } from '#api/resources.ts';
-import { causeText, excerpt, podCause, splitLogs } from '#core/health/pod-cause.ts';
+import { causeText, excerpt, podCause, splitLogs } from '#core/decide/pod-cause.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';

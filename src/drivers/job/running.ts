@@ -2,7 +2,7 @@ import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase, oddJobPart } from '#api/job-phase.ts';
 import { isSuspect } from '#api/job-trouble.ts';
-import { causeText, splitLogs } from '#core/health/pod-cause.ts';
+import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { isConditionTrue } from '#core/object/condition.ts';

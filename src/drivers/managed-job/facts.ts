@@ -1,4 +1,4 @@
-import type { Cause } from '#core/health/pod-cause.ts';
+import type { Cause } from '#core/decide/pod-cause.ts';
 import type { OrderFact } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';

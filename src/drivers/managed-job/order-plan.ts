@@ -1,7 +1,7 @@
 import { isSuspect, troubleOf } from '#api/job-trouble.ts';
 import { MANAGED_BY } from '#api/managed-by.ts';
 import { JOB } from '#api/resources.ts';
-import { jobCause } from '#core/health/pod-cause.ts';
+import { jobCause } from '#core/decide/pod-cause.ts';
 import type { OrderInput, OrderPlan, OrderState } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { textMember } from '#core/object/canonical.ts';

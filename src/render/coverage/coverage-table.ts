@@ -4,7 +4,7 @@ import {
   type CoverageState,
   countCoverage,
   type MissingSource,
-} from '#core/coverage/coverage.ts';
+} from '#analysis/coverage/coverage.ts';
 import { keyText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';

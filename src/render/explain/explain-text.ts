@@ -1,4 +1,4 @@
-import type { Absence, Explanation, PastSlot } from '#core/explain/explanation.ts';
+import type { Absence, Explanation, PastSlot } from '#analysis/explain/explanation.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { listed, plural } from '#core/text/plural.ts';

@@ -1,4 +1,4 @@
-import type { ScheduleHealth } from '#core/health/health.ts';
+import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { labelled } from '#render/plan/schedule-text.ts';

@@ -1,4 +1,4 @@
-import { splitLogs } from '#core/health/pod-cause.ts';
+import { splitLogs } from '#core/decide/pod-cause.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { toneOfOrder } from '#render/plan/order-tone.ts';

@@ -1,4 +1,4 @@
-import type { Explanation, SlotOutcome } from '#core/explain/explanation.ts';
+import type { Explanation, SlotOutcome } from '#analysis/explain/explanation.ts';
 import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';

@@ -1,4 +1,4 @@
-import type { Explanation } from '#core/explain/explanation.ts';
+import type { Explanation } from '#analysis/explain/explanation.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { wantedUntil } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';

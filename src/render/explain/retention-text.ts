@@ -1,4 +1,4 @@
-import type { RetentionExplanation } from '#core/explain/explanation.ts';
+import type { RetentionExplanation } from '#analysis/explain/explanation.ts';
 import { fieldOf } from '#core/text/field-of.ts';
 import { grouped } from '#core/text/plural.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';

@@ -1,4 +1,4 @@
-import type { RulesExplanation, TimingExplanation } from '#core/explain/explanation.ts';
+import type { RulesExplanation, TimingExplanation } from '#analysis/explain/explanation.ts';
 import type { HistoryPool } from '#core/run/history.ts';
 import { grouped } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';

@@ -1,4 +1,4 @@
-import type { Explanation, LastRun, ManualRun, RunSummary } from '#core/explain/explanation.ts';
+import type { Explanation, LastRun, ManualRun, RunSummary } from '#analysis/explain/explanation.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';

@@ -1,8 +1,8 @@
+import type { Phase, SinkReport } from '#analysis/telemetry/tick-record.ts';
 import type { AppliedChangeDocument } from '#core/change/applied-document.ts';
 import type { ObjectDocument } from '#core/change/change-document.ts';
 import type { DiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import type { Phase, SinkReport } from '#core/telemetry/tick-record.ts';
 import { escapeJson } from '#render/text/json.ts';
 
 export const LEVELS = ['info', 'warn', 'error'] as const;

@@ -1,16 +1,16 @@
+import type { Lag } from '#analysis/telemetry/lag.ts';
+import { toLagDocument } from '#analysis/telemetry/lag-document.ts';
+import { isCompleted, type TickOutcome, type TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { changeTable, finalVerdicts, orderTable, type Table } from '#analysis/telemetry/tick-totals.ts';
 import type { Severity } from '#core/model/diagnostic.ts';
-import type { Verdict } from '#core/model/verdict.ts';
-import type { Lag } from '#core/telemetry/lag.ts';
-import { toLagDocument } from '#core/telemetry/lag-document.ts';
 import {
   ANSWER_CLASSES,
   countAnswers,
   countRequests,
   REQUEST_VERBS,
   type Requests,
-} from '#core/telemetry/requests.ts';
-import { isCompleted, type TickOutcome, type TickRecord } from '#core/telemetry/tick-record.ts';
-import { changeTable, finalVerdicts, orderTable, type Table } from '#core/telemetry/tick-totals.ts';
+} from '#core/model/requests.ts';
+import type { Verdict } from '#core/model/verdict.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Level, LogLine, TickLine } from '#render/log/log-line.ts';

@@ -1,5 +1,5 @@
-import { countAnswers, countRequests, REQUEST_VERBS, type Requests } from '#core/telemetry/requests.ts';
-import { PHASES, type TickRecord } from '#core/telemetry/tick-record.ts';
+import { PHASES, type TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { countAnswers, countRequests, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 
 function seconds(ms: number): string {

@@ -1,9 +1,5 @@
-import { CHANGE_STATES } from '#core/change/applied.ts';
-import type { ScheduleHealth } from '#core/health/health.ts';
-import { ORDER_STATES } from '#core/kind/driver.ts';
-import { VERDICT_CODES } from '#core/model/verdict.ts';
-import type { Lag } from '#core/telemetry/lag.ts';
-import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/telemetry/requests.ts';
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { Lag } from '#analysis/telemetry/lag.ts';
 import {
   type Durations,
   isCompleted,
@@ -11,7 +7,7 @@ import {
   type SinkReport,
   type TickOutcome,
   type TickRecord,
-} from '#core/telemetry/tick-record.ts';
+} from '#analysis/telemetry/tick-record.ts';
 import {
   CHANGE_VERBS,
   changeTable,
@@ -20,7 +16,11 @@ import {
   orderTable,
   type Table,
   verdictTable,
-} from '#core/telemetry/tick-totals.ts';
+} from '#analysis/telemetry/tick-totals.ts';
+import { CHANGE_STATES } from '#core/change/applied.ts';
+import { ORDER_STATES } from '#core/kind/driver.ts';
+import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
+import { VERDICT_CODES } from '#core/model/verdict.ts';
 import { METRICS, type MetricDefinition } from '#render/metrics/definitions.ts';
 import { HEALTH_METRICS } from './definitions.ts';
 

@@ -1,4 +1,4 @@
-import type { AlertEvent } from '#core/notify/outbox.ts';
+import type { AlertEvent } from '#analysis/notify/outbox.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import {
   eventDocument,

@@ -1,5 +1,5 @@
-import type { Ending } from '#core/notify/alerts.ts';
-import { EVENT_STATUSES } from '#core/notify/outbox.ts';
+import type { Ending } from '#analysis/notify/alerts.ts';
+import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
 import { grouped } from '#core/text/plural.ts';
 import {
   type EventDocument,

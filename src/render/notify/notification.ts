@@ -1,6 +1,6 @@
-import type { AlertEvent, Message } from '#core/notify/outbox.ts';
+import type { AlertEvent, Message } from '#analysis/notify/outbox.ts';
+import type { PushRequest } from '#core/model/push.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
-import type { PushRequest } from '#core/telemetry/push.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';

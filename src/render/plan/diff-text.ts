@@ -1,4 +1,4 @@
-import { type FieldDiff, pointerKeys } from '#core/change/diff.ts';
+import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';

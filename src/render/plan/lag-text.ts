@@ -1,4 +1,4 @@
-import type { Lag, Minutes } from '#core/telemetry/lag.ts';
+import type { Lag, Minutes } from '#analysis/telemetry/lag.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant } from '#core/time/instant.ts';

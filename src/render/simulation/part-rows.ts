@@ -1,5 +1,5 @@
-import type { OrderAccount } from '#core/simulation/orders/diary.ts';
-import type { PartSpan } from '#core/simulation/orders/kept-spans.ts';
+import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
+import type { PartSpan } from '#analysis/simulation/orders/kept-spans.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

@@ -1,5 +1,5 @@
-import type { OrderAccount } from '#core/simulation/orders/diary.ts';
-import { orderTotals } from '#core/simulation/orders/order-totals.ts';
+import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
+import { orderTotals } from '#analysis/simulation/orders/order-totals.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

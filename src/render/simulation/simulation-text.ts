@@ -1,7 +1,7 @@
-import type { ScheduleSimulation, Simulation } from '#core/simulation/simulate.ts';
-import type { SimulationDocument, SimulationRemarks } from '#core/simulation/simulation-document.ts';
-import type { HeldTime, MissedSlots, Moments, OutcomeCode } from '#core/simulation/tally.ts';
-import { type SimulationTotals, simulationTotals } from '#core/simulation/totals.ts';
+import type { ScheduleSimulation, Simulation } from '#analysis/simulation/simulate.ts';
+import type { SimulationDocument, SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
+import type { HeldTime, MissedSlots, Moments, OutcomeCode } from '#analysis/simulation/tally.ts';
+import { type SimulationTotals, simulationTotals } from '#analysis/simulation/totals.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

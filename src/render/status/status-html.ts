@@ -1,5 +1,5 @@
-import { countHealth, isUnhealthy, type RecentRun, type ScheduleHealth } from '#core/health/health.ts';
-import type { HealthReport } from '#core/health/status-document.ts';
+import { countHealth, isUnhealthy, type RecentRun, type ScheduleHealth } from '#analysis/health/health.ts';
+import type { HealthReport } from '#analysis/health/status-document.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';

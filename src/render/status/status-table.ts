@@ -1,6 +1,6 @@
-import type { HealthState, ScheduleHealth } from '#core/health/health.ts';
-import { countHealth, isUnhealthy } from '#core/health/health.ts';
-import type { HealthReport } from '#core/health/status-document.ts';
+import type { HealthState, ScheduleHealth } from '#analysis/health/health.ts';
+import { countHealth, isUnhealthy } from '#analysis/health/health.ts';
+import type { HealthReport } from '#analysis/health/status-document.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';

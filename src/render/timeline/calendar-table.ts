@@ -1,5 +1,5 @@
-import type { CalendarDay } from '#core/timeline/days.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
+import type { CalendarDay } from '#analysis/timeline/days.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
 import { dayParts, dayText } from './day-text.ts';
 import { healthBadge } from './health-section.ts';

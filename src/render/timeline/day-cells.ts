@@ -1,7 +1,7 @@
+import { type CalendarDay, secondOfDay } from '#analysis/timeline/days.ts';
+import type { Piece, SlotBand } from '#analysis/timeline/pieces.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
-import { type CalendarDay, secondOfDay } from '#core/timeline/days.ts';
-import type { Piece, SlotBand } from '#core/timeline/pieces.ts';
 import { pieceLook } from './piece-text.ts';
 import { heaviest, type SlotLook } from './slot-words.ts';
 

@@ -1,5 +1,5 @@
+import type { CalendarDay } from '#analysis/timeline/days.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import type { CalendarDay } from '#core/timeline/days.ts';
 import { weekdayOf } from '#render/text/moment-text.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const;

@@ -1,7 +1,7 @@
-import { worstFirst } from '#core/health/assess.ts';
-import type { ScheduleHealth } from '#core/health/health.ts';
-import { isUnhealthy } from '#core/health/health.ts';
-import type { Timeline } from '#core/timeline/timeline.ts';
+import { worstFirst } from '#analysis/health/assess.ts';
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import { isUnhealthy } from '#analysis/health/health.ts';
+import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { HEALTH_COLUMNS, HEALTH_TONES, healthCells, healthSummary } from '#render/status/status-table.ts';
 import { markup } from '#render/text/escape-markup.ts';
 import type { UnreadOptions } from '#render/text/unread-text.ts';

@@ -1,6 +1,6 @@
+import type { Peak } from '#analysis/timeline/starts.ts';
+import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { plural } from '#core/text/plural.ts';
-import type { Peak } from '#core/timeline/starts.ts';
-import type { Timeline } from '#core/timeline/timeline.ts';
 import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
 import { heatLevel, LEVELS } from './heat-level.ts';
 import { peakDay, peakMinute, peakSchedules } from './starts-text.ts';

@@ -1,7 +1,7 @@
+import type { Piece, SlotMark } from '#analysis/timeline/pieces.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { offsetAt, transitionsBetween, type Zone } from '#core/time/zone.ts';
-import type { Piece, SlotMark } from '#core/timeline/pieces.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapeJson } from '#render/text/json.ts';
 import { pieceDetail, pieceLook } from './piece-text.ts';

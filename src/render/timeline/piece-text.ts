@@ -1,8 +1,8 @@
+import type { Piece, SlotBand, SlotCount, SlotMark } from '#analysis/timeline/pieces.ts';
+import type { SlotCode } from '#analysis/timeline/slots.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
-import type { Piece, SlotBand, SlotCount, SlotMark } from '#core/timeline/pieces.ts';
-import type { SlotCode } from '#core/timeline/slots.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { clockText, momentText } from '#render/text/moment-text.ts';
 import { pauseText } from './row-text.ts';

@@ -1,8 +1,8 @@
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { hasZonePrefix } from '#core/slot/prefix.ts';
 import { plural } from '#core/text/plural.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
 /** `harbor/nightly`, safe to print. */

@@ -1,5 +1,5 @@
+import type { SlotCode } from '#analysis/timeline/slots.ts';
 import type { RunPhase } from '#core/run/phase.ts';
-import type { SlotCode } from '#core/timeline/slots.ts';
 import type { Tone } from '#render/text/palette.ts';
 
 /** The appearance of a slot outcome. A letter and a label make it readable without colour. */

@@ -1,7 +1,7 @@
+import { minuteText } from '#analysis/timeline/document.ts';
+import type { Peak } from '#analysis/timeline/starts.ts';
+import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { listed, plural } from '#core/text/plural.ts';
-import { minuteText } from '#core/timeline/document.ts';
-import type { Peak } from '#core/timeline/starts.ts';
-import type { Timeline } from '#core/timeline/timeline.ts';
 import { localText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 

@@ -1,8 +1,8 @@
+import { type CalendarDay, secondOfDay } from '#analysis/timeline/days.ts';
+import type { Piece, SlotBand } from '#analysis/timeline/pieces.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { type CalendarDay, secondOfDay } from '#core/timeline/days.ts';
-import type { Piece, SlotBand } from '#core/timeline/pieces.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
 import { markup } from '#render/text/escape-markup.ts';
 import { momentText } from '#render/text/moment-text.ts';
 import { pieceDetail, pieceLook } from './piece-text.ts';

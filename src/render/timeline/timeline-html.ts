@@ -1,4 +1,4 @@
-import type { Timeline } from '#core/timeline/timeline.ts';
+import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
 import { isUtc, localText, utcText } from '#render/text/moment-text.ts';
 import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';

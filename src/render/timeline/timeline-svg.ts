@@ -1,6 +1,6 @@
-import { secondOfDay } from '#core/timeline/days.ts';
-import { minuteText } from '#core/timeline/document.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
+import { secondOfDay } from '#analysis/timeline/days.ts';
+import { minuteText } from '#analysis/timeline/document.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
 import { objectText } from '#render/text/object-text.ts';
 import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';

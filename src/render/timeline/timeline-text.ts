@@ -1,7 +1,7 @@
+import type { CalendarDay } from '#analysis/timeline/days.ts';
+import { secondOfDay } from '#analysis/timeline/days.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { spanText } from '#core/text/span-text.ts';
-import type { CalendarDay } from '#core/timeline/days.ts';
-import { secondOfDay } from '#core/timeline/days.ts';
-import type { Timeline, TimelineRow } from '#core/timeline/timeline.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { Palette, TextOptions } from '#render/text/palette.ts';

@@ -1,9 +1,9 @@
 import type { Precondition } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
+import { countAnswers, type Requests } from '#core/model/requests.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import { countAnswers, type Requests } from '#core/telemetry/requests.ts';
 import type { Store, Watermark, WriteResult } from '#store/port.ts';
 import { apiClient } from './http/client.ts';
 import type { Connection } from './http/connection.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { advanceAlerts } from '#analysis/notify/alerts.ts';
+import type { Observation } from '#analysis/notify/observation.ts';
 import { ALERTS_BYTES, openState } from '#app/notify/state.ts';
-import { advanceAlerts } from '#core/notify/alerts.ts';
-import type { Observation } from '#core/notify/observation.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';

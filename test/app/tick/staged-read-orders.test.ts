@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { orderTable } from '#analysis/telemetry/tick-totals.ts';
 import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSwept } from '#core/read-plan/sweep.ts';
-import { orderTable } from '#core/telemetry/tick-totals.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { runName } from '#kinds/backup-plan/build.ts';
 import type { ListNarrowing, Store } from '#store/port.ts';

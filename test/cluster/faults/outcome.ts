@@ -1,4 +1,4 @@
-import { fieldDiffs } from '#core/change/diff.ts';
+import { fieldDiffs } from '#core/change/field-diff.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';

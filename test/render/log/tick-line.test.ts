@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { lagOf } from '#analysis/telemetry/lag.ts';
 import { JOB } from '#api/resources.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
-import { lagOf } from '#core/telemetry/lag.ts';
 import { instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';

@@ -1,8 +1,8 @@
+import { lagOf } from '#analysis/telemetry/lag.ts';
+import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { countChanges } from '#core/change/change-set.ts';
-import { lagOf } from '#core/telemetry/lag.ts';
-import type { Requests } from '#core/telemetry/requests.ts';
-import type { TickRecord } from '#core/telemetry/tick-record.ts';
+import type { Requests } from '#core/model/requests.ts';
 import { instant } from '#core/time/instant.ts';
 
 const NOTHING = { '2xx': 0, '3xx': 0, '4xx': 0, '429': 0, '5xx': 0, none: 0 };

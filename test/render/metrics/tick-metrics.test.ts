@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
+import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { CHANGE_VERBS } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import type { TickRecord } from '#core/telemetry/tick-record.ts';
-import { CHANGE_VERBS } from '#core/telemetry/tick-totals.ts';
 import { METRIC_NAMES } from '#render/metrics/definitions.ts';
 import { expositionText } from '#render/metrics/exposition.ts';
 import { tickMetrics } from '#render/metrics/tick-metrics.ts';

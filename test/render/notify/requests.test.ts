@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
-import { ENDINGS } from '#core/notify/alerts.ts';
-import type { AlertEvent } from '#core/notify/outbox.ts';
+import { ENDINGS } from '#analysis/notify/alerts.ts';
+import type { AlertEvent } from '#analysis/notify/outbox.ts';
 import { instant } from '#core/time/instant.ts';
 import { alertmanagerRequest } from '#render/notify/alertmanager.ts';
 import { ntfyRequest, slackRequest } from '#render/notify/chat.ts';

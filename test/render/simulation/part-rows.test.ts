@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
+import type { PartSpan } from '#analysis/simulation/orders/kept-spans.ts';
 import { JOB } from '#api/resources.ts';
-import type { OrderAccount } from '#core/simulation/orders/diary.ts';
-import type { PartSpan } from '#core/simulation/orders/kept-spans.ts';
 import { instant } from '#core/time/instant.ts';
 import { partRows } from '#render/simulation/part-rows.ts';
 import { simulatedOrderLines } from '#render/simulation/simulated-orders-text.ts';

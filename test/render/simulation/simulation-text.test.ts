@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import type { Account } from '#analysis/simulation/ledger.ts';
+import type { ScheduleSimulation } from '#analysis/simulation/simulate.ts';
+import { type MissedSlots, NO_MOMENTS, withMoment } from '#analysis/simulation/tally.ts';
 import { JOB } from '#api/resources.ts';
-import type { Account } from '#core/simulation/ledger.ts';
-import type { ScheduleSimulation } from '#core/simulation/simulate.ts';
-import { type MissedSlots, NO_MOMENTS, withMoment } from '#core/simulation/tally.ts';
 import { instant } from '#core/time/instant.ts';
 import { simulationText } from '#render/simulation/simulation-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

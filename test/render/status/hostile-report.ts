@@ -1,5 +1,5 @@
+import type { HealthReport } from '#analysis/health/status-document.ts';
 import { JOB } from '#api/resources.ts';
-import type { HealthReport } from '#core/health/status-document.ts';
 import { instant } from '#core/time/instant.ts';
 
 export const HOSTILE = '"><img src=x> | `[a](b)` <script>alert(1)</script>';

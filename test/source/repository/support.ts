@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { ComparisonDocument } from '#core/comparison/comparison-document.ts';
+import type { ComparisonDocument } from '#analysis/diff/diff-document.ts';
 import type { ForecastDocument } from '#core/forecast/forecast-document.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

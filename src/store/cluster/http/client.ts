@@ -1,4 +1,4 @@
-import type { Requests } from '#core/telemetry/requests.ts';
+import type { Requests } from '#core/model/requests.ts';
 import { type Answer, readReply } from './answer.ts';
 import type { Connection, IdentityHeaders } from './connection.ts';
 import { type HttpReply, type HttpRequest, httpClient } from './http.ts';

@@ -1,4 +1,4 @@
-import { ANSWER_CLASSES, answerClass, type Requests, type RequestVerb } from '#core/telemetry/requests.ts';
+import { ANSWER_CLASSES, answerClass, type Requests, type RequestVerb } from '#core/model/requests.ts';
 import type { HttpReply } from './http.ts';
 
 /** Counts requests and responses. */

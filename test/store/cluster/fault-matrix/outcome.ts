@@ -1,4 +1,4 @@
-import { fieldDiffs } from '#core/change/diff.ts';
+import { fieldDiffs } from '#core/change/field-diff.ts';
 import { canonicalJson, sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';

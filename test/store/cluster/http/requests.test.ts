@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/telemetry/requests.ts';
+import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { answering, openOn } from '#test/store/cluster/support.ts';
 import { deadAddress } from '#test/support/receiver.ts';

@@ -1,0 +1,89 @@
+import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
+import type { ScheduleChanges } from '#core/change/change-set.ts';
+import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import type { CompiledTrigger } from '#core/forecast/triggers.ts';
+import type { BackupSource, Reservation } from '#core/kind/backup-rules.ts';
+import { effectiveVerdict } from '#core/model/verdict.ts';
+import { keyId } from '#core/object/key.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import type { Backup } from './coverage.ts';
+import type { GapMeter } from './longest-gap.ts';
+
+/** A tick's view of the schedules. */
+export interface Evaluated extends EntryList {
+  readonly schedules: readonly ScheduleChanges[];
+  /** Set on a cluster. */
+  readonly health?: readonly ScheduleHealth[] | undefined;
+  /** Why a change stops a schedule that looks sound by itself. */
+  readonly whyStopped?: (schedule: ObjectKey) => string | undefined;
+  readonly now: Instant;
+}
+
+export interface TimedBackup extends Backup {
+  readonly triggers: readonly CompiledTrigger[];
+}
+
+export interface Link extends BackupSource {
+  readonly schedule: ObjectKey;
+  readonly trigger?: string | undefined;
+}
+
+/** Allows for the duration of a run. */
+const RUN_SECONDS = 3600;
+
+/** Only a recent success that includes the claim proves that the backup works. */
+function healthDoubt(
+  { lastSuccess, gapSeconds = 0 }: Pick<Backup, 'lastSuccess' | 'gapSeconds'>,
+  health: ScheduleHealth | undefined,
+  claim: KubeObject | undefined,
+  now: Instant,
+): string | undefined {
+  if (health && isUnhealthy(health.state)) return `it is ${health.state}: ${health.message}`;
+  if (health?.reason === 'BackupWarning' || health?.reason === 'Unreadable') return health.message;
+  if (lastSuccess === undefined) return 'no success is recorded';
+  if (lastSuccess < (parseInstant(claim?.metadata.creationTimestamp ?? '') ?? 0))
+    return 'its last success is older than the data';
+  return now - lastSuccess > 2 * gapSeconds + RUN_SECONDS
+    ? `its last success was ${spanText(now - lastSuccess)} ago`
+    : undefined;
+}
+
+/** Returns a function that adds a schedule's timing and health to its link with an object. */
+export function backupReader(
+  { entries, schedules, health, whyStopped, now }: Evaluated,
+  gapOf: GapMeter,
+): (link: Link, object: KubeObject | undefined) => TimedBackup {
+  const verdicts = new Map(schedules.map(({ key, verdict }) => [keyId(key), effectiveVerdict(verdict)]));
+  const healthById = new Map(health?.map((row) => [keyId(row.key), row]));
+  const stateOf = (id: string, hasSlots: boolean, link: Link): Reservation => {
+    const { code, detail } = verdicts.get(id) ?? {};
+    if (code === 'invalid') return { obstacle: ['it is invalid', detail].filter(Boolean).join(': ') };
+    if (code === 'deleting') return { obstacle: 'it is being deleted' };
+    if (entries.get(id)?.schedule.suspended) return { obstacle: 'it is suspended' };
+    if (!entries.has(id)) return { doubt: detail ?? link.doubt ?? 'its schedule could not be evaluated' };
+    if (code === undefined) return { doubt: 'it has no cron expression' };
+    return hasSlots ? {} : { obstacle: 'it never fires' };
+  };
+  return (link, object) => {
+    const id = keyId(link.schedule);
+    const triggers = triggersOf(entries.get(id)).filter(({ name }) => name === (link.trigger ?? name));
+    const gap = gapOf(triggers);
+    const state = stateOf(id, gap !== undefined, link);
+    const obstacle = whyStopped?.(link.schedule) ?? state.obstacle ?? link.obstacle;
+    // One failing source says nothing about another that has its own record.
+    const row = link.lastSuccess === undefined ? healthById.get(id) : undefined;
+    const facts = {
+      gapSeconds: obstacle === undefined ? gap : undefined,
+      lastSuccess: health && link.obstacle === undefined ? (link.lastSuccess ?? row?.lastSuccess) : undefined,
+    };
+    const doubt = state.doubt ?? link.doubt ?? (health && healthDoubt(facts, row, object, now));
+    return {
+      schedule: link.schedule,
+      triggers,
+      ...facts,
+      ...(obstacle === undefined ? { doubt } : { obstacle }),
+    };
+  };
+}

@@ -1,0 +1,36 @@
+import { triggersOf } from '#core/forecast/entries.ts';
+import { triggerDstNotes } from '#core/forecast/triggers.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import type { DstNote } from '#core/slot/notes.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { ClockChange } from './diff.ts';
+import type { Window } from './firings.ts';
+import type { Side } from './merge-effects.ts';
+
+function notesOf(side: Side | undefined, { now, until }: Window): ReadonlyMap<Instant, DstNote> {
+  const notes = side?.entry?.schedule.suspended ? [] : triggerDstNotes(triggersOf(side?.entry), now, until);
+  return new Map(notes.map((note) => [note.at, note]));
+}
+
+/** Returns the clock changes in the window that affect the two sides differently. */
+export function clockChanges(
+  before: Side | undefined,
+  after: Side | undefined,
+  window: Window,
+): readonly ClockChange[] {
+  const old = notesOf(before, window);
+  const fresh = notesOf(after, window);
+  return [...new Set([...old.keys(), ...fresh.keys()])]
+    .sort((a, b) => a - b)
+    .flatMap((at): readonly ClockChange[] => {
+      const [one, other] = [old.get(at), fresh.get(at)];
+      if (sameValue(one, other)) return [];
+      return [
+        {
+          at,
+          ...(one === undefined ? {} : { before: one.what }),
+          ...(other === undefined ? {} : { after: other.what }),
+        },
+      ];
+    });
+}

@@ -1,0 +1,231 @@
+import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
+import type { BaseKind, ManifestCapability } from '#core/kind/kind.ts';
+import { comparePlaces, type Diagnostic } from '#core/model/diagnostic.ts';
+import { typeId } from '#core/model/observed.ts';
+import { isLeftRunning, isPostponed, type Undeployed } from '#core/model/undeployed.ts';
+import { effectiveVerdict } from '#core/model/verdict.ts';
+import { ACKNOWLEDGE_ANNOTATION } from '#core/object/annotations.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { Json, SourcedObject } from '#core/object/object.ts';
+import { isOfType, type ResourceType } from '#core/object/resource.ts';
+import { clockChanges } from './clock-changes.ts';
+import { declaredDiffs, type FieldRules } from './declared-fields.ts';
+import type { ObjectChange, ScheduleComparison, Timetable } from './diff.ts';
+import { type FiringChanges, firingChanges } from './firing-changes.ts';
+import type { FiringsOf, Window } from './firings.ts';
+import { type Lookup, newProblems, type Presence } from './lookup.ts';
+import { type MergeEffects, mergeEffects, type Side } from './merge-effects.ts';
+import { runsPerFiring } from './starts.ts';
+
+export interface Context {
+  readonly before: Lookup;
+  readonly after: Lookup;
+  readonly window: Window;
+  readonly kinds: readonly ComparedKind[];
+  readonly firingsOf: FiringsOf;
+  readonly rules: Omit<FieldRules, 'defaults'>;
+  readonly undeployed?: ((id: string) => Undeployed | undefined) | undefined;
+}
+
+export type ComparedKind = BaseKind & Partial<ManifestCapability>;
+
+const NO_CHANGES: FiringChanges = { before: 0, after: 0, added: [], removed: [], moved: [], days: [] };
+const NO_EFFECTS: MergeEffects = { cancels: [], prunes: [] };
+const NO_DEFAULTS: Readonly<Record<string, Json>> = {};
+
+export function placeOf(source: SourcedObject | undefined): Pick<ScheduleComparison, 'place'> {
+  const place = source?.placeOf?.([]);
+  return place === undefined ? {} : { place };
+}
+
+/** Locates a changed line, because review tools only show annotations within the diff. */
+function changedAt(
+  source: SourcedObject | undefined,
+  fields: readonly FieldDiff[],
+): Pick<ScheduleComparison, 'changedAt'> {
+  const places = fields
+    .map(({ path }) => pointerKeys(path))
+    .filter(([root]) => root === 'spec')
+    .flatMap((keys) => source?.placeOf?.(keys.map((key) => (/^\d+$/.test(key) ? Number(key) : key))) ?? []);
+  const [first] = places.toSorted(comparePlaces);
+  return first === undefined ? {} : { changedAt: first };
+}
+
+function brokenPlace(broken: readonly Diagnostic[]): Pick<ScheduleComparison, 'place'> {
+  const place = broken.find((one) => one.place !== undefined)?.place;
+  return place === undefined ? {} : { place };
+}
+
+function changeOf(isBefore: boolean, isAfter: boolean, fields: readonly FieldDiff[]): ObjectChange {
+  if (!isBefore) return 'added';
+  if (!isAfter) return 'removed';
+  return fields.length > 0 ? 'changed' : 'affected';
+}
+
+/** Whether an existing, unsuspended schedule has no future slot. */
+function isDry(side: Side | undefined): boolean {
+  if (side?.entry === undefined || side.entry.schedule.suspended) return false;
+  const state = side.entry.decision?.state;
+  if (state === 'never' || state === 'badTiming') return state === 'never';
+  const { code, next } = effectiveVerdict(side.changes.verdict);
+  return code !== 'invalid' && code !== 'deleting' && next === undefined;
+}
+
+function timetableOf(side: Side | undefined): Timetable | undefined {
+  const entry = side?.entry;
+  if (entry === undefined) return undefined;
+  const triggers =
+    entry.decision === undefined
+      ? entry.schedule.triggers
+      : [{ name: '', written: entry.schedule.timing.expression, timing: entry.schedule.timing }];
+  return {
+    suspended: entry.schedule.suspended,
+    triggers: triggers.map(({ name, written, timing: { zone, jitterSeconds = 0 } }) => ({
+      name,
+      expression: written,
+      zone,
+      jitterSeconds,
+    })),
+  };
+}
+
+function acknowledgedBy(source: SourcedObject | undefined): readonly string[] {
+  const text = source?.object.metadata.annotations?.[ACKNOWLEDGE_ANNOTATION] ?? '';
+  return text
+    .split(',')
+    .map((word) => word.trim())
+    .filter((word) => word !== '');
+}
+
+export function saysSomething({
+  fields,
+  firings,
+  merge,
+  clockChanges: clocks,
+  ...rest
+}: ScheduleComparison): boolean {
+  return (
+    rest.change !== 'affected' ||
+    fields.length + clocks.length + rest.broken.length + rest.mended.length > 0 ||
+    firings.added.length + firings.removed.length + firings.moved.length > 0 ||
+    merge.cancels.length + merge.prunes.length > 0 ||
+    [merge.firesNow, merge.noLongerFires, merge.holds, merge.releases].some(
+      (effect) => effect !== undefined,
+    ) ||
+    rest.neverFires ||
+    rest.runsBefore !== rest.runsAfter
+  );
+}
+
+/** An object that is also a referent reports its fields and problems as a referent. */
+function editsOf(
+  id: string,
+  type: ResourceType,
+  { before, after, kinds, rules }: Context,
+): Pick<ScheduleComparison, 'fields' | 'broken' | 'mended'> {
+  const kind = kinds.find(({ resource }) => typeId(resource) === typeId(type));
+  if (kind === undefined) return { fields: [], broken: [], mended: [] };
+  const [old, fresh] = [before, after].map(({ sources }) => sources.get(id)?.object);
+  const fields = declaredDiffs(old, fresh, { ...rules, defaults: kind.defaults ?? NO_DEFAULTS });
+  return { fields, ...newProblems(id, before, after) };
+}
+
+/** Returns why the schedule cannot be compared, if its state on one side is unknown. */
+function unknownReason(before: Presence, after: Presence): ScheduleComparison['unknown'] {
+  const unknownSide = [after, before].find((one) => one === 'unreadable' || one === 'unselected');
+  return unknownSide === 'unreadable' || unknownSide === 'unselected' ? unknownSide : undefined;
+}
+
+type Effects = Pick<ScheduleComparison, 'runsBefore' | 'runsAfter' | 'firings' | 'merge' | 'clockChanges'>;
+
+const NO_CHANGE: Effects = {
+  runsBefore: 0,
+  runsAfter: 0,
+  firings: NO_CHANGES,
+  merge: NO_EFFECTS,
+  clockChanges: [],
+};
+
+function effectsOf(
+  old: Side | undefined,
+  fresh: Side | undefined,
+  {
+    unknown,
+    firingsOf,
+    window,
+  }: Pick<Context, 'firingsOf' | 'window'> & { readonly unknown: ScheduleComparison['unknown'] },
+): Effects {
+  if (unknown !== undefined) return NO_CHANGE;
+  const before = firingsOf(old);
+  const after = firingsOf(fresh);
+  return {
+    runsBefore: runsPerFiring(old?.entry, before),
+    runsAfter: runsPerFiring(fresh?.entry, after),
+    firings: firingChanges(before, after),
+    merge: mergeEffects(old, fresh, window.now),
+    clockChanges: clockChanges(old, fresh, window),
+  };
+}
+
+/** Takes the identity of an unevaluated schedule from its manifest. */
+function unseenName(
+  source: SourcedObject | undefined,
+  kinds: readonly ComparedKind[],
+): Pick<ScheduleComparison, 'type' | 'key'> | undefined {
+  const kind = kinds.find(({ resource }) => source !== undefined && isOfType(source.object, resource));
+  return source === undefined || kind === undefined
+    ? undefined
+    : { type: kind.resource, key: keyOf(source.object) };
+}
+
+/** A postponed change is still compared and guarded, because the commit that deploys it does not show it again. */
+function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleComparison> {
+  return {
+    ...(undeployed && { undeployed }),
+    ...(isLeftRunning(undeployed) && { change: 'removed' }),
+    ...(isPostponed(undeployed) && { merge: NO_EFFECTS }),
+  };
+}
+
+function placesOf(
+  { unknown, broken, mended, fields }: ScheduleComparison,
+  old: SourcedObject | undefined,
+  fresh: SourcedObject | undefined,
+): Pick<ScheduleComparison, 'place' | 'changedAt'> {
+  const own = unknown === 'unreadable' ? brokenPlace([...broken, ...mended]) : placeOf(fresh ?? old);
+  const { changedAt: edited } = changedAt(fresh, fields);
+  if (edited === undefined) return own;
+  // A rendered schedule is often edited in a patch or values file, not in its manifest.
+  return { ...own, changedAt: edited, ...(own.place && own.place.file !== edited.file && { place: edited }) };
+}
+
+/** Returns undefined if nothing differs. */
+export function compareSchedule(id: string, context: Context): ScheduleComparison | undefined {
+  const { before, after, window, firingsOf, kinds } = context;
+  const [old, fresh] = [before.sides.get(id), after.sides.get(id)];
+  const [oldSource, source] = [before.sources.get(id), after.sources.get(id)];
+  const named = (fresh ?? old)?.changes ?? unseenName(source ?? oldSource, kinds);
+  if (named === undefined) return undefined;
+  const { type, key } = named;
+  const unknown = unknownReason(before.presenceOf(id), after.presenceOf(id));
+  const { fields, ...found } = editsOf(id, type, context);
+  const compared: ScheduleComparison = {
+    type,
+    key,
+    change:
+      unknown === undefined
+        ? changeOf(before.presenceOf(id) === 'there', after.presenceOf(id) === 'there', fields)
+        : 'changed',
+    ...(unknown === undefined ? {} : { unknown }),
+    ...(old === undefined ? {} : { before: old.changes.verdict }),
+    ...(fresh === undefined ? {} : { after: fresh.changes.verdict }),
+    timetables: { before: timetableOf(old), after: timetableOf(fresh) },
+    ...effectsOf(old, fresh, { unknown, firingsOf, window }),
+    ...found,
+    neverFires: unknown === undefined && isDry(fresh) && !isDry(old),
+    fields,
+    acknowledged: acknowledgedBy(source ?? oldSource),
+    ...deploymentOf(context.undeployed?.(id)),
+  };
+  return saysSomething(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
+}

@@ -1,0 +1,245 @@
+import { newMask } from '#core/change/mask.ts';
+import type { DeleteChange } from '#core/model/change.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { typeId } from '#core/model/observed.ts';
+import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
+import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
+import type { ComparedKind } from './compare-schedule.ts';
+import { type Context, compareSchedule, placeOf, saysSomething } from './compare-schedule.ts';
+import { declaredDiffs, type SameMeaning } from './declared-fields.ts';
+import type { Comparison, ReferentComparison, ScheduleComparison, StatusBasis } from './diff.ts';
+import { dayChanges } from './firing-changes.ts';
+import { firingsIn, type Window } from './firings.ts';
+import { type ComparedSide, type Lookup, lookUp, type NewProblems, newProblems } from './lookup.ts';
+import type { Side } from './merge-effects.ts';
+import { type PeakChange, peakChanges } from './peaks.ts';
+import { type Starts, startsOf } from './starts.ts';
+import { countTotals } from './totals.ts';
+
+interface TargetSides {
+  readonly base: ComparedSide;
+  readonly head: ComparedSide;
+  readonly target?: string | undefined;
+  readonly undeployed?: Context['undeployed'];
+}
+
+export interface CompareInput {
+  /** One pair of sides per cluster or overlay. */
+  readonly targets: readonly TargetSides[];
+  /** Counts an object as unchanged if only its images or version labels differ. */
+  readonly hidesVersionBumps: boolean;
+  readonly kinds: readonly ComparedKind[];
+  /** The referent types to compare. */
+  readonly types: readonly ResourceType[];
+  readonly window: Window;
+  readonly basis: StatusBasis;
+  readonly sameMeaning: SameMeaning;
+  readonly unresolved: Comparison['unresolved'];
+}
+
+const NO_RUNS: readonly ObjectKey[] = [];
+
+/** Returns the runs that retention deletes only because of the change, by policy id. */
+function retentionPrunes(base: ComparedSide, head: ComparedSide): ReadonlyMap<string, readonly ObjectKey[]> {
+  const deletesOf = ({ reconciliation }: ComparedSide): readonly DeleteChange[] =>
+    reconciliation.changeSet.retention.flatMap(({ changes }) => changes);
+  const known = new Set(deletesOf(base).map(({ key }) => keyId(key)));
+  const found = new Map<string, readonly ObjectKey[]>();
+  for (const { key, changes } of head.reconciliation.changeSet.retention) {
+    const gone = changes.map((change) => change.key).filter((run) => !known.has(keyId(run)));
+    if (gone.length > 0) found.set(keyId(key), gone);
+  }
+  return found;
+}
+
+function changeOf(id: string, { before, after }: Context): ReferentComparison['change'] {
+  if (!before.mayHold(id)) return 'added';
+  return after.mayHold(id) ? 'changed' : 'removed';
+}
+
+/** For unrelated types, only problems are reported. */
+function compareStranger(
+  id: string,
+  source: SourcedObject,
+  found: NewProblems,
+  context: Context,
+): ReferentComparison | undefined {
+  if (found.broken.length + found.mended.length === 0) return undefined;
+  const { apiVersion } = source.object;
+  const type = { group: groupOf(apiVersion), version: versionOf(apiVersion) };
+  const change = changeOf(id, context);
+  return {
+    type,
+    key: keyOf(source.object),
+    change,
+    ...placeOf(source),
+    ...found,
+    fields: [],
+    prunes: NO_RUNS,
+  };
+}
+
+function compareReferent(
+  id: string,
+  type: ResourceType | undefined,
+  context: Context,
+  prunes: readonly ObjectKey[],
+): ReferentComparison | undefined {
+  const [old, fresh] = [context.before.sources.get(id), context.after.sources.get(id)];
+  const side = fresh ?? old;
+  if (side === undefined) return undefined;
+  const found = newProblems(id, context.before, context.after);
+  if (type === undefined) return compareStranger(id, side, found, context);
+  const fields = declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} });
+  const isEdited = fields.length + found.broken.length + found.mended.length > 0;
+  const isSame = old !== undefined && fresh !== undefined && !isEdited;
+  if (isSame && prunes.length === 0) return undefined;
+  const change = isSame ? 'affected' : changeOf(id, context);
+  return { type, key: keyOf(side.object), change, ...placeOf(side), ...found, fields, prunes };
+}
+
+function referentsOf(input: CompareInput & TargetSides, context: Context): readonly ReferentComparison[] {
+  const { before, after, kinds } = context;
+  const prunes = retentionPrunes(input.base, input.head);
+  const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
+  const byId = new Map(input.types.map((type) => [typeId(type), type]));
+  const ids = new Set([...before.sources.keys(), ...after.sources.keys()]);
+  return [...ids].sort(compareText).flatMap((id) => {
+    const object = (after.sources.get(id) ?? before.sources.get(id))?.object;
+    const type = object === undefined ? undefined : byId.get(typeId(keyOf(object)));
+    if (type === undefined ? before.sides.has(id) || after.sides.has(id) : schedules.has(typeId(type)))
+      return [];
+    return compareReferent(id, type, context, prunes.get(id) ?? NO_RUNS) ?? [];
+  });
+}
+
+/** If a schedule is unknown on one side, the other side's result is used for both. */
+function sidesOf(own: Lookup, other: Lookup): readonly Side[] {
+  const silent = [...other.sides].filter(([id]) => ['unreadable', 'unselected'].includes(own.presenceOf(id)));
+  return [...own.sides.values(), ...silent.map(([, side]) => side)];
+}
+
+/** Schedules that were evaluated on neither side. Identical manifests are unchanged, and the rest are unknown. */
+function unseenSchedules(context: Context): readonly ScheduleComparison[] {
+  const { before, after } = context;
+  const ids = [...new Set([...before.unseen, ...after.unseen])].sort(compareText);
+  return ids.flatMap((id) => {
+    if (before.sides.has(id) || after.sides.has(id)) return [];
+    const one = compareSchedule(id, context);
+    if (one === undefined) return [];
+    const isOnBoth = before.sources.has(id) && after.sources.has(id);
+    const changeCount = one.fields.length + one.broken.length + one.mended.length;
+    return isOnBoth && changeCount === 0 ? [] : [one];
+  });
+}
+
+/** Returns new problems that belong to no compared object. */
+function looseProblems({ before, after }: Context): readonly Diagnostic[] {
+  const isShown = ({ sides, sources, unseen }: Lookup, id: string): boolean =>
+    sides.has(id) || sources.has(id) || unseen.has(id);
+  const ids = [...after.problems.keys()].filter((id) => !isShown(before, id) && !isShown(after, id));
+  return ids.sort(compareText).flatMap((id) => newProblems(id, before, after).broken);
+}
+
+function byName(a: ScheduleComparison, b: ScheduleComparison): number {
+  return compareKeys(a.key, b.key);
+}
+
+const VERSION_FIELD = /\/(?:image|labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version))$/;
+
+/** Only images and version labels differ, and nothing follows from that. */
+function isVersionBump(one: ScheduleComparison | ReferentComparison): boolean {
+  if (
+    one.change !== 'changed' ||
+    one.fields.length === 0 ||
+    !one.fields.every(({ path }) => VERSION_FIELD.test(path))
+  )
+    return false;
+  if ('merge' in one) return !saysSomething({ ...one, fields: [], change: 'affected' });
+  return one.broken.length + one.mended.length + one.prunes.length === 0;
+}
+
+function compareTarget(sides: TargetSides, input: CompareInput) {
+  const { window, sameMeaning, hidesVersionBumps } = input;
+  const { base, head, target } = sides;
+  const context: Context = {
+    ...input,
+    undeployed: sides.undeployed,
+    before: lookUp(base),
+    after: lookUp(head),
+    firingsOf: firingsIn(window),
+    rules: { mask: newMask(), sameMeaning },
+  };
+  const listed = <T extends ScheduleComparison | ReferentComparison>(all: readonly T[]): T[] =>
+    all
+      .filter((one) => !(hidesVersionBumps && isVersionBump(one)))
+      .map((one) => (target === undefined ? one : { ...one, target }));
+  const ids = [...new Set([...context.before.sides.keys(), ...context.after.sides.keys()])].sort(compareText);
+  const seen = listed(ids.flatMap((id) => compareSchedule(id, context) ?? []));
+  const starts = (own: Lookup, other: Lookup): Starts =>
+    startsOf(sidesOf(own, other), context.firingsOf, window);
+  const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];
+  return {
+    schedules: [...seen, ...listed(unseenSchedules(context))].sort(byName),
+    referents: listed(referentsOf({ ...input, ...sides }, context)),
+    loose: looseProblems(context),
+    unchanged: ids.length - seen.length,
+    before,
+    after,
+    peaks: peakChanges(before.counts, after.counts),
+  };
+}
+
+function startsPerDay(all: readonly Starts[]): ReadonlyMap<string, number> {
+  const sums = new Map<string, number>();
+  for (const [day, count] of all.flatMap(({ days }) => [...days]))
+    sums.set(day, (sums.get(day) ?? 0) + count);
+  return sums;
+}
+
+/** Clusters do not share a peak. The overall peak is the highest one that rose, or else the highest. */
+function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
+  const height = ({ after }: PeakChange): number => after?.starts ?? 0;
+  const rose = (one: PeakChange): number => Number(height(one) > (one.before?.starts ?? 0));
+  const overall = peaks
+    .filter(({ lane }) => lane === undefined)
+    .sort((a, b) => rose(b) - rose(a) || height(b) - height(a));
+  return [...overall.slice(0, 1), ...peaks.filter(({ lane }) => lane !== undefined)];
+}
+
+/** Compares the first tick and the firings in the window of both sides, which were decided at the same time. */
+export function compare(input: CompareInput): Comparison {
+  const { window, basis, targets, unresolved } = input;
+  const parts = targets.map((sides) => compareTarget(sides, input));
+  const sum = (of: (part: (typeof parts)[number]) => number): number =>
+    parts.reduce((total, part) => total + of(part), 0);
+  const schedules = parts.flatMap((part) => part.schedules);
+  const referents = parts.flatMap((part) => part.referents);
+  const loose = parts.flatMap((part) => part.loose);
+  return {
+    formatVersion: 1,
+    now: window.now,
+    until: window.until,
+    basis,
+    base: targets[0]?.base.name ?? '',
+    head: targets[0]?.head.name ?? '',
+    totals: countTotals({
+      schedules,
+      referents,
+      loose,
+      unchanged: sum((part) => part.unchanged),
+      before: sum((part) => part.before.total),
+      after: sum((part) => part.after.total),
+    }),
+    days: dayChanges(
+      startsPerDay(parts.map((part) => part.before)),
+      startsPerDay(parts.map((part) => part.after)),
+    ),
+    peaks: joinPeaks(parts.flatMap((part) => part.peaks)),
+    schedules,
+    referents,
+    broken: loose,
+    unresolved,
+  };
+}

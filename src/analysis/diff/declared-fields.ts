@@ -1,0 +1,72 @@
+import { type FieldDiff, fieldDiffs, pointerKeys } from '#core/change/field-diff.ts';
+import type { Mask } from '#core/change/mask.ts';
+import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+
+/** Annotations that tools write and users do not declare. */
+const KEPT_BY_TOOLS = [
+  LAST_APPLIED_ANNOTATION,
+  'kustomize.toolkit.fluxcd.io/checksum',
+  'argocd.argoproj.io/tracking-id',
+];
+
+export type SameMeaning = (keys: readonly string[], before: Json, after: Json) => boolean;
+
+export interface FieldRules {
+  readonly mask: Mask;
+  readonly sameMeaning: SameMeaning;
+  /** API defaults by JSON pointer. */
+  readonly defaults: Readonly<Record<string, Json>>;
+}
+
+function withoutKept(annotations: Readonly<Record<string, string>> | undefined): JsonObject {
+  const declared = Object.entries(annotations ?? {}).filter(([name]) => !KEPT_BY_TOOLS.includes(name));
+  return Object.fromEntries(declared);
+}
+
+function isEmpty(value: Json): boolean {
+  return isObject(value) && Object.keys(value).length === 0;
+}
+
+/** Drops the status and all metadata except labels, annotations and owners. */
+function declaredPart({ metadata, status: _status, kind: _kind, ...rest }: KubeObject): JsonObject {
+  const { labels, annotations, ownerReferences } = metadata;
+  const declared: Record<string, Json> = {
+    labels: { ...labels },
+    annotations: withoutKept(annotations),
+    ownerReferences: (ownerReferences ?? []) as unknown as Json,
+  };
+  for (const [name, value] of Object.entries(declared))
+    if (isEmpty(value) || (Array.isArray(value) && value.length === 0)) delete declared[name];
+  return { ...(rest as JsonObject), metadata: declared };
+}
+
+function isDefault({ path, before, after }: FieldDiff, defaults: FieldRules['defaults']): boolean {
+  const value = Object.hasOwn(defaults, path) ? defaults[path] : undefined;
+  if (value === undefined || (before !== undefined && after !== undefined)) return false;
+  return sameValue(before ?? after ?? null, value);
+}
+
+/** `null` and an empty mapping are equivalent to an omitted field. */
+function saysNothing(value: Json | undefined): boolean {
+  return value === undefined || value === null || isEmpty(value);
+}
+
+function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldRules): boolean {
+  const { path, before, after } = diff;
+  if (isDefault(diff, defaults) || (saysNothing(before) && saysNothing(after))) return false;
+  return before === undefined || after === undefined || !sameMeaning(pointerKeys(path), before, after);
+}
+
+/** Returns the semantically different declared fields, masked and sorted by path. */
+export function declaredDiffs(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  rules: FieldRules,
+): readonly FieldDiff[] {
+  if (before === undefined || after === undefined) return [];
+  const [old, fresh] = [declaredPart(before), declaredPart(after)];
+  if (sameValue(old, fresh)) return [];
+  return fieldDiffs(old, fresh, rules.mask).filter((diff) => isReal(diff, rules));
+}

@@ -1,0 +1,154 @@
+import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
+import {
+  compareDiagnostics,
+  type Diagnostic,
+  type DiagnosticCode,
+  type Severity,
+} from '#core/model/diagnostic.ts';
+import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
+import { keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import type { Comparison, GuardName, ReferentComparison, ScheduleComparison, Tripped } from './diff.ts';
+import { firingSentence } from './firing-sentence.ts';
+import { type Acknowledgement, isAcknowledged, stopsFiring } from './guard.ts';
+import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
+
+/** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
+type Subject = Pick<ReferentComparison, 'key' | 'change' | 'place'> &
+  Partial<Pick<ScheduleComparison, 'changedAt' | 'acknowledged'>>;
+
+/** A removed object cannot have an annotation, so it needs the flag. */
+function wayOut({ change, acknowledged, key: { namespace, name } }: Subject, guard: string): string {
+  return change === 'removed' || acknowledged === undefined
+    ? `if this is intended, pass --acknowledge ${guard}=${namespace}/${name}`
+    : `if this is intended, add the annotation minutehand.dev/acknowledge: ${guard}`;
+}
+
+function named(keys: readonly ObjectKey[]): string {
+  const [first] = keys;
+  const rest = keys.length - 1;
+  return `${first?.kind ?? ''} ${first?.name ?? ''}${rest > 0 ? ` and ${rest} more` : ''}`;
+}
+
+interface Found {
+  readonly code: DiagnosticCode;
+  readonly guard: Exclude<GuardName, 'peak' | 'invalid'>;
+  readonly what: string;
+}
+
+function prunedBy(prunes: readonly ObjectKey[]): Found {
+  return { code: 'RunsPruned', guard: 'prunes', what: `merging this deletes ${named(prunes)}` };
+}
+
+function effectsOf(one: ScheduleComparison): readonly Found[] {
+  const { merge, neverFires } = one;
+  const { firesNow, cancels, prunes } = merge;
+  const found: Found[] = [];
+  if (firesNow !== undefined) {
+    const what = `merging this runs the slot ${formatInstant(firesNow.slot)} at once`;
+    found.push({ code: 'FiresOnMerge', guard: 'fires-now', what });
+  }
+  if (cancels.length > 0)
+    found.push({ code: 'RunsCancelled', guard: 'cancels', what: `merging this cancels ${named(cancels)}` });
+  if (prunes.length > 0) found.push(prunedBy(prunes));
+  if (neverFires)
+    found.push({
+      code: 'NeverFires',
+      guard: 'never-fires',
+      what: 'after this change it has no future slots',
+    });
+  if (stopsFiring(one) && !neverFires)
+    found.push({
+      code: 'StopsFiring',
+      guard: 'stops',
+      what: one.undeployed?.message ?? 'after this change it no longer fires',
+    });
+  return found;
+}
+
+function whereOf({ changedAt, place }: Subject): Pick<Diagnostic, 'place'> {
+  const where = changedAt ?? place;
+  return where === undefined ? {} : { place: where };
+}
+
+function toDiagnostic(one: Subject, found: Found, severity: Severity): Diagnostic {
+  const { code, guard, what } = found;
+  const fix = severity === 'note' ? {} : { fix: wayOut(one, guard) };
+  return { code, severity, object: one.key, ...whereOf(one), what, ...fix };
+}
+
+/** Converts a change's problems and effects to diagnostics. Those that trip a guard are errors. */
+export function comparisonDiagnostics(
+  comparison: Comparison,
+  tripped: readonly Tripped[],
+  acknowledgements: readonly Acknowledgement[],
+): readonly Diagnostic[] {
+  const trips = new Set(
+    tripped.flatMap(({ guard, schedules }) => schedules.map((key) => `${guard.name} ${keyId(key)}`)),
+  );
+  const severityOf = ({ key, acknowledged = [] }: Subject, { guard }: Found): Severity => {
+    if (trips.has(`${guard} ${keyId(key)}`)) return 'error';
+    return isAcknowledged({ key, acknowledged }, guard, acknowledgements) ? 'note' : 'warning';
+  };
+  const toDiagnostics = (one: Subject, found: readonly Found[]): readonly Diagnostic[] =>
+    found.map((each) => toDiagnostic(one, each, severityOf(one, each)));
+  const effects = comparison.schedules.flatMap((one) => toDiagnostics(one, effectsOf(one)));
+  const pruned = comparison.referents
+    .filter(({ prunes }) => prunes.length > 0)
+    .flatMap((one) => toDiagnostics(one, [prunedBy(one.prunes)]));
+  const data = (comparison.coverage ?? []).map((one): Diagnostic => {
+    const subject = { key: one.key, change: 'changed', ...(one.place && { place: one.place }) } as const;
+    const found = { code: 'Unprotected', guard: 'unprotected', what: coverageSentence(one) } as const;
+    const diagnostic = toDiagnostic(subject, found, severityOf(subject, found));
+    const fix = `add a backup, or the annotation ${BACKUP_ANNOTATION}: exempt`;
+    return isLoss(one)
+      ? diagnostic
+      : { ...diagnostic, severity: 'warning', ...(one.change === 'new' && { fix }) };
+  });
+  const broken = [...comparison.schedules, ...comparison.referents].flatMap((one) => one.broken);
+  const peak = tripped.flatMap(({ guard }): readonly Diagnostic[] => {
+    const after = comparison.peaks[0]?.after;
+    if (guard.name !== 'peak' || after === undefined) return [];
+    const what = `${after.starts} runs start in the minute of ${formatInstant(after.at)}, more than ${guard.above}`;
+    return [
+      {
+        code: 'ManyStarts',
+        severity: 'error',
+        what,
+        fix: 'spread the schedules out, with H or jitter if the kind supports them',
+      },
+    ];
+  });
+  const unresolved = comparison.unresolved.map((one): Diagnostic => {
+    const { object, file, line, values, touchesSchedule } = one;
+    const isTripped = ['unresolved', ...(touchesSchedule ? ['unresolved-schedule'] : [])].some((name) =>
+      object === undefined
+        ? tripped.some(({ guard }) => guard.name === name)
+        : trips.has(`${name} ${keyId(object)}`),
+    );
+    return {
+      code: 'Unresolved',
+      severity: isTripped ? 'error' : 'warning',
+      place: { file, line, column: 1 },
+      what: [`not evaluated: ${unresolvedSentence(one)}`, ...values.map(valueChangeText)].join('; '),
+      ...(object === undefined ? {} : { object }),
+    };
+  });
+  return [...broken, ...comparison.broken, ...unresolved, ...effects, ...pruned, ...data, ...peak].sort(
+    compareDiagnostics,
+  );
+}
+
+/** An informational note for a schedule whose firings change but continue. */
+function noticeOf(one: ScheduleComparison): readonly Diagnostic[] {
+  if (one.neverFires || stopsFiring(one)) return [];
+  const what = one.undeployed?.message ?? (one.change === 'removed' ? undefined : firingSentence(one));
+  if (what === undefined) return [];
+  return [{ code: 'FiringsChanged', severity: 'note', object: one.key, ...whereOf(one), what }];
+}
+
+/** Returns informational notes about changed firings. */
+export function comparisonNotices({ schedules }: Comparison): readonly Diagnostic[] {
+  return schedules.flatMap(noticeOf).sort(compareDiagnostics);
+}

@@ -1,0 +1,159 @@
+import type { CoverageChange } from '#analysis/coverage/changes.ts';
+import type { FieldDiff } from '#core/change/field-diff.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { Undeployed } from '#core/model/undeployed.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import type { ObjectKey, Place } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { DayCount, FiringChanges } from './firing-changes.ts';
+import type { MergeEffects } from './merge-effects.ts';
+import type { PeakChange } from './peaks.ts';
+import type { UnresolvedChange } from './unresolved-changes.ts';
+
+/** `affected`: the schedule is unchanged, but a changed referent alters its behaviour. */
+export type ObjectChange = 'added' | 'removed' | 'changed' | 'affected';
+
+/** A clock change that affects the base and the head differently. */
+export interface ClockChange {
+  readonly at: Instant;
+  /** The effect on the base, if any. */
+  readonly before?: string;
+  readonly after?: string;
+}
+
+/** The declared timing of a schedule on one side. */
+export interface Timetable {
+  readonly suspended: boolean;
+  readonly triggers: readonly {
+    readonly name: string;
+    readonly expression: string;
+    readonly zone: string | undefined;
+    readonly jitterSeconds: number;
+  }[];
+}
+
+/** The effect of a change on one schedule. Unchanged schedules are not listed. */
+export interface ScheduleComparison {
+  readonly type: ResourceType;
+  readonly key: ObjectKey;
+  readonly change: ObjectChange;
+  /** The cluster or overlay, in a repository that has several. */
+  readonly target?: string;
+  /** Set if Flux or Argo CD does not apply the change on merge. */
+  readonly undeployed?: Undeployed;
+  /** Set if one side could not be evaluated. No effects are reported then. */
+  readonly unknown?: 'unreadable' | 'unselected';
+  /** The position in the head, or else in the base. */
+  readonly place?: Place;
+  /** The position in the head of the first changed spec field. */
+  readonly changedAt?: Place;
+  readonly before?: Verdict;
+  readonly after?: Verdict;
+  /** Undefined for a side on which the schedule is absent or cannot be read. */
+  readonly timetables: { readonly before: Timetable | undefined; readonly after: Timetable | undefined };
+  /** The number of runs that the next firing starts. */
+  readonly runsBefore: number;
+  readonly runsAfter: number;
+  readonly firings: FiringChanges;
+  readonly merge: MergeEffects;
+  readonly clockChanges: readonly ClockChange[];
+  /** Errors and warnings that the base does not have. */
+  readonly broken: readonly Diagnostic[];
+  readonly mended: readonly Diagnostic[];
+  /** The schedule has no future slots, and either is new or had some before. */
+  readonly neverFires: boolean;
+  readonly fields: readonly FieldDiff[];
+  /** Guards that its annotation acknowledges. */
+  readonly acknowledged: readonly string[];
+}
+
+/** An order, a referent, or a broken object of any type. */
+export interface ReferentComparison {
+  readonly type: Pick<ResourceType, 'group' | 'version'>;
+  readonly target?: string;
+  readonly key: ObjectKey;
+  readonly change: ObjectChange;
+  readonly place?: Place;
+  readonly broken: readonly Diagnostic[];
+  readonly mended: readonly Diagnostic[];
+  readonly fields: readonly FieldDiff[];
+  /** Runs that its retention deletes on merge. */
+  readonly prunes: readonly ObjectKey[];
+}
+
+export interface Totals {
+  readonly added: number;
+  readonly removed: number;
+  readonly changed: number;
+  readonly affected: number;
+  readonly unchanged: number;
+  readonly firingsBefore: number;
+  readonly firingsAfter: number;
+  readonly firingsAdded: number;
+  readonly firingsRemoved: number;
+  readonly firingsMoved: number;
+  readonly firesNow: number;
+  readonly cancels: number;
+  readonly prunes: number;
+  readonly invalid: number;
+  readonly neverFires: number;
+}
+
+/** The source of the run history. */
+export type StatusBasis =
+  /** Recorded statuses. */
+  | 'recorded'
+  /** Statuses and runs in the manifests. The rest is assumed. */
+  | 'declared'
+  /** No history. Each schedule is assumed to have run every slot, or to have missed the last if suspended. */
+  | 'assumed';
+
+export interface Tripped {
+  readonly guard: Guard;
+  readonly schedules: readonly ObjectKey[];
+}
+
+/** The result of `diff`. */
+export interface Comparison {
+  readonly formatVersion: 1;
+  readonly now: Instant;
+  readonly until: Instant;
+  readonly basis: StatusBasis;
+  readonly base: string;
+  readonly head: string;
+  readonly totals: Totals;
+  /** Daily totals across all schedules. */
+  readonly days: readonly DayCount[];
+  /** The overall peak, and each lane whose peak changed. */
+  readonly peaks: readonly PeakChange[];
+  readonly schedules: readonly ScheduleComparison[];
+  readonly referents: readonly ReferentComparison[];
+  /** Changes that can affect schedules and were not evaluated. */
+  readonly unresolved: readonly UnresolvedChange[];
+  /** Data that loses its backup, exceeds its gap, or is new and not protected. */
+  readonly coverage?: readonly CoverageChange[];
+  /** New problems that belong to no object. */
+  readonly broken: readonly Diagnostic[];
+}
+
+/** Effects that can fail a pipeline unless they are acknowledged. */
+export const GUARD_NAMES = [
+  'fires-now',
+  'cancels',
+  'prunes',
+  'invalid',
+  'peak',
+  'never-fires',
+  'stops',
+  'unresolved',
+  'unresolved-schedule',
+  'unprotected',
+] as const;
+
+export type GuardName = (typeof GUARD_NAMES)[number];
+
+export type Guard =
+  | { readonly name: Exclude<GuardName, 'peak'> }
+  /** More starts than this in one minute. */
+  | { readonly name: 'peak'; readonly above: number };

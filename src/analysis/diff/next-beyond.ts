@@ -1,0 +1,27 @@
+import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { ScheduleComparison } from './diff.ts';
+
+export interface NextBeyond {
+  /** Omitted if the base has slots in the window or has no next slot. */
+  readonly before?: Instant;
+  readonly after?: Instant;
+}
+
+/** A suspended schedule has no next slot. */
+export function nextOf(verdict: Verdict | undefined): Instant | undefined {
+  if (verdict === undefined) return undefined;
+  const { code, next } = effectiveVerdict(verdict);
+  return code === 'suspended' ? undefined : next;
+}
+
+type ComparedSides = Pick<ScheduleComparison, 'before' | 'after' | 'firings' | 'unknown'>;
+
+/** Returns a changed next slot if the head has no slots in the window. */
+export function nextBeyond({ before, after, firings, unknown }: ComparedSides): NextBeyond | undefined {
+  if (unknown !== undefined || firings.after > 0) return undefined;
+  const old = firings.before > 0 ? undefined : nextOf(before);
+  const fresh = nextOf(after);
+  if (old === fresh) return undefined;
+  return { ...(old === undefined ? {} : { before: old }), ...(fresh === undefined ? {} : { after: fresh }) };
+}

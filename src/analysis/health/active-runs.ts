@@ -1,0 +1,150 @@
+import type { Cause } from '#core/decide/pod-cause.ts';
+import { findStuckRun, longestSuccess, startOfRun } from '#core/decide/stuck-run.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
+import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
+import { spanText } from '#core/text/span-text.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { explainRun, inspectRun } from './causes.ts';
+import type { Diagnosis, HealthContext } from './health.ts';
+import { isUnhealthyReason } from './health.ts';
+import type { Outcomes, Track } from './track.ts';
+
+const HOUR = 3600;
+/** A younger run is not inspected, because most pods start within this time. */
+const START_SECONDS = 60;
+/** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
+const TIMEOUT_SECONDS = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
+/** How long a run may be pending while its status reports an error. */
+const PENDING_ERROR_SECONDS = 900;
+/** How long a working run may take if there is none to compare it with. */
+const FIRST_RUN_SECONDS = 6 * HOUR;
+/** With slots this far apart, a run is assumed to end before the next one. */
+const SPARSE_SECONDS = 6 * HOUR;
+
+function countOf({ status }: KubeObject, field: string): number {
+  return Number(memberAt(status, field) ?? 0);
+}
+
+function isJob({ object }: Run): boolean {
+  return object.kind === 'Job';
+}
+
+/** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
+function usualSeconds(track: Track, { lastSuccess, active }: Outcomes): number | undefined {
+  const measured = longestSuccess(track.runs) ?? track.recordedSeconds;
+  // A run whose slot passed during the last success shows that runs outlast the interval, but not by how much.
+  if (measured !== undefined || lastSuccess === undefined || (active[0]?.slot ?? Infinity) <= lastSuccess)
+    return measured;
+  const slot = track.previous(lastSuccess) ?? lastSuccess;
+  const interval = (track.next(slot) ?? slot) - slot;
+  return interval >= SPARSE_SECONDS ? lastSuccess - slot : interval;
+}
+
+function tooLong(track: Track, outcomes: Outcomes, { now, evidence }: HealthContext): Diagnosis | undefined {
+  const usual = usualSeconds(track, outcomes);
+  const isWorking = (run: Run): boolean =>
+    run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
+  const hasLimit = track.object.metadata.annotations?.[MAX_DURATION_ANNOTATION] !== undefined;
+  const candidates = [...outcomes.active, ...(track.holders ?? [])].filter(
+    (run) =>
+      usual !== undefined ||
+      hasLimit ||
+      !isWorking(run) ||
+      now - (startOfRun(run) ?? now) > FIRST_RUN_SECONDS,
+  );
+  const stuck = findStuckRun(candidates, { ...track, usual }, now);
+  if (stuck === undefined) return undefined;
+  const { run, ...diagnosis } = stuck;
+  return { ...diagnosis, ...explainRun(track, run, evidence) };
+}
+
+function cannotStart(what: string, since: Instant, now: Instant): Diagnosis {
+  return { reason: 'PodCannotStart', message: `${what} for ${spanText(now - since)}`, since };
+}
+
+function withoutPods({ object }: Run, name: string, started: Instant, now: Instant): Diagnosis | undefined {
+  if (now - started < TIMEOUT_SECONDS.blocked) return undefined;
+  // The Job controller sets the start time before it creates a pod.
+  const hasNone = ['active', 'failed', 'succeeded'].every((field) => countOf(object, field) === 0);
+  return hasNone && memberAt(object.status, 'startTime')
+    ? cannotStart(`${name} has had no pod`, started, now)
+    : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
+}
+
+function byOwnStatus(name: string, track: Track, run: Run, now: Instant): Diagnosis | undefined {
+  const cause = (run.obstructed || (run.phase === 'pending' && !run.parked)) && track.messageOf(run);
+  if (!cause) return undefined;
+  const since = startOfRun(run) ?? now;
+  const message = `${name} has been waiting for ${spanText(now - since)}`;
+  return {
+    reason: now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady',
+    message,
+    since,
+    cause,
+  };
+}
+
+/** Inspects the pods of an active run, unless its Job reports them as ready. */
+function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+  const { object } = run;
+  const started = startOfRun(run) ?? now;
+  const isReady = isJob(run) && countOf(object, 'ready') >= Math.max(1, countOf(object, 'active'));
+  if (now - started < START_SECONDS || run.terminating || isReady) return undefined;
+  const name = object === track.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
+  if (memberAt(object.spec, 'suspend') === true)
+    return { reason: 'RunNotReady', message: `${name} is suspended` };
+  const { pods, cause } = inspectRun(track, run, evidence);
+  if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
+  if (pods?.length) return undefined;
+  return isJob(run) ? withoutPods(run, name, started, now) : byOwnStatus(name, track, run, now);
+}
+
+function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {
+  const { state, since = started, text, logs } = cause;
+  const isStuck = now - since >= TIMEOUT_SECONDS[state];
+  if (state === 'hung')
+    return {
+      reason: isStuck ? 'RunTooLong' : 'RunNotReady',
+      message: `${name} has failed, but its pod does not end`,
+      since,
+      cause: text,
+      logs,
+    };
+  if (isStuck)
+    return { ...cannotStart(`${name} has been unable to start a pod`, since, now), cause: text, logs };
+  const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
+  return { reason: 'RunNotReady', message, cause: text, logs };
+}
+
+function judgeRuns(track: Track, outcomes: Outcomes, context: HealthContext): Diagnosis | undefined {
+  if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
+  const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
+  return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
+}
+
+/** Returns a stuck diagnosis, or an unknown one if an active run may not be progressing. */
+export function judgeActiveRuns(
+  track: Track,
+  outcomes: Outcomes,
+  context: HealthContext,
+): Diagnosis | undefined {
+  const current = judgeRuns(track, outcomes, context);
+  if (
+    current?.reason === 'PodCannotStart' &&
+    (outcomes.activeRun?.since ?? Infinity) < (editedAt(track.object, context.now) ?? 0)
+  )
+    return {
+      ...current,
+      message: `${current.message}; it predates the last edit, so delete it if that was the fix`,
+    };
+  const left = current ? undefined : judgeRuns(track, { ...outcomes, active: outcomes.leftovers }, context);
+  if (left === undefined || !isUnhealthyReason(left)) return current;
+  return {
+    ...left,
+    reason: 'RunNotReady',
+    message: `${left.message}; a later run has succeeded, so delete this one`,
+  };
+}

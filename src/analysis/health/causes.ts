@@ -1,0 +1,99 @@
+import type { Cause } from '#core/decide/pod-cause.ts';
+import {
+  eventText,
+  eventTime,
+  excerpt,
+  jobCause,
+  reasonText,
+  warningsAbout,
+} from '#core/decide/pod-cause.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { Diagnosis, Evidence } from './health.ts';
+import type { Track } from './track.ts';
+
+export type Explained = Pick<Diagnosis, 'cause' | 'logs'>;
+
+/** Event reasons that are never a cause. Healthy CronJobs can have the first three, and Minutehand emits RunStuck. */
+const IGNORED_REASONS: readonly unknown[] = [
+  'UnexpectedJob',
+  'TooManyMissedTimes',
+  'UnsupportedSchedule',
+  'RunStuck',
+];
+
+/** Reads the error from the status of a Job, BackupJob, RestoreJob, Snapshot or EtcdDefrag. */
+export function statusMessage({ status }: KubeObject): string {
+  const text = textMember(memberAt(status, 'failure'), 'message') ?? textMember(status, 'message');
+  if (text) return excerpt(text);
+  const conditions = [memberAt(status, 'conditions') ?? []].flat().filter(isObject);
+  const raised = ['Failed', 'FailureTarget', 'Suspended'].map((type) => conditionOf(status, type));
+  return reasonText(
+    raised.find((one) => one?.['status'] === 'True') ??
+      conditions.findLast((one) => one['status'] === 'False' && !raised.includes(one)),
+  );
+}
+
+function namespaceOf({ metadata }: KubeObject): string {
+  return metadata.namespace ?? '';
+}
+
+/** `pods` is undefined if the run has no known pods, or if they could not be read. */
+export function inspectRun(
+  track: Track,
+  run: Run,
+  evidence: Evidence,
+): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: Cause | undefined } {
+  const selector = track.podsOf(run);
+  if (selector === undefined) return {};
+  const namespace = namespaceOf(run.object);
+  const { kind } = run.object;
+  const { uid } = run.object.metadata;
+  const pods = evidence
+    .pods(namespace, selector)
+    ?.filter(({ metadata }) => kind !== 'Job' || (metadata.ownerReferences?.[0]?.uid ?? uid) === uid);
+  const events = evidence.warnings(namespace);
+  const causes = selector.values.flatMap((value) => {
+    const own = (pods ?? []).filter(({ metadata }) => metadata.labels?.[selector.label] === value);
+    return jobCause(value, own, events) ?? [];
+  });
+  return { pods, cause: causes.find(({ state }) => state !== 'lingering') ?? causes[0] };
+}
+
+/** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
+export function explainRun(track: Track, run: Run, evidence: Evidence): Explained {
+  const { cause } = inspectRun(track, run, evidence);
+  const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
+  const text = own || cause ? (cause?.text ?? '') : (latestWarning(run.object, evidence) ?? '');
+  const parts = own.includes(text) ? [own] : [own, text];
+  return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs };
+}
+
+export function latestWarning(object: KubeObject, evidence: Evidence, after = 0): string | undefined {
+  const event = warningsAbout(
+    evidence.warnings(namespaceOf(object)),
+    (name, kind) => name === object.metadata.name && kind === object.kind,
+  ).find((one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
+  return event && eventText(event);
+}
+
+/** The latest warning about a CronJob's Jobs and their pods. Events outlast both by an hour. */
+export function deletedJobWarning(
+  cronJob: KubeObject,
+  evidence: Evidence,
+  after: Instant | undefined,
+): string | undefined {
+  const prefix = `${cronJob.metadata.name}-`;
+  const events = warningsAbout(
+    evidence.warnings(namespaceOf(cronJob)),
+    (name) => name.startsWith(prefix) && /^\d{8,}(-\w{5})?$/.test(name.slice(prefix.length)),
+  ).filter((one) => (eventTime(one) ?? Infinity) > (after ?? 0));
+  const latestByKind = Map.groupBy(events, ({ regarding }) => (isObject(regarding) ? regarding['kind'] : ''));
+  return (
+    [...latestByKind.values()].flatMap(([event]) => (event ? eventText(event) : [])).join('; ') || undefined
+  );
+}

@@ -1,0 +1,131 @@
+import { verdictOf } from '#core/change/verdict-of.ts';
+import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
+import { excerpt } from '#core/decide/pod-cause.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import { mistypedHandover } from '#core/kind/handover.ts';
+import { typeId } from '#core/model/observed.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
+import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
+import type { Timing } from '#core/slot/timing.ts';
+import { unbound } from '#core/slot/timing.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { later, latestOf } from '#core/time/instant.ts';
+import { latestWarning, statusMessage } from './causes.ts';
+import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
+import { futureAnchor, SUSPENDED, withProblem } from './health.ts';
+import { factsOf, judge } from './judge.ts';
+import type { Track } from './track.ts';
+
+const MIN_TTL_SECONDS = 300;
+
+/** The first slot that should have a run and has none. */
+function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
+  const { schedule, decision, runs } = entry;
+  if (schedule.anchorFrom === 'now' && runs.length === 0 && schedule.recordedSuccess === undefined) {
+    // No scheduler has pinned a first slot.
+    const created = createdAt(schedule.object);
+    return created && firstAfter({ ...timing, basesAfter: created }, created);
+  }
+  if (!('owed' in decision) || ['done', 'resumed', 'held', 'leaving'].includes(decision.state))
+    return undefined;
+  const forbids = schedule.concurrency === 'Forbid';
+  if (decision.state === 'expired' && forbids && !runs.every(isFinished)) return undefined;
+  // With Forbid, a slot that passes during a run is not expected to start.
+  const ends = runs.map(({ slot, finishedAt }) => (slot && forbids ? later(slot, finishedAt) : slot));
+  const covered = latestOf(
+    forbids && !runs.some(({ manual }) => manual) ? [...ends, schedule.recordedSuccess] : ends,
+  );
+  const isPartial = decision.state === 'blocked' || decision.state === 'taken';
+  return covered === undefined || isPartial
+    ? decision.owed?.oldest
+    : dueWindowOfEntry(entry, timing).next(covered);
+}
+
+function absenceOf({ kind, schedule, runs }: Entry): Track['absence'] {
+  // An annotation suspends the kind, and its removal leaves no trace. The slots may have passed while it was set.
+  if (kind.suspension.field === undefined) return 'warning';
+  // The operator may delete a successful run before a tick has recorded it.
+  if (Number(memberAt(schedule.object.spec, 'ttlSecondsAfterFinished')) < MIN_TTL_SECONDS) return 'warning';
+  // A kind that keeps skipped slots due moves its anchor only for a run. The status may not have its outcome yet.
+  const isPending =
+    runs.every(isFinished) && memberAt(memberAt(schedule.object.status, 'active'), 0) !== undefined;
+  if (isPending) return 'nothing';
+  return schedule.anchorFrom === 'status' && kind.rules.suspendedSlots === 'owed' ? 'failure' : 'streak';
+}
+
+function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | undefined {
+  if (decision.state === 'blocked' || decision.state === 'taken') return verdictOf(decision).detail;
+  const { runs, omitted } = schedule.planRuns(schedule.anchor, timing);
+  return runs.length > 0 || omitted[0] === undefined ? undefined : excerpt(omitted[0].what);
+}
+
+function trackOf(entry: Entry): Track {
+  const { kind, schedule, decision, runs } = entry;
+  const timing = timingOf(decision);
+  const slots = timing && unbound(timing);
+  const { object, recordedSuccess, recordedFailures } = schedule;
+  return {
+    object,
+    runs,
+    recordedSuccess,
+    recordedFailures,
+    ...(decision.state === 'held' && { holders: decision.by }),
+    next: (after) => slots && firstAfter(slots, after),
+    previous: (at) => slots && latestAtOrBefore(slots, at),
+    // The anchor shows the controller's zone only if it is the time of a slot.
+    zone: schedule.anchorFrom === 'status' ? timing?.zone.name : undefined,
+    handled: schedule.anchor,
+    absence: absenceOf(entry),
+    replaces: schedule.concurrency === 'Replace',
+    missed: timing && missedSlot(entry, timing),
+    obstacle: () => timing && obstacleOf(entry, timing),
+    podsOf: ({ object: { metadata } }) =>
+      kind.jobSuffix === undefined
+        ? undefined
+        : { label: JOB_NAME_LABEL, values: [metadata.name + kind.jobSuffix] },
+    messageOf: (run) => statusMessage(run.object),
+  };
+}
+
+function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
+  const { schedule, decision } = entry;
+  const track = trackOf(entry);
+  const timing = timingOf(decision);
+  if (schedule.suspended || timing === undefined) return { ...factsOf(track, context), ...SUSPENDED };
+  // Another scheduler may pin the same base slot with a different jitter.
+  const plausible = 'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Infinity;
+  if (schedule.anchor > (schedule.anchorFrom === 'status' ? context.now : plausible) + context.tolerance)
+    return { ...factsOf(track, context), ...futureAnchor(schedule.anchor) };
+  return judge(track, context);
+}
+
+/** Earlier successes do not make a schedule healthy if a setting is ignored or its next run cannot succeed. */
+function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
+  const message =
+    schedule.findings.find(({ severity }) => severity === 'error')?.what ?? schedule.misconfiguration?.();
+  return message === undefined ? undefined : { reason: 'Misconfigured', message };
+}
+
+const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
+
+/** The health of a valid schedule whose runs were read. */
+export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
+  const { kind, schedule, runs } = entry;
+  const isListed = kind.healthTypes?.every((type) => context.observed.has(typeId(type)));
+  const own = diagnose(entry, context);
+  const { problems = [], ...evidence } = schedule.restoreEvidence?.({
+    lastSuccess: own.lastSuccess,
+    mayLackBackups: !isListed || (context.isExcerpt === true && runs.length === 0),
+    warningOf: (object) => latestWarning(object, context.evidence),
+    messageOf: statusMessage,
+  }) ?? { warnings: [] };
+  const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
+  const typo = mistypedHandover(kind, schedule.object, schedule.findings);
+  const all = [
+    ...(typo === undefined ? [] : [{ reason: 'Misconfigured', message: typo } as const]),
+    ...(schedule.suspended ? [] : [misconfiguration(entry), ...problems, doubt]),
+  ];
+  return { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) };
+}

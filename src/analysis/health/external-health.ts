@@ -1,0 +1,155 @@
+import { excerpt } from '#core/decide/pod-cause.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import type { CompiledTrigger } from '#core/forecast/triggers.ts';
+import { mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
+import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
+import type { Run } from '#core/run/phase.ts';
+import { isFinished } from '#core/run/phase.ts';
+import { entryHealth } from './entry-health.ts';
+import { type Triggers, trackOf } from './external-track.ts';
+import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
+import {
+  futureAnchor,
+  HEALTH_STATES,
+  isUnhealthyReason,
+  NO_OUTCOME,
+  STATE_BY_REASON,
+  SUCCEEDED,
+  SUSPENDED,
+  withProblem,
+} from './health.ts';
+import { factsOf, judge } from './judge.ts';
+import type { Track } from './track.ts';
+
+type Health = Diagnosis & RunFacts;
+type Listed = ReturnType<RunSource['read']> | undefined;
+/** Says why there is no outcome, or finds one in the totals. */
+function explainNoOutcome(
+  { kind }: ForecastEntry,
+  { progress }: CompiledTrigger,
+  listed: Listed,
+): Diagnosis | undefined {
+  // Totals do not say which outcome came last, unless one of them is zero.
+  if (progress?.totals.failed === 0 && progress.totals.succeeded > 0) return SUCCEEDED;
+  if (listed?.state === 'unreadable')
+    return { reason: 'Unreadable', message: `its runs could not be read: ${listed.reason}` };
+  return listed || progress?.recordsSuccess ? undefined : notRecorded(kind);
+}
+
+function notRecorded({ operator }: ForecastKind): Diagnosis {
+  return { reason: 'NotRecorded', message: `no field is known in which ${operator} records the outcome` };
+}
+
+/** If separate expressions share a kind of run, a run belongs to the one whose slot came last before it. */
+function isStartedBy({ slot }: Run, [own]: Triggers, { triggers }: ForecastEntry): boolean {
+  const rivals = own.progress ? [] : triggers.filter((other) => other !== own && other.runs === own.runs);
+  return !slot || rivals.every((other) => (previousSlot(other, slot) ?? 0) <= (previousSlot(own, slot) ?? 0));
+}
+
+function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: HealthContext): Health {
+  const [{ progress, runs: source, range }] = triggers;
+  const listed = source?.read(entry.schedule.object, context.referents);
+  const read =
+    listed?.state === 'read' ? listed.runs.filter((run) => isStartedBy(run, triggers, entry)) : undefined;
+  const track = trackOf(entry, triggers, read, context);
+  const counted = factsOf(track, context);
+  const facts =
+    read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
+  // A schedule that its operator stopped after a failure is failing, not suspended.
+  if (entry.schedule.suspended && !(entry.schedule.stopped && facts.consecutiveFailures))
+    return { ...facts, ...SUSPENDED };
+  if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
+  const anchor = progress?.anchor ?? context.now;
+  if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };
+  const health = { ...judge(track, context), ...facts };
+  const isVague = ['Succeeded', 'NoOutcome', 'NoRecentSuccess'].includes(health.reason);
+  const gap = read && isVague ? findGap(entry, track, context) : undefined;
+  return {
+    ...health,
+    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], listed))),
+  };
+}
+
+/** A slot can end without a failed run and still leave out some of its targets. */
+function findGap(
+  { schedule }: ForecastEntry,
+  { runs, handled }: Track,
+  context: HealthContext,
+): Diagnosis | undefined {
+  if (handled === undefined || handled < (createdAt(schedule.object) ?? 0)) return undefined;
+  if (runs.some((run) => !isFinished(run) && run.slot === handled)) return undefined;
+  if (context.isExcerpt && runs.length === 0) return undefined;
+  const own = runs.filter(({ startedAt = 0 }) => startedAt >= handled);
+  return schedule.gaps?.find(own, handled, context.referents);
+}
+
+function operatorProblem(
+  { kind, schedule }: ForecastEntry,
+  { now, tolerance }: HealthContext,
+): Diagnosis | undefined {
+  const { error, failure, warning } = schedule;
+  const of = (
+    reason: Diagnosis['reason'],
+    message: string,
+    status: StatusMessage | undefined,
+  ): Diagnosis | undefined =>
+    status && { reason, message, since: status.since, cause: excerpt(status.message) || undefined };
+  // Operators retry, so an error may pass.
+  const isLasting = now - (error?.since ?? 0) > tolerance;
+  return (
+    of('OperatorError', `${kind.operator} reports an error`, isLasting ? error : undefined) ??
+    of('RunFailed', 'the last run failed', failure) ??
+    of('BackupWarning', `${kind.operator} reports a problem`, error ?? warning)
+  );
+}
+
+function rank({ reason }: Diagnosis): number {
+  return HEALTH_STATES.indexOf(STATE_BY_REASON[reason]);
+}
+
+/** Judges each series of runs, such as K8up's backups and its checks. */
+function worstSeries(entry: ForecastEntry, context: HealthContext): Health | undefined {
+  const created = createdAt(entry.schedule.object);
+  const groups = [...Map.groupBy(entry.triggers, (trigger) => trigger.progress ?? trigger).values()];
+  const all = groups.map((group) => {
+    const triggers = group as unknown as Triggers;
+    const health = judgeTriggers(entry, triggers, context);
+    const message = groups.length > 1 ? `${triggers[0].name}: ${health.message}` : health.message;
+    // A weekly check that has not been due yet says nothing about the nightly backup.
+    const isNew =
+      health.message === NO_OUTCOME.message &&
+      created !== undefined &&
+      mergedSlots(triggers, created, context.now, 1).length === 0;
+    return { health: { ...health, message }, rank: isNew ? HEALTH_STATES.length : rank(health) };
+  });
+  return all.sort((a, b) => a.rank - b.rank)[0]?.health;
+}
+
+/** A generated CronJob shows that slots start. Only the operator's own runs show that they succeed. */
+function withDelegate(own: Health, cronJob: Health): Health {
+  const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
+  if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended')
+    return { ...own, ...withProblem(own, cronJob.reason === 'RunNotReady' ? cronJob : undefined), ...facts };
+  return {
+    ...own,
+    ...cronJob,
+    ...facts,
+    cause: [cronJob.cause, own.cause].filter(Boolean).join('; ') || undefined,
+  };
+}
+
+/** The health of a valid forecast-only schedule. */
+export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {
+  const { schedule, delegate } = entry;
+  const own = worstSeries(entry, context);
+  if (own === undefined)
+    return schedule.suspended ? SUSPENDED : { ...SUSPENDED, message: 'no date matches the schedule' };
+  if (schedule.suspended) return own;
+  const problem = operatorProblem(entry, context);
+  if (problem !== undefined && (isUnhealthyReason(problem) || own.reason === 'Succeeded')) {
+    const causes = [problem.cause, own.reason === 'PodCannotStart' && own.cause];
+    return { ...own, logs: undefined, ...problem, cause: causes.filter(Boolean).join('; ') || own.cause };
+  }
+  return delegate ? withDelegate(own, entryHealth(delegate, context)) : own;
+}

@@ -1,0 +1,113 @@
+import { excerpt } from '#core/decide/pod-cause.ts';
+import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import type { CompiledTrigger } from '#core/forecast/triggers.ts';
+import { mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
+import type { RunRecord } from '#core/kind/forecast-kind.ts';
+import type { Run } from '#core/run/phase.ts';
+import { isFinished } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { instant, latestOf } from '#core/time/instant.ts';
+import type { HealthContext } from './health.ts';
+import { isOvertaken, type Track } from './track.ts';
+
+/** The time between an operator's record of a start and the creation of the run. */
+const CREATION_SECONDS = 300;
+
+/** Triggers that share their runs, such as the expressions of one CronWorkflow. */
+export type Triggers = readonly [CompiledTrigger, ...CompiledTrigger[]];
+
+/** An operator without run objects shows its active run in the schedule's status. */
+function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord | undefined): readonly Run[] {
+  const since = record?.active?.since ?? record?.anchor;
+  if (record?.active === undefined || since === undefined) return [];
+  return [
+    {
+      object,
+      phase: 'running',
+      phaseText: '',
+      terminating: false,
+      manual: false,
+      slot: since,
+      startedAt: since,
+    },
+  ];
+}
+
+/** An operator may hold slots while a run is unfinished. */
+function missedSlot(
+  { schedule, delegate }: ForecastEntry,
+  { progress, runs: source }: CompiledTrigger,
+  { runs, next }: Pick<Track, 'runs' | 'next'>,
+  now: Instant,
+): Instant | undefined {
+  if (
+    delegate ||
+    schedule.conditional ||
+    schedule.suspended ||
+    !runs.every((run) => isFinished(run) || isOvertaken(run, runs))
+  )
+    return undefined;
+  // Runs that the operator did not start, such as imported ones, do not show that it works.
+  const own = runs.filter(({ slot = 0 }) => slot <= (progress?.anchor ?? Infinity) + CREATION_SECONDS);
+  const covered = latestOf([progress?.anchor, ...own.flatMap(({ slot, finishedAt }) => [slot, finishedAt])]);
+  const since = covered ?? (progress && createdAt(schedule.object));
+  const slot = since && next(since);
+  if (slot === undefined || source !== undefined || progress?.recordsStarts) return slot;
+  // Starts are not recorded, so the slot's run may be active. It gets as long as any other run.
+  return now > (next(slot) ?? Infinity) + STUCK_SECONDS ? slot : undefined;
+}
+
+/** @param read the run objects, if there are any to read and they could be read */
+export function trackOf(
+  entry: ForecastEntry,
+  triggers: Triggers,
+  read: readonly Run[] | undefined,
+  context: HealthContext,
+): Track {
+  const { schedule } = entry;
+  const [{ progress, runs: source, compiled }] = triggers;
+  const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
+  const previous = (at: Instant) => latestOf(triggers.map((trigger) => previousSlot(trigger, at)));
+  const hasHistory = read?.some(({ phase }) => phase === 'succeeded');
+  const runs = (read ?? statusRuns(entry, progress)).map(
+    (run): Run => ({
+      ...run,
+      ...(source?.fansOut && run.slot && { slot: previous(run.slot) ?? run.slot }),
+      // Earlier runs include their time in the operator's queue, so they are the measure for it.
+      ...(hasHistory && run.phase === 'pending' && { phase: 'running' }),
+    }),
+  );
+  // Runs expire in order, so an older success shows that no newer one has.
+  const isTraceless =
+    read === undefined ||
+    (source?.expires && !hasHistory) ||
+    schedule.conditional ||
+    (context.isExcerpt && read.length === 0);
+  // A full maintenance, for example, also handles the slot of a quick one.
+  const endsInSuccess = entry.triggers.some((one) => one.progress?.lastSuccess === progress?.anchor);
+  const recorded = progress?.recordsSuccess ? progress.anchor : progress?.started;
+  return {
+    object: schedule.object,
+    runs,
+    next,
+    previous,
+    zone: progress?.recordsSuccess ? undefined : compiled.zone.name,
+    recordedSuccess: endsInSuccess ? progress?.anchor : progress?.lastSuccess,
+    recordedSeconds: progress?.lastSeconds,
+    recordedFailures: progress?.totals.succeeded === 0 ? progress.totals.failed : 0,
+    handled: lastEndedSlot(entry, previous) ?? latestOf([recorded, ...runs.map(({ slot }) => slot)]),
+    absence: isTraceless ? 'nothing' : 'streak',
+    missed: missedSlot(entry, triggers[0], { runs, next }, context.now),
+    podsOf: ({ object }) => (object === schedule.object ? progress?.pods : source?.podsOf(object)),
+    messageOf: ({ object: { kind, metadata }, message }) =>
+      message ? `${kind} ${metadata.name}: ${excerpt(message)}` : '',
+  };
+}
+
+/** The last slot whose Job, in the CronJob that the operator generated, has ended. */
+function lastEndedSlot({ delegate }: ForecastEntry, previous: Track['previous']): Instant | undefined {
+  if (delegate?.schedule.anchorFrom !== 'status') return undefined;
+  const { anchor } = delegate.schedule;
+  return delegate.runs.every(isFinished) ? anchor : previous(instant(anchor - 1));
+}

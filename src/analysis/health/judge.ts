@@ -1,0 +1,190 @@
+import { excerpt } from '#core/decide/pod-cause.ts';
+import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
+import { spanText } from '#core/text/span-text.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { formatInstant, instant, later, latestOf } from '#core/time/instant.ts';
+import { judgeActiveRuns } from './active-runs.ts';
+import type { Explained } from './causes.ts';
+import { deletedJobWarning, explainRun, latestWarning } from './causes.ts';
+import type { Diagnosis, HealthContext, RecentRun, RunFacts } from './health.ts';
+import { isUnhealthyReason, NO_OUTCOME, SUCCEEDED, withProblem } from './health.ts';
+import type { Outcomes, SlotSearch, Track } from './track.ts';
+import { byStart, outcomesOf } from './track.ts';
+
+/** Every time zone differs from UTC by a multiple of this. */
+const ZONE_STEP = 900;
+const RECENT_RUNS = 20;
+
+/**
+ * A controller reads an expression without a zone in its own zone, which no object shows. If the last start was off
+ * by whole quarters of an hour, later slots are not expected before that offset either.
+ */
+function expectedSlots({ next, previous, handled, zone }: Track): SlotSearch {
+  if (handled === undefined || zone !== 'UTC') return next;
+  const started = instant(handled - (handled % 60));
+  const offsets = [previous(started), next(started)]
+    .flatMap((slot) => (slot === undefined ? [] : started - slot))
+    .filter((offset) => offset % ZONE_STEP === 0 && Math.abs(offset) <= 14 * 3600);
+  if (offsets.includes(0)) return next;
+  return (after) =>
+    latestOf(
+      [0, ...offsets].map((offset) => {
+        const slot = next(instant(after - offset));
+        return slot && instant(slot + offset);
+      }),
+    );
+}
+
+interface Judged extends Outcomes {
+  readonly track: Track;
+  readonly next: SlotSearch;
+  readonly edited: Instant | undefined;
+  readonly context: HealthContext;
+}
+
+function findOverdue({ track, next, edited, context }: Judged): Diagnosis | undefined {
+  const { now, tolerance, evidence } = context;
+  const { missed, handled, object } = track;
+  const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
+  if (due === undefined || now - due <= tolerance) return undefined;
+  const isForgiven = edited !== undefined && due <= edited && now - (next(edited) ?? now) <= tolerance;
+  const cause =
+    track.obstacle?.() ?? latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
+  // A controller need not catch up on a slot from before an edit or a resume.
+  if (isForgiven && cause === undefined) return undefined;
+  const message = `the slot was due ${spanText(now - due)} ago and has no run`;
+  return { reason: 'SlotNotStarted', message, since: due, cause };
+}
+
+/** Explains a failure whose run no longer exists. */
+function explainAbsence({ track, active: [run], lastSuccess, context: { evidence } }: Judged): Explained {
+  const ofRun = run && explainRun(track, run, evidence);
+  if (ofRun?.cause !== undefined) return ofRun;
+  return {
+    cause:
+      track.obstacle?.() ??
+      deletedJobWarning(track.object, evidence, lastSuccess) ??
+      latestWarning(track.object, evidence, lastSuccess),
+  };
+}
+
+/** The slot that the oldest active run serves, if it is not a manual run. */
+function activeSlot({ track, active }: Judged): Instant | undefined {
+  const slot = active.find((run) => run.slot !== undefined)?.slot;
+  return slot && (track.previous(slot) ?? slot);
+}
+
+/** The time up to which every slot should have an outcome. */
+function settledUpTo(judged: Judged): Instant {
+  const slot = activeSlot(judged);
+  return slot === undefined ? (judged.track.handled ?? instant(0)) : instant(slot - 1);
+}
+
+function findFailure(judged: Judged): Diagnosis | undefined {
+  const { track, next, failures, consecutiveFailures: count, context } = judged;
+  const last = failures.at(-1);
+  const isOutdated = last && (next(last.at) ?? Infinity) <= settledUpTo(judged);
+  if (count === 0 || (isOutdated && track.absence === 'nothing' && !track.recordedFailures)) return undefined;
+  return {
+    reason: 'RunFailed',
+    message: `the last ${count > 1 ? `${count} runs` : 'run'} failed`,
+    ...(last?.failed ? explainRun(track, last.failed, context.evidence) : explainAbsence(judged)),
+  };
+}
+
+/** Finds slots that ended without a success, although no failed run is left to show it. */
+function findSilentFailure(judged: Judged): Diagnosis | undefined {
+  const { track, next, edited, lastSuccess, activeRun, context } = judged;
+  const { absence, object } = track;
+  const [upTo, current] = [settledUpTo(judged), activeSlot(judged)];
+  if (absence === 'failure' && current === undefined && upTo > (lastSuccess ?? 0)) {
+    const message = 'the last run was deleted without a recorded success';
+    return { reason: 'RunFailed', message, since: upTo, ...explainAbsence(judged) };
+  }
+  const from = latestOf([lastSuccess, createdAt(object), edited]);
+  const first = from && next(from);
+  // A run that starts late follows a pause or an outage, in which slots pass without a run.
+  const isCatchingUp = (activeRun?.since ?? 0) - (current ?? Infinity) > context.tolerance;
+  if (first === undefined || first > upTo || absence === 'nothing' || isCatchingUp) return undefined;
+  // Without any success, an active run may simply be the first, after the scheduler was installed.
+  const mayBeFirst = lastSuccess === undefined && current !== undefined;
+  const isStreak =
+    (track.replaces || !(absence === 'warning' || mayBeFirst)) && (next(first) ?? Infinity) <= upTo;
+  if (!(isStreak || track.obstacle?.() || latestWarning(object, context.evidence, first - 1)))
+    return undefined;
+  const message = `no run has succeeded from the slot ${formatInstant(first)} on`;
+  return { reason: 'NoRecentSuccess', message, since: first, ...explainAbsence(judged) };
+}
+
+/** A schedule is healthy only if a success covers its last slot that is over. */
+function judgeCoverage(judged: Judged): Diagnosis {
+  const { track, next, edited = 0, lastSuccess } = judged;
+  if (lastSuccess === undefined) return NO_OUTCOME;
+  const upTo = settledUpTo(judged);
+  if ((next(lastSuccess) ?? Infinity) <= upTo) {
+    const slot = formatInstant(track.previous(upTo) ?? upTo);
+    return { reason: 'NoOutcome', message: `the slot ${slot} was skipped, or its run was deleted` };
+  }
+  const { warning } =
+    track.runs
+      .filter(({ phase }) => phase === 'succeeded')
+      .sort(byStart)
+      .at(-1) ?? {};
+  if (warning !== undefined)
+    return {
+      reason: 'BackupWarning',
+      message: 'the last run succeeded with a warning',
+      cause: excerpt(warning),
+    };
+  return ((track.missed && next(track.missed)) ?? Infinity) <= edited
+    ? { reason: 'NoOutcome', message: 'no run has started since the schedule was edited or resumed' }
+    : SUCCEEDED;
+}
+
+function recentRuns({ runs }: Track): readonly RecentRun[] {
+  return runs
+    .filter(({ phase }) => phase !== 'inert')
+    .sort(byStart)
+    .slice(-RECENT_RUNS)
+    .map((run) => ({
+      name: run.object.metadata.name,
+      outcome: run.phase === 'succeeded' || run.phase === 'failed' ? run.phase : 'active',
+      startedAt: startOfRun(run),
+      finishedAt: run.finishedAt,
+    }));
+}
+
+export function factsOf(
+  track: Track,
+  { history }: HealthContext,
+  { lastSuccess, consecutiveFailures, activeRun } = outcomesOf(track),
+): RunFacts {
+  return { lastSuccess, consecutiveFailures, activeRun, ...(history && { recentRuns: recentRuns(track) }) };
+}
+
+/** Judges a valid schedule that is not suspended. */
+export function judge(track: Track, context: HealthContext): Diagnosis & RunFacts {
+  const outcomes = outcomesOf(track);
+  const edited = editedAt(track.object, context.now);
+  const judged = { ...outcomes, track, next: expectedSlots(track), edited, context };
+  const running = judgeActiveRuns(track, outcomes, context);
+  const diagnosis =
+    running && isUnhealthyReason(running)
+      ? running
+      : withProblem(
+          findOverdue(judged) ?? findFailure(judged) ?? findSilentFailure(judged) ?? judgeCoverage(judged),
+          running,
+        );
+  // Some operators hold slots and new runs behind a failed run.
+  const failed =
+    diagnosis.cause || diagnosis.reason === 'RunFailed' || !isUnhealthyReason(diagnosis)
+      ? undefined
+      : outcomes.failures.at(-1)?.failed;
+  const last = failed && explainRun(track, failed, context.evidence).cause;
+  return {
+    ...factsOf(track, context, outcomes),
+    ...diagnosis,
+    ...(last && { cause: `an earlier run failed: ${last}` }),
+  };
+}

@@ -1,0 +1,76 @@
+import { type HealthState, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
+import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
+import { maskText, newMask } from '#core/change/mask.ts';
+import { isRejection } from '#core/change/rejections.ts';
+import { keyId } from '#core/object/key.ts';
+import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { controllerOf } from '#core/object/owner.ts';
+import { groupOf } from '#core/object/resource.ts';
+import type { Instant } from '#core/time/instant.ts';
+
+/** A schedule's health as notifications use it. */
+export interface Observation {
+  readonly key: ObjectKey;
+  readonly health: HealthState;
+  readonly reason: string;
+  readonly message: string;
+  readonly cause?: string | undefined;
+  readonly logs?: string | undefined;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly isMuted: boolean;
+}
+
+/** The first rejected write of each schedule, by `keyId`. An order counts for the schedule that controls it. */
+export function rejectedWrites({ report, works }: TickOutcome): ReadonlyMap<string, string> {
+  const scheduleOf = (key: ObjectKey): ObjectKey => {
+    const order = works.get(keyId(key))?.work.source.object;
+    const owner = order && controllerOf(order);
+    return owner ? { ...key, group: groupOf(owner.apiVersion), kind: owner.kind, name: owner.name } : key;
+  };
+  const owners = [
+    ...report.works.map(({ work, applied }) => ({ key: scheduleOf(work.key), applied })),
+    ...report.schedules.map(({ schedule, applied }) => ({ key: schedule.key, applied })),
+  ];
+  return new Map(
+    owners.flatMap(({ key, applied }) => {
+      const message = applied.find(isRejection)?.message;
+      return message === undefined ? [] : [[keyId(key), message]];
+    }),
+  );
+}
+
+const REJECTED = {
+  health: 'failing',
+  reason: 'WriteRejected',
+  message: 'the API server rejected a write for this schedule',
+} as const;
+
+/** Indexes the rows by `keyId`. A rejected write makes its schedule unhealthy at once. */
+export function observe(
+  rows: readonly ScheduleHealth[],
+  rejected: ReadonlyMap<string, string>,
+  now: Instant,
+): ReadonlyMap<string, Observation> {
+  return new Map(
+    rows.map(({ key, state: health, reason, message, cause, logs, metadata }) => {
+      const rejection = health === 'suspended' ? undefined : rejected.get(keyId(key));
+      const observation = {
+        key,
+        ...(rejection === undefined || isUnhealthy(health) ? { health, reason, message } : REJECTED),
+        cause: rejection ?? cause,
+        logs: rejection === undefined ? logs : undefined,
+        labels: metadata?.labels ?? {},
+        isMuted: now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now),
+      };
+      return [keyId(key), observation];
+    }),
+  );
+}
+
+/** A masked and shortened description, which is safe to store. */
+export function noteOf({ message, cause }: Observation): string {
+  return maskText(cause ?? message, newMask())
+    .slice(0, 200)
+    .toWellFormed();
+}

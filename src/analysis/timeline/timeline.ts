@@ -1,0 +1,179 @@
+import { assessSchedule } from '#analysis/health/assess.ts';
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
+import { type AnyEntry, type EntryList, ifDecided, triggersOf } from '#core/forecast/entries.ts';
+import { whyNone } from '#core/forecast/forecast.ts';
+import { triggerDstNotes } from '#core/forecast/triggers.ts';
+import type { KindRules } from '#core/kind/kind-rules.ts';
+import type { Observed } from '#core/model/observed.ts';
+import type { VerdictCode } from '#core/model/verdict.ts';
+import { keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import type { Timing } from '#core/slot/timing.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import type { Zone } from '#core/time/zone.ts';
+import { type CalendarDay, daysOf } from './days.ts';
+import { NEAR, type Piece, piecesByDay } from './pieces.ts';
+import { type SlotEventFinder, slotEventFinder } from './slot-events.ts';
+import { slotsIn, type TimelineSlot, type TimelineWindow } from './slots.ts';
+import type { StartSource } from './starts.ts';
+import { countStarts, type Starts } from './starts.ts';
+
+/** One schedule over the window. */
+export interface TimelineRow {
+  readonly type: ResourceType;
+  readonly key: ObjectKey;
+  readonly verdict: VerdictCode;
+  readonly health: ScheduleHealth;
+  /** The unparsed expression. Undefined if the schedule is unreadable. */
+  readonly expression: string | undefined;
+  readonly zone: Zone | undefined;
+  readonly suspended: boolean;
+  readonly suspendedSlots: KindRules['suspendedSlots'];
+  /** Another controller manages it. */
+  readonly observed: boolean;
+  /** Slots in the window. */
+  readonly count: number;
+  /** The marks and bands of each day. */
+  readonly days: readonly (readonly Piece[])[];
+  /** Descriptions of clock changes that skip, repeat or move slots. */
+  readonly notes: readonly string[];
+  /** The reason, if the window has no slots. */
+  readonly why?: string;
+}
+
+/** The slots of all schedules over a window of a calendar. */
+export interface Timeline extends TimelineWindow {
+  readonly now: Instant;
+  /** The calendar's time zone. */
+  readonly zone: Zone;
+  readonly days: readonly CalendarDay[];
+  readonly rows: readonly TimelineRow[];
+  readonly starts: Starts;
+}
+
+export interface TimelineRequest extends TimelineWindow {
+  readonly zone: Zone;
+}
+
+type TimelineInput = EntryList & {
+  /** Supplies the events that explain slots without runs. */
+  readonly observed?: Observed;
+  /** By `keyId`. Default: the health without pods, events or the runs of other operators. */
+  readonly health?: ReadonlyMap<string, ScheduleHealth>;
+  readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
+};
+
+const DAY = 86_400;
+/** Above this limit, each schedule gets one band per day. */
+const MOST_PIECES = 40_000;
+const NO_PIECES: readonly Piece[] = [];
+
+interface Read {
+  readonly schedule: ScheduleChanges;
+  readonly entry: AnyEntry | undefined;
+  readonly timing: Timing | undefined;
+  readonly source: StartSource;
+  readonly health: ScheduleHealth;
+  readonly slots: readonly TimelineSlot[];
+}
+
+function read(
+  schedule: ScheduleChanges,
+  input: TimelineInput,
+  window: TimelineWindow,
+  teller: SlotEventFinder,
+): Read {
+  const { changeSet, entries } = input;
+  const { now, graceSeconds } = changeSet;
+  const { key, verdict } = schedule;
+  const entry = entries.get(keyId(key));
+  const timing = triggersOf(entry)[0]?.compiled;
+  const within = (part: TimelineWindow): readonly TimelineSlot[] => {
+    if (entry === undefined || timing === undefined) return [];
+    return slotsIn({ entry, timing, verdict, now, graceSeconds, tell: teller(entry.schedule.object) }, part);
+  };
+  return {
+    schedule,
+    entry,
+    timing,
+    health: input.health?.get(keyId(key)) ?? assessSchedule(schedule, input),
+    source: { key, within },
+    slots: within(window),
+  };
+}
+
+type Calendar = Pick<Timeline, 'zone' | 'days' | 'from' | 'end' | 'now'>;
+
+/** Returns clock change notes by base slot, and the notes for skipped slots. */
+function notesOf(
+  entry: AnyEntry | undefined,
+  { from, end }: TimelineWindow,
+): { readonly all: readonly string[]; readonly bySlot: ReadonlyMap<Instant, string> } {
+  // Widen the range, because a change just outside the window can repeat an hour inside it.
+  const notes = triggerDstNotes(triggersOf(entry), instant(from - DAY), instant(end + DAY)).filter(
+    ({ at, instants }) => (at >= from && at < end) || instants.some((slot) => slot >= from && slot < end),
+  );
+  const bySlot = new Map(
+    notes.flatMap(({ instants, what }) => instants.map((slot) => [slot, what] as const)),
+  );
+  return { all: notes.map(({ what }) => what), bySlot };
+}
+
+function rowOf(
+  { schedule, entry, timing, slots, health }: Read,
+  calendar: Calendar,
+  near: number,
+): TimelineRow {
+  const { type, key, verdict } = schedule;
+
+  const notes = notesOf(entry, calendar);
+  const row = {
+    type,
+    key,
+    verdict: verdict.code,
+    health,
+    expression: entry?.decision
+      ? entry.schedule.timing.expression
+      : entry?.schedule.triggers.map(({ written }) => written).join('; '),
+    zone: timing?.zone,
+    suspended: entry?.schedule.suspended ?? false,
+    suspendedSlots: ifDecided(entry)?.kind.rules.suspendedSlots ?? 'none',
+    observed: verdict.code === 'observed',
+    count: slots.length,
+    days:
+      timing === undefined
+        ? calendar.days.map(() => NO_PIECES)
+        : piecesByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
+    notes: notes.all,
+  };
+  return slots.length > 0 ? row : { ...row, why: whyNone(schedule, timing) };
+}
+
+function pieceCount(rows: readonly TimelineRow[]): number {
+  return rows.reduce((sum, { days }) => sum + days.reduce((all, pieces) => all + pieces.length, 0), 0);
+}
+
+/** Builds the timeline, with rows in change set order. */
+export function timelineOf(input: TimelineInput, { from, end, zone }: TimelineRequest): Timeline {
+  const calendar: Calendar = { now: input.changeSet.now, from, end, zone, days: daysOf(zone, from, end) };
+  const counter = countStarts({ from, end }, zone);
+  const teller = slotEventFinder(input.observed ?? new Map());
+  const sources: StartSource[] = [];
+  const build = (distance: number): readonly TimelineRow[] =>
+    input.changeSet.schedules.map((schedule) =>
+      rowOf(read(schedule, input, calendar, teller), calendar, distance),
+    );
+  const rows = input.changeSet.schedules.map((schedule) => {
+    const found = read(schedule, input, calendar, teller);
+    counter.add(found.slots);
+    sources.push(found.source);
+    return rowOf(found, calendar, NEAR);
+  });
+  return {
+    ...calendar,
+    rows: pieceCount(rows) > MOST_PIECES ? build(DAY) : rows,
+    starts: counter.result(sources),
+  };
+}

@@ -1,0 +1,209 @@
+import { maskText, newMask } from '#core/change/mask.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
+import { compareText } from '#core/object/key.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { latestOf } from '#core/time/instant.ts';
+import { createdAt } from './stuck-run.ts';
+
+/** Why a run's pod is not doing its work. */
+export interface Cause {
+  /**
+   * `blocked`: the pod cannot be created or started. `waiting`: it lacks a node or a volume, which often passes.
+   * `failed`: a container failed. `hung`, `lingering`: one container has failed or finished, and another keeps the pod alive.
+   */
+  readonly state: 'blocked' | 'waiting' | 'failed' | 'hung' | 'lingering';
+  /** Masked and shortened. */
+  readonly text: string;
+  /** The command that prints the container's log, if it has run. */
+  readonly logs?: string;
+  /** When the container of a hung pod failed, or else when the pod was created. */
+  readonly since?: Instant | undefined;
+}
+
+const MAX_TEXT = 700;
+/** A container that has crashed this often is unlikely to start working. */
+const CRASH_LOOP_RESTARTS = 5;
+/** The API server cuts `generateName` to this length, and appends five characters. */
+const MAX_POD_PREFIX = 58;
+/** The waiting reasons of a container that is making progress, or whose last exit is the cause. */
+const PASSING: readonly string[] = ['', 'ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
+
+/** Makes untrusted text safe to store and send. A log has its error at the end. */
+export function excerpt(message: string): string {
+  const text = maskText(message, newMask())
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+  return text.length > MAX_TEXT ? `…${text.slice(-MAX_TEXT).toWellFormed()}` : text;
+}
+
+/** Joins the `reason` and `message` of a condition, a container state or an event. */
+export function reasonText(source: Json | undefined, message = 'message'): string {
+  return [textMember(source, 'reason'), textMember(source, message)]
+    .flatMap((part) => (part ? excerpt(part) : []))
+    .join(': ');
+}
+
+/** When an event was last seen. */
+export function eventTime(event: KubeObject): Instant | undefined {
+  const fields = event as JsonObject;
+  return latestOf(
+    [
+      readTime(fields, 'eventTime'),
+      readTime(fields, 'deprecatedLastTimestamp'),
+      readTime(fields['series'], 'lastObservedTime'),
+    ].map(timeOf),
+  );
+}
+
+/** The Warning events about the objects that `isAbout` accepts, the latest first. */
+export function warningsAbout(
+  events: readonly KubeObject[],
+  isAbout: (name: string, kind: string) => boolean,
+): readonly KubeObject[] {
+  return events
+    .filter(
+      ({ type, regarding }) =>
+        type === 'Warning' &&
+        isAbout(textMember(regarding as Json, 'name') ?? '', textMember(regarding as Json, 'kind') ?? ''),
+    )
+    .sort((a, b) => (eventTime(b) ?? 0) - (eventTime(a) ?? 0));
+}
+
+export function eventText(event: KubeObject): string {
+  return reasonText(event as JsonObject, 'note');
+}
+
+function containersOf({ status }: KubeObject, ...lists: readonly string[]) {
+  return lists
+    .flatMap((list) => memberAt(status, list) ?? [])
+    .filter(isObject)
+    .map(({ name, state, lastState, restartCount }) => {
+      const waiting = memberAt(state, 'waiting');
+      const ended = memberAt(state, 'terminated');
+      const end = ended ?? memberAt(lastState, 'terminated');
+      const isRunning = memberAt(state, 'running') !== undefined;
+      return { name: String(name), waiting, ended, end, isRunning, restarts: Number(restartCount ?? 0) };
+    });
+}
+
+function logsCommand({ metadata }: KubeObject, container: string, isPrevious = false): { logs?: string } {
+  const logs = `kubectl logs -n ${metadata.namespace ?? 'default'} ${metadata.name} -c ${container}${isPrevious ? ' --previous' : ''}`;
+  // Names from a file are not validated by a server, and the command is meant to be pasted.
+  return /^[\w .-]+$/.test(logs) ? { logs } : {};
+}
+
+/** The log of a failed tick ends with a JSON line whose message includes the cause. */
+function tickSummary(log: string): string | undefined {
+  return /"msg":"(tick (?:[^"\\]|\\.)*)","type":"tick"/.exec(log)?.[1]?.replace(/\\(["\\])/g, '$1');
+}
+
+function containerCause(pod: KubeObject): Cause | undefined {
+  const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
+  const blocked = containers.find(({ waiting }) => !PASSING.includes(textMember(waiting, 'reason') ?? ''));
+  if (blocked !== undefined)
+    return {
+      state: 'blocked',
+      text: `container ${blocked.name} cannot start: ${reasonText(blocked.waiting)}`,
+    };
+  const failed = containers.find(({ end }) => isObject(end) && end['exitCode'] !== 0);
+  if (failed === undefined) return undefined;
+  const { name, waiting, ended, end, restarts } = failed;
+  const [reason = 'Error', message = ''] = ['reason', 'message'].map((field) => textMember(end, field));
+  const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
+  const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
+  const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(tickSummary(message) ?? message)}`}`;
+  const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
+  if (ended && other && restarts === 0) {
+    const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);
+    return {
+      state: 'hung',
+      text: `container ${other.name} is still running, but ${text}`,
+      since,
+      ...logsCommand(pod, name),
+    };
+  }
+  const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
+  return { state, text, ...logsCommand(pod, name, ended === undefined) };
+}
+
+/** Undefined if the pod has succeeded, is working, or is starting without an error. */
+export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): Cause | undefined {
+  const phase = textMember(pod.status, 'phase') ?? 'Pending';
+  if (phase === 'Succeeded') return undefined;
+  // An eviction also kills the containers.
+  const disruption = conditionOf(pod.status, 'DisruptionTarget');
+  if (textMember(pod.status, 'message') || (phase === 'Failed' && disruption?.['status'] === 'True'))
+    return {
+      state: 'failed',
+      text: `the pod was stopped: ${reasonText(pod.status) || reasonText(disruption)}`,
+    };
+  const cause = containerCause(pod);
+  if (cause !== undefined) return cause;
+  const scheduled = conditionOf(pod.status, 'PodScheduled');
+  if (scheduled?.['status'] === 'False' && scheduled['reason'] !== 'SchedulingGated')
+    return { state: 'waiting', text: `the pod cannot be scheduled: ${reasonText(scheduled)}` };
+  const main = containersOf(pod, 'containerStatuses');
+  const [done, running] = [main.find(({ ended }) => ended), main.find(({ isRunning }) => isRunning)];
+  if (done && running) {
+    const text = `container ${done.name} has finished, but container ${running.name} is still running`;
+    return { state: 'lingering', text, ...logsCommand(pod, running.name) };
+  }
+  if (phase !== 'Pending' || containersOf(pod, 'initContainerStatuses').some(({ isRunning }) => isRunning))
+    return undefined;
+  const warning = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name).find(
+    ({ reason }) => reason !== 'FailedScheduling' || scheduled?.['status'] !== 'True',
+  );
+  return warning && { state: 'waiting', text: `the pod cannot start: ${eventText(warning)}` };
+}
+
+/** Whether the pod can still run. */
+export function isLivePod({ status, metadata }: KubeObject): boolean {
+  return !['Succeeded', 'Failed'].includes(textMember(status, 'phase') ?? '') && !metadata.deletionTimestamp;
+}
+
+/**
+ * Finds a Job's cause in its pods, live and newer ones first. Without a live pod, Warning
+ * events count too, because they outlast deleted pods.
+ */
+export function jobCause(
+  job: string,
+  pods: readonly KubeObject[],
+  events: readonly KubeObject[],
+): Cause | undefined {
+  const live = pods.filter(isLivePod);
+  const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
+  const [cause] = (live.length > 0 ? live : pods)
+    .toSorted((a, b) => compareText(age(b), age(a)))
+    .flatMap((pod) => {
+      const found = podCause(pod, events);
+      return found ? { since: createdAt(pod), ...found } : [];
+    });
+  if (cause !== undefined || live.length > 0) return cause;
+  const warnings = warningsAbout(events, (name, kind) =>
+    kind === 'Pod'
+      ? name.slice(0, -5) === `${job}-`.slice(0, MAX_POD_PREFIX)
+      : kind === 'Job' && name === job,
+  );
+  const rejected = warnings.find(({ reason }) => reason === 'FailedCreate');
+  if (rejected !== undefined && pods.length === 0) return { state: 'blocked', text: eventText(rejected) };
+  // The kubelet's short `Error: ErrImagePull` follows its event with the details.
+  const ofPods = warnings.filter(({ regarding }) => textMember(regarding as Json, 'kind') === 'Pod');
+  const event = ofPods.find(({ note }) => !/^Error: \w+$/.test(String(note))) ?? ofPods[0];
+  return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
+}
+
+/** A cause as one text, for a status message. */
+export function causeText({ text, logs }: Pick<Cause, 'text' | 'logs'>): string {
+  return logs === undefined ? text : `${text}; see ${logs}`;
+}
+
+/** The inverse of `causeText`, also for a longer message that ends with a cause. */
+export function splitLogs(message: string): Pick<Cause, 'text' | 'logs'> {
+  const [, text, logs] =
+    /^(.*); see (kubectl logs -n [\w.-]+ [\w.-]+ -c [\w-]+(?: --previous)?)$/s.exec(message) ?? [];
+  return text === undefined || logs === undefined ? { text: message } : { text, logs };
+}

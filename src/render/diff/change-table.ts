@@ -1,0 +1,132 @@
+import type { GuardName, ScheduleComparison, Timetable } from '#analysis/diff/diff.ts';
+import type { FieldDiff } from '#core/change/field-diff.ts';
+import { grouped, listed, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { codeSpan } from '#render/markdown/code.ts';
+import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
+import { shortened } from '#render/markdown/inert.ts';
+import { table } from '#render/markdown/table.ts';
+import { valueText } from '#render/plan/diff-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import { type Change, type Compared, groupChanges, groupName, isSchedule } from './change-groups.ts';
+import { byDistance, distanceText, type EffectLine, pathText } from './effect-lines.ts';
+
+const MAX_ROWS = 15;
+const FEW_ROWS = 6;
+const MAX_EXPRESSIONS = 3;
+const MAX_FIELDS = 2;
+const MAX_TEXT = 160;
+const MAX_VALUE = 40;
+const WEEK = 7 * 86_400;
+
+const COLUMNS = ['Object', 'Before', 'After', 'Effect'].map((title) => ({ title }));
+
+const DANGERS: Readonly<Partial<Record<GuardName, string>>> = {
+  cancels: 'cancels runs',
+  invalid: 'invalid',
+  'fires-now': 'fires on merge',
+  'never-fires': 'never fires',
+  stops: 'stops',
+  prunes: 'prunes runs',
+};
+
+/** Effects that the table quotes, because no other cell shows them. */
+const QUOTED = ['on merge', 'broken', 'warning', 'unknown', 'starts', 'held', 'released', 'not now'];
+
+/** Fields that the columns Before and After show. */
+const TIMING_FIELD = /^\/spec\/(?:.*\/)?(?:schedule|cron|timezone|jitter|suspend|paused)$/i;
+
+function timetableText({ triggers, suspended }: Timetable): string {
+  const texts = triggers.map(({ name, expression, zone = 'UTC', jitterSeconds }) =>
+    [
+      ...(triggers.length > 1 ? [`${escapeMarkdown(name)}:`] : []),
+      codeSpan(shortened(maskedText(expression), MAX_TEXT)),
+      ...(zone === 'UTC' || expression.includes('TZ=')
+        ? []
+        : [escapeMarkdown(shortened(maskedText(zone), MAX_VALUE))]),
+      ...(jitterSeconds > 0 ? [`+ ${spanText(jitterSeconds)} jitter`] : []),
+    ].join(' '),
+  );
+  return `${listed(texts)}${suspended ? ' (suspended)' : ''}`;
+}
+
+function timingCells(one: Compared): readonly [string, string] {
+  if (!isSchedule(one)) return ['', ''];
+  const { before, after } = one.timetables;
+  return [before ? timetableText(before) : '', after ? timetableText(after) : ''];
+}
+
+function firingEffects({ firings, change }: ScheduleComparison, windowSeconds: number): readonly string[] {
+  const { before, after, added, removed, moved } = firings;
+  const period = windowSeconds === WEEK ? 'a week' : `in ${spanText(windowSeconds)}`;
+  if (change === 'added' || change === 'removed')
+    return before + after === 0 ? [] : [`${plural(Math.max(before, after), 'firing')} ${period}`];
+  if (before !== after) return [`${grouped(before)} → ${plural(after, 'firing')} ${period}`];
+  const [[distance, group] = [0, []]] = byDistance(moved);
+  const others = added.length + removed.length + moved.length - group.length;
+  if (group.length <= others) return others === 0 ? [] : ['fires at other times'];
+  if (distance === 0) return ['the range of start times changes'];
+  return [`${others > 0 ? 'mostly ' : ''}${distanceText(distance)}`];
+}
+
+function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
+  const texts = fields.map(({ path, before, after }) => {
+    const name = pathText(path).split('.').slice(-2).join('.');
+    const [old, fresh] = [valueText(before), valueText(after)];
+    const isShort = fields.length <= MAX_FIELDS && old.length + fresh.length <= MAX_VALUE;
+    return codeSpan(shortened(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
+  });
+  return texts.length === 0 ? [] : [`edits ${listed(texts, MAX_FIELDS)}`];
+}
+
+function quote({ label, text }: EffectLine): string {
+  return escapeMarkdown(shortened(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
+}
+
+/** Returns the cells After and Effect. */
+function cellsOf(change: Change, windowSeconds: number): readonly string[] {
+  const { one, lines } = change;
+  const [before, after] = timingCells(one);
+  const isTimingShown = before !== after && before !== '' && after !== '';
+  const effects = [
+    ...new Set(lines.flatMap(({ guard }) => (guard && DANGERS[guard] ? `**${DANGERS[guard]}**` : []))),
+    ...(one.change === 'added' || one.change === 'removed' ? [one.change] : []),
+    ...lines
+      .filter(({ label }) => QUOTED.includes(label))
+      .slice(0, MAX_FIELDS)
+      .map(quote),
+    ...(isSchedule(one) ? firingEffects(one, windowSeconds) : []),
+    ...(lines.some(({ label }) => label === 'clocks') ? ['differs at a clock change'] : []),
+    ...fieldEffects(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
+  ];
+  // The next slot and fixed problems are the only effects that remain.
+  const rest = lines.slice(0, 1).map(({ label, text }) => quote({ label, text: `${label} ${text}` }));
+  return [
+    before === after && after !== '' ? 'same' : after,
+    (effects.length > 0 ? effects : rest).join('; '),
+  ];
+}
+
+/** Renders one row for each distinct change. A referent that comes or goes with its schedule has no row. */
+export function changeTable(changes: readonly Change[], windowSeconds: number): readonly string[] {
+  const present = new Set(changes.flatMap(({ one }) => (isSchedule(one) ? one.change : [])));
+  const notable = changes.filter(
+    ({ one, lines }) => isSchedule(one) || lines.length + one.fields.length > 0 || !present.has(one.change),
+  );
+  const exact = groupChanges(notable, (change) =>
+    cellsOf(change, windowSeconds).concat(timingCells(change.one)),
+  );
+  // In a long table, changes with the same result share a row, whatever their expressions were.
+  const groups =
+    exact.length <= FEW_ROWS ? exact : groupChanges(notable, (change) => cellsOf(change, windowSeconds));
+  if (groups.length === 0) return [];
+  const rows = groups.slice(0, MAX_ROWS).map((group) => {
+    const before = new Set(group.members.map((one) => timingCells(one)[0]));
+    return [groupName(group), listed([...before], MAX_EXPRESSIONS), ...group.shared.slice(0, 2)];
+  });
+  const rest = groups.slice(MAX_ROWS).flatMap(({ members }) => members).length;
+  return [
+    table(COLUMNS, rows).trimEnd(),
+    ...(rest > 0 ? [`The details list ${plural(rest, 'more object')}.`] : []),
+  ];
+}

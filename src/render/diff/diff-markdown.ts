@@ -1,0 +1,187 @@
+import type { Comparison, Tripped } from '#analysis/diff/diff.ts';
+import type { FieldDiff } from '#core/change/field-diff.ts';
+import type { ObjectKey, Place } from '#core/object/object.ts';
+import { grouped, listed, plural } from '#core/text/plural.ts';
+import { codeSpan, diffBlock } from '#render/markdown/code.ts';
+import { commentMarker } from '#render/markdown/comment-marker.ts';
+import { details } from '#render/markdown/details.ts';
+import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
+import {
+  type FitOptions,
+  type FittedMarkdown,
+  fitMarkdown,
+  type MarkdownSection,
+} from '#render/markdown/fit-markdown.ts';
+import { valueText } from '#render/plan/diff-text.ts';
+import {
+  type Change,
+  type ChangeGroup,
+  type Compared,
+  groupChanges,
+  groupName,
+  nameCode,
+  rankedChanges,
+} from './change-groups.ts';
+import { changeTable } from './change-table.ts';
+import { coverageHeadline, coverageLines } from './coverage-lines.ts';
+import { type EffectLine, pathText, problemText, sentenceOf, shownFields } from './effect-lines.ts';
+import { basisText, guardText, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
+import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
+
+export interface CommentOptions extends FitOptions {
+  /** Distinguishes multiple comments on one pull request. */
+  readonly id: string;
+}
+
+const ACKNOWLEDGE_HINT =
+  '- If this is intended, pass `--acknowledge GUARD=NAMESPACE/NAME` or annotate the schedule with `minutehand.dev/acknowledge: GUARD`.';
+const MAX_LISTED = 100;
+const MAX_UNRESOLVED = 15;
+
+function nameOf(key: ObjectKey): string {
+  return `${escapeMarkdown(key.kind)} ${nameCode(key)}`;
+}
+
+function placeText(place: Place | undefined): string {
+  return place === undefined ? '' : ` (${codeSpan(`${place.file}:${place.line}`)})`;
+}
+
+function sentence(line: EffectLine): string {
+  return sentenceOf(line, escapeMarkdown, ({ kind, name }) => `${escapeMarkdown(kind)} ${codeSpan(name)}`);
+}
+
+function bullet(line: EffectLine): string {
+  return line.label === '' ? `- ${sentence(line)}` : `- **${line.label}**: ${sentence(line)}`;
+}
+
+/** Formats a field change as unified diff lines. */
+function diffLines({ path, before, after }: FieldDiff): readonly string[] {
+  const name = pathText(path);
+  return [
+    ...(before === undefined ? [] : [`- ${name}: ${valueText(before)}`]),
+    ...(after === undefined ? [] : [`+ ${name}: ${valueText(after)}`]),
+  ];
+}
+
+function fieldsText({ fields }: Compared): string {
+  if (fields.length === 0) return '';
+  const { shown, rest } = shownFields(fields);
+  const more = rest > 0 ? [`  and ${plural(rest, 'more field')}`] : [];
+  return diffBlock([...shown.flatMap(diffLines), ...more].join('\n'));
+}
+
+function bodyOf({ one, lines }: Change): string {
+  return `${lines.map(bullet).join('\n')}\n\n${fieldsText(one)}`.trim();
+}
+
+function sectionOf(group: ChangeGroup<string>): MarkdownSection {
+  const { first, members, shared } = group;
+  const [line] = first.lines;
+  const places = members.map(
+    ({ key, target, place }) =>
+      `${nameCode(key)}${target === undefined ? '' : ` in ${codeSpan(target)}`}${placeText(place)}`,
+  );
+  const isOne = members.length === 1;
+  return {
+    rank: first.rank,
+    title: `${first.one.change} ${groupName(group)}${isOne ? placeText(first.one.place) : ''}`,
+    full: isOne ? shared : `${shared}\n\nApplies to ${listed(places, MAX_LISTED)}.`.trim(),
+    brief: line === undefined ? '' : `${line.label} ${sentence(line)}`,
+  };
+}
+
+/** States the result in one line. */
+function headline(comparison: Comparison, tripped: readonly Tripped[]): string {
+  const { totals, referents } = comparison;
+  const counts = [
+    [totals.changed + totals.affected, 'changed'],
+    [totals.added, 'added'],
+    [totals.removed, 'removed'],
+    [totals.firesNow, totals.firesNow === 1 ? 'fires on merge' : 'fire on merge'],
+  ] as const;
+  const parts = [
+    ...counts
+      .filter(([count]) => count > 0)
+      .map(([count, word], index) => `${index === 0 ? plural(count, 'schedule') : grouped(count)} ${word}`),
+    ...(totals.invalid > 0 ? [plural(totals.invalid, 'object is invalid', 'objects are invalid')] : []),
+  ];
+  if (parts.length === 0 && referents.length > 0)
+    parts.push(`${plural(referents.length, 'related object')} changed`);
+  const isQuiet = comparison.unresolved.every(({ touchesSchedule }) => !touchesSchedule);
+  if (parts.length === 0 && isQuiet) parts.push('No schedule change found');
+  const result = [
+    ...(parts.length > 0 ? [`${parts.join(', ')}.`] : []),
+    ...coverageHeadline(comparison),
+    ...unresolvedHeadline(comparison),
+  ].join(' ');
+  return `## ${tripped.length > 0 ? 'Check failed: ' : ''}${escapeMarkdown(result.replace(/\.$/, ''))}`;
+}
+
+/** Shows values with the same edit once. Each value has the form `path: edit`. */
+function valueBullets(values: readonly string[]): readonly string[] {
+  const byEdit = Map.groupBy(values, (value) => /: .* → .*/.exec(value)?.[0] ?? value);
+  return [...byEdit.values()].map(
+    ([first = '', ...rest]) =>
+      `  - ${codeSpan(first)}${rest.length === 0 ? '' : ` and the same edit in ${plural(rest.length, 'more value')}`}`,
+  );
+}
+
+/** Lists the findings that have no row in the table. */
+function findingBullets(comparison: Comparison, tripped: readonly Tripped[]): readonly string[] {
+  const [peak] = comparison.peaks;
+  const hasRisen = (peak?.after?.starts ?? 0) > Math.max(1, peak?.before?.starts ?? 0);
+  return [
+    ...tripped.map((one) => `- **Guard tripped**: ${guardText(one, nameOf)}`),
+    ...(tripped.length > 0 ? [ACKNOWLEDGE_HINT] : []),
+    ...coverageLines(comparison, MAX_UNRESOLVED).map(
+      ({ label, name, place, text }) =>
+        `- **${label}**${name ? ` ${codeSpan(name)}` : ''}${place ? ` (${codeSpan(place)})` : ''}: ${escapeMarkdown(text)}`,
+    ),
+    ...comparison.broken
+      .slice(0, MAX_LISTED)
+      .map(
+        (one) =>
+          `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${escapeMarkdown(problemText(one))}`,
+      ),
+    ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
+    ...unresolvedLines(comparison, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
+      `- **Unresolved**${place === undefined ? '' : ` (${codeSpan(place)})`}: ${escapeMarkdown(text)}`,
+      ...valueBullets(values),
+    ]),
+  ];
+}
+
+function footOf(comparison: Comparison): string {
+  const basis = basisText(comparison);
+  const lines = [
+    `Compared ${sidesText(comparison)}.`,
+    ...(basis === undefined ? [] : [basis]),
+    ...totalsLines(comparison),
+  ];
+  return details('Assumptions and totals', lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n'));
+}
+
+/**
+ * Renders a pull request comment within the size limit. A no-change comment has no timestamp, so reruns do
+ * not modify it.
+ */
+export function comparisonMarkdown(
+  comparison: Comparison,
+  tripped: readonly Tripped[],
+  options: CommentOptions,
+): FittedMarkdown {
+  const marker = commentMarker('diff', options.id);
+  if (isUnchanged(comparison)) {
+    const head = `No change to the firings of ${plural(comparison.totals.unchanged, 'schedule')}.`;
+    return fitMarkdown({ marker, head, sections: [] }, options);
+  }
+  const changes = rankedChanges(comparison);
+  const findings = findingBullets(comparison, tripped);
+  const head = [
+    headline(comparison, tripped),
+    ...changeTable(changes, comparison.until - comparison.now),
+    ...(findings.length > 0 ? [findings.join('\n')] : []),
+  ].join('\n\n');
+  const sections = groupChanges(changes, bodyOf).map(sectionOf);
+  return fitMarkdown({ marker, head, sections, fold: 'Details', foot: footOf(comparison) }, options);
+}

@@ -1,0 +1,308 @@
+import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
+import type { GuardName, ReferentComparison, ScheduleComparison } from '#analysis/diff/diff.ts';
+import type { DayCount, MovedFiring } from '#analysis/diff/firing-changes.ts';
+import type { Firing } from '#analysis/diff/firings.ts';
+import { stopsFiring } from '#analysis/diff/guard.ts';
+import { nextBeyond } from '#analysis/diff/next-beyond.ts';
+import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { isPostponed } from '#core/model/undeployed.ts';
+import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
+import { compareText } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { grouped, listed, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { valueText } from '#render/plan/diff-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import { utcText } from '#render/text/moment-text.ts';
+
+/** One effect of a change. The text is escaped for a terminal but not for Markdown. */
+export interface EffectLine {
+  readonly label: string;
+  readonly text: string;
+  /** Runs to append to the text. Each renderer formats their names. */
+  readonly runs?: readonly ObjectKey[];
+  /** The guard that this line would trip. */
+  readonly guard?: GuardName;
+}
+
+export interface ShownFields {
+  readonly shown: readonly FieldDiff[];
+  readonly rest: number;
+}
+
+const MOST_NAMED = 5;
+const MOST_SLOTS = 3;
+const MOST_FIELDS = 40;
+
+const CAUSES: Readonly<Record<FiresNowCause, string>> = {
+  added: 'the schedule is new',
+  unsuspended: 'it is no longer suspended',
+  deadline: 'its deadline changed',
+  released: 'it is no longer held',
+  zone: 'its time zone changed',
+  expression: 'its expression changed',
+  other: 'a referenced object changed',
+};
+
+function plainName({ kind, name }: ObjectKey): string {
+  return `${escapeText(kind)} ${escapeText(name)}`;
+}
+
+/** Joins a line's text and run names. */
+export function sentenceOf(
+  { text, runs = [] }: EffectLine,
+  wordsOf = (words: string): string => words,
+  nameOf: (run: ObjectKey) => string = plainName,
+): string {
+  return runs.length === 0 ? wordsOf(text) : `${wordsOf(text)} ${listed(runs.map(nameOf), MOST_NAMED)}`;
+}
+
+function firingText({ slot, until }: Firing): string {
+  if (until === undefined) return utcText(slot);
+  return `between ${utcText(slot)} and ${utcText(until)}`;
+}
+
+function some(firings: readonly Firing[]): string {
+  const texts = firings.slice(0, MOST_SLOTS).map(firingText);
+  const rest = firings.length - texts.length;
+  return `${texts.join(', ')}${rest > 0 ? `, and ${grouped(rest)} more` : ''}`;
+}
+
+function pruneLine(prunes: readonly ObjectKey[]): EffectLine {
+  return { label: 'prunes', text: `${plural(prunes.length, 'run')}:`, runs: prunes, guard: 'prunes' };
+}
+
+function slotOutcome(verdict: Verdict | undefined): Partial<Verdict> {
+  return verdict === undefined ? {} : effectiveVerdict(verdict);
+}
+
+/** Uses the kind's own reason code. */
+function holdReason(after: Verdict | undefined): string {
+  const { reason } = slotOutcome(after);
+  return reason === undefined ? '' : ` (${escapeText(reason)})`;
+}
+
+function mergeLines({ merge, after }: ScheduleComparison): readonly EffectLine[] {
+  const { firesNow, noLongerFires, cancels, prunes, holds, releases } = merge;
+  const lines: EffectLine[] = [];
+  if (firesNow !== undefined) {
+    const { slot, lateSeconds, cause, runs } = firesNow;
+    const creates = runs.length === 0 ? '' : '; creates';
+    const late = lateSeconds === 0 ? 'due now' : `${spanText(lateSeconds)} late`;
+    lines.push({
+      label: 'fires now',
+      text: `slot ${utcText(slot)}, ${late}: ${CAUSES[cause]}${creates}`,
+      runs,
+      guard: 'fires-now',
+    });
+  }
+  if (noLongerFires !== undefined)
+    lines.push({ label: 'not now', text: `slot ${utcText(noLongerFires)} is due but will no longer run` });
+  if (cancels.length > 0)
+    lines.push({
+      label: 'cancels',
+      text: `${plural(cancels.length, 'unfinished run')}:`,
+      runs: cancels,
+      guard: 'cancels',
+    });
+  if (prunes.length > 0) lines.push(pruneLine(prunes));
+  if (holds !== undefined)
+    lines.push({ label: 'held', text: `slot ${utcText(holds)} is held from now on${holdReason(after)}` });
+  if (releases !== undefined)
+    lines.push({ label: 'released', text: `slot ${utcText(releases)} is no longer held` });
+  return lines;
+}
+
+/** Groups moved firings by their distance in seconds, largest group first. */
+export function byDistance(
+  moved: readonly MovedFiring[],
+): readonly (readonly [number, readonly MovedFiring[]])[] {
+  return [...Map.groupBy(moved, ({ from, to }) => to.slot - from.slot)].sort(
+    ([distance, group], [otherDistance, otherGroup]) =>
+      otherGroup.length - group.length || distance - otherDistance,
+  );
+}
+
+export function distanceText(distance: number): string {
+  return distance === 0 ? 'its range changes' : `${spanText(distance)} ${distance > 0 ? 'later' : 'earlier'}`;
+}
+
+function movedLines(moved: readonly MovedFiring[]): readonly EffectLine[] {
+  const groups = byDistance(moved);
+  const rest = groups.slice(MOST_SLOTS).reduce((sum, [, group]) => sum + group.length, 0);
+  const shownItems = groups.slice(0, MOST_SLOTS).map(([distance, group]): EffectLine => {
+    const [first] = group;
+    const example =
+      first === undefined
+        ? ''
+        : `: ${firingText(first.from)} → ${firingText(first.to)}${group.length > 1 ? ', …' : ''}`;
+    return { label: 'moved', text: `${plural(group.length, 'firing')} ${distanceText(distance)}${example}` };
+  });
+  return rest === 0
+    ? shownItems
+    : [...shownItems, { label: 'moved', text: `${plural(rest, 'more firing')} by other amounts` }];
+}
+
+/** Returns `0 → 1 on each of 7 days` if all days agree, or else lists the first few. */
+export function daysText(days: readonly DayCount[]): string {
+  const [first] = days;
+  if (first === undefined) return '';
+  const isAlike = days.every(({ before, after }) => before === first.before && after === first.after);
+  if (isAlike && days.length > 1)
+    return `${grouped(first.before)} → ${grouped(first.after)} on each of ${plural(days.length, 'day')}`;
+  const shown = days.slice(0, MOST_NAMED).map(({ day, before, after }) => `${day} ${before} → ${after}`);
+  return `${shown.join(', ')}${days.length > shown.length ? ', …' : ''}`;
+}
+
+/** Shows the next slot if it is beyond the window, where the change would otherwise be invisible. */
+function nextLines(one: ScheduleComparison): readonly EffectLine[] {
+  const { before, after } = nextBeyond(one) ?? {};
+  const old = before === undefined ? '' : utcText(before);
+  const guard = stopsFiring(one) ? { guard: 'stops' as const } : {};
+  if (after === undefined) return old === '' ? [] : [{ label: 'next', text: `${old} → none`, ...guard }];
+  return [{ label: 'next', text: `${old === '' ? '' : `${old} → `}${utcText(after)}, beyond the window` }];
+}
+
+function firingLines(one: ScheduleComparison): readonly EffectLine[] {
+  const { firings } = one;
+  const stops = stopsFiring(one);
+  const { before, after, added, removed, moved } = firings;
+  if (added.length + removed.length + moved.length === 0) return [];
+  return [
+    {
+      label: 'firings',
+      ...(stops ? { guard: 'stops' as const } : {}),
+      text: `${grouped(before)} → ${grouped(after)} in the window${daysText(firings.days) === '' ? '' : `; ${daysText(firings.days)}`}`,
+    },
+    ...(added.length === 0
+      ? []
+      : [{ label: 'added', text: `${plural(added.length, 'firing')}: ${some(added)}` }]),
+    ...(removed.length === 0
+      ? []
+      : [{ label: 'removed', text: `${plural(removed.length, 'firing')}: ${some(removed)}` }]),
+    ...movedLines(moved),
+    ...([...added, ...moved.map(({ to }) => to)].some(({ until }) => until !== undefined)
+      ? [{ label: '', text: 'H and jitter are determined once the object has a uid' }]
+      : []),
+  ];
+}
+
+/** Reports a change in the number of runs per firing. */
+function startLines({ runsBefore, runsAfter, firings }: ScheduleComparison): readonly EffectLine[] {
+  if (runsBefore === runsAfter || firings.before === 0 || firings.after === 0) return [];
+  const after = runsAfter === 0 ? 'none: there is nothing to start' : grouped(runsAfter);
+  const guard = runsAfter === 0 ? { guard: 'stops' as const } : {};
+  return [{ label: 'starts', ...guard, text: `runs per firing: ${grouped(runsBefore)} → ${after}` }];
+}
+
+function clockLines({ clockChanges }: ScheduleComparison): readonly EffectLine[] {
+  return clockChanges.map(({ at, before, after }) => ({
+    label: 'clocks',
+    text: `${utcText(at)}: ${escapeText(after ?? 'no slot is skipped or doubled any more')}${
+      before === undefined ? '' : ` (before: ${escapeText(before)})`
+    }`,
+  }));
+}
+
+export function problemText({ code, what, fix }: Diagnostic): string {
+  const way = fix === undefined ? '' : `; ${maskedText(fix)}`;
+  return `${code}: ${maskedText(what)}${way}`;
+}
+
+function problemLine(problem: Diagnostic): EffectLine {
+  const { severity } = problem;
+  return {
+    label: severity === 'error' ? 'broken' : 'warning',
+    text: problemText(problem),
+    ...(severity === 'error' ? { guard: 'invalid' } : {}),
+  };
+}
+
+/** `/spec/containers/0/image` as `spec.containers[0].image`. */
+export function pathText(pointer: string): string {
+  return pointerKeys(pointer)
+    .map((key, index) =>
+      /^\d+$/.test(key) ? `[${key}]` : /^[\w-]+$/.test(key) ? `${index === 0 ? '' : '.'}${key}` : `[${key}]`,
+    )
+    .map(escapeText)
+    .join('');
+}
+
+function fieldText({ path, before, after }: FieldDiff): string {
+  return `${pathText(path)}: ${valueText(before)} → ${valueText(after)}`;
+}
+
+/** Selects the fields that all renderers show, and counts the rest. */
+export function shownFields(fields: readonly FieldDiff[]): ShownFields {
+  const shown = [...fields].sort((a, b) => compareText(a.path, b.path)).slice(0, MOST_FIELDS);
+  return { shown, rest: fields.length - shown.length };
+}
+
+export function fieldTexts(fields: readonly FieldDiff[]): readonly string[] {
+  const { shown, rest } = shownFields(fields);
+  return [...shown.map(fieldText), ...(rest > 0 ? [`and ${plural(rest, 'more field')}`] : [])];
+}
+
+/** Describes a newly added slot whose deadline has already passed. */
+function expiredText(after: Verdict | undefined): string {
+  const { code, slot } = slotOutcome(after);
+  return code === 'expired' && slot !== undefined
+    ? `: its slot ${utcText(slot)} has passed, beyond the deadline`
+    : '';
+}
+
+function verdictLines({ before, after, change, merge, unknown }: ScheduleComparison): readonly EffectLine[] {
+  const [old, fresh] = [slotOutcome(before).code, slotOutcome(after).code];
+  if (unknown !== undefined) return [];
+  const isReported =
+    merge.firesNow !== undefined || merge.holds !== undefined || merge.releases !== undefined;
+  if (change === 'added' && fresh === 'suspended') return [{ label: 'now', text: fresh }];
+  if (isReported || change === 'added' || fresh === undefined || old === fresh) return [];
+  return [{ label: 'now', text: `${old ?? 'unknown'} → ${fresh}${expiredText(after)}` }];
+}
+
+const UNKNOWN: Readonly<Record<NonNullable<ScheduleComparison['unknown']>, string>> = {
+  unreadable: 'one side cannot be read, so the effect on its firings and runs is unknown',
+  unselected: '-l or -n excludes it on one side, so its firings and runs were not compared',
+};
+
+function unknownLines({ unknown }: ScheduleComparison): readonly EffectLine[] {
+  return unknown === undefined ? [] : [{ label: 'unknown', text: UNKNOWN[unknown] }];
+}
+
+/** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
+export function effectLines(one: ScheduleComparison): readonly EffectLine[] {
+  return [
+    ...unknownLines(one),
+    ...(one.undeployed === undefined
+      ? []
+      : [{ label: 'on merge', text: maskedText(one.undeployed.message) }]),
+    ...mergeLines(one),
+    ...(one.neverFires
+      ? [{ label: 'never', text: 'it has no future slots', guard: 'never-fires' } as const]
+      : []),
+    ...one.broken.map(problemLine),
+    ...(one.change === 'removed' ? [] : one.mended).map(({ what }) => ({
+      label: 'fixed',
+      text: maskedText(what),
+    })),
+    ...(isPostponed(one.undeployed) ? [] : verdictLines(one)),
+    ...startLines(one),
+    ...nextLines(one),
+    ...firingLines(one),
+    ...clockLines(one),
+    ...(one.acknowledged.length === 0
+      ? []
+      : [{ label: 'acked', text: one.acknowledged.map(escapeText).join(', ') }]),
+  ];
+}
+
+export function referentLines({ broken, mended, prunes }: ReferentComparison): readonly EffectLine[] {
+  return [
+    ...(prunes.length === 0 ? [] : [pruneLine(prunes)]),
+    ...broken.map(problemLine),
+    ...mended.map(({ what }) => ({ label: 'fixed', text: maskedText(what) })),
+  ];
+}

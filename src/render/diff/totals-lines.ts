@@ -1,0 +1,122 @@
+import type { Comparison, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
+import type { Peak, PeakChange } from '#analysis/diff/peaks.ts';
+import { grouped, listed, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { utcText } from '#render/text/moment-text.ts';
+import { objectText } from '#render/text/object-text.ts';
+import { coverageHeadline } from './coverage-lines.ts';
+import { daysText } from './effect-lines.ts';
+import { unresolvedHeadline } from './unresolved-lines.ts';
+
+const MOST_LANES = 5;
+
+export function isUnchanged({
+  schedules,
+  referents,
+  broken,
+  unresolved,
+  coverage = [],
+}: Comparison): boolean {
+  return schedules.length + referents.length + broken.length + unresolved.length + coverage.length === 0;
+}
+
+export function sidesText({ base, head, now, until }: Comparison): string {
+  return `${escapeText(base)} → ${escapeText(head)}, as of ${utcText(now)}, over ${spanText(until - now)}`;
+}
+
+const TAKEN = 'is assumed to have run all its slots, or to have missed the last one if suspended';
+const BASES: Readonly<Record<StatusBasis, string | undefined>> = {
+  recorded: undefined,
+  declared: `Run history comes only from the manifests: a base schedule without a status ${TAKEN}. Cancellations and pruning cover only the runs in the manifests.`,
+  assumed: `No statuses were given: every base schedule ${TAKEN}. Cancellations and pruning are unknown.`,
+};
+
+export function basisText({ basis }: Comparison): string | undefined {
+  return BASES[basis];
+}
+
+export function unchangedText(comparison: Comparison): string {
+  const { unchanged } = comparison.totals;
+  return `No change to the firings of ${plural(unchanged, 'schedule')}: ${sidesText(comparison)}.`;
+}
+
+function countsText({ totals, referents }: Comparison): string {
+  const { added, removed, changed, affected, unchanged } = totals;
+  const parts = [
+    ['changed', changed],
+    ['added', added],
+    ['removed', removed],
+    ['affected', affected],
+    ['unchanged', unchanged],
+  ] as const;
+  const shownItems = parts
+    .filter(([, count]) => count > 0)
+    .map(([word, count]) => `${grouped(count)} ${word}`);
+  const others = referents.length === 0 ? '' : `; ${plural(referents.length, 'other object')}`;
+  return `Schedules: ${shownItems.length === 0 ? 'none' : shownItems.join(', ')}${others}.`;
+}
+
+function startsText({ totals, days }: Comparison): string {
+  const { firingsBefore, firingsAfter, firingsAdded, firingsRemoved, firingsMoved } = totals;
+  const changes = [
+    ['added', firingsAdded],
+    ['removed', firingsRemoved],
+    ['moved', firingsMoved],
+  ] as const;
+  const shownItems = changes
+    .filter(([, count]) => count > 0)
+    .map(([word, count]) => `${grouped(count)} ${word}`);
+  const perDay = days.length === 0 ? '' : ` By day: ${daysText(days)}.`.replace('….', '…');
+  const now = totals.firesNow === 0 ? '' : `, and ${grouped(totals.firesNow)} on merge`;
+  const changed = shownItems.length === 0 ? '' : ` (${shownItems.join(', ')})`;
+  return `Starts: ${grouped(firingsBefore)} → ${grouped(firingsAfter)}${changed}${now}.${perDay}`;
+}
+
+function peakText(peak: Peak | undefined): string {
+  return peak === undefined ? 'none' : `${grouped(peak.starts)} at ${utcText(peak.at)}`;
+}
+
+export function peakLine({ lane, before, after }: PeakChange): string {
+  const where = lane === undefined ? '' : ` on ${objectText(lane)}`;
+  const same = before?.starts === after?.starts;
+  return `Most starts in one minute${where}: ${same ? peakText(after) : `${peakText(before)} → ${peakText(after)}`}.`;
+}
+
+function dangerText({ totals }: Comparison): string | undefined {
+  const { firesNow, cancels, prunes, invalid, neverFires } = totals;
+  const parts = [
+    [firesNow, plural(firesNow, 'schedule fires now', 'schedules fire now')],
+    [cancels, `${plural(cancels, 'run is', 'runs are')} cancelled`],
+    [prunes, `${plural(prunes, 'run is', 'runs are')} pruned`],
+    [invalid, `${plural(invalid, 'object')} would be invalid`],
+    [neverFires, `${plural(neverFires, 'schedule')} would never fire`],
+  ] as const;
+  const shownItems = parts.filter(([count]) => count > 0).map(([, text]) => text);
+  return shownItems.length === 0 ? undefined : `On merge: ${listed(shownItems, shownItems.length)}.`;
+}
+
+export function guardText({ guard, schedules }: Tripped, nameOf = objectText): string {
+  const name = guard.name === 'peak' ? `peak>${guard.above}` : guard.name;
+  const whose = schedules.length === 0 ? '' : `: ${listed(schedules.map((key) => nameOf(key)))}`;
+  return `${name}${whose}`;
+}
+
+/** Returns the summary lines, starting with the dangerous effects. */
+export function totalsLines(comparison: Comparison): readonly string[] {
+  const danger = dangerText(comparison);
+  const lanes = comparison.peaks.length - 1;
+  return [
+    ...coverageHeadline(comparison),
+    ...unresolvedHeadline(comparison),
+    ...(danger === undefined ? [] : [danger]),
+    countsText(comparison),
+    startsText(comparison),
+    ...comparison.peaks.slice(0, MOST_LANES + 1).map(peakLine),
+    ...(lanes > MOST_LANES
+      ? [
+          `The peaks of ${plural(lanes - MOST_LANES, 'more repository or cluster', 'more repositories and clusters')} differ.`,
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,156 @@
+import * as z from 'zod/mini';
+import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
+import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
+import type { ObjectChange, StatusBasis, Totals } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
+import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
+import { coverageRowShape } from './coverage-schema.ts';
+import { count, diagnostic, fieldDiff, objectKey, objectRef, place, time, verdict } from './schema-parts.ts';
+
+const ID = 'https://minutehand.dev/schemas/comparison-v1.json';
+
+// These are records so that a missing value is a compile error.
+const CHANGES: Readonly<Record<ObjectChange, true>> = {
+  added: true,
+  removed: true,
+  changed: true,
+  affected: true,
+};
+const BASES: Readonly<Record<StatusBasis, true>> = { recorded: true, declared: true, assumed: true };
+const CAUSES: Readonly<Record<FiresNowCause, true>> = {
+  added: true,
+  unsuspended: true,
+  deadline: true,
+  released: true,
+  zone: true,
+  expression: true,
+  other: true,
+};
+const TOTALS: Readonly<Record<keyof Totals, true>> = {
+  added: true,
+  removed: true,
+  changed: true,
+  affected: true,
+  unchanged: true,
+  firingsBefore: true,
+  firingsAfter: true,
+  firingsAdded: true,
+  firingsRemoved: true,
+  firingsMoved: true,
+  firesNow: true,
+  cancels: true,
+  prunes: true,
+  invalid: true,
+  neverFires: true,
+};
+
+function days() {
+  return z.array(z.strictObject({ day: z.iso.date(), before: count(), after: count() }));
+}
+
+function firings() {
+  const firing = z.strictObject({ slot: time(), until: z.optional(time()) });
+  return z.strictObject({
+    before: count(),
+    after: count(),
+    added: z.array(firing),
+    removed: z.array(firing),
+    moved: z.array(z.strictObject({ from: firing, to: firing })),
+    days: days(),
+  });
+}
+
+function merge() {
+  const firesNow = z.strictObject({
+    slot: time(),
+    lateSeconds: count(),
+    cause: z.enum(Object.keys(CAUSES)),
+    runs: z.array(objectKey()),
+  });
+  return z.strictObject({
+    firesNow: z.optional(firesNow),
+    noLongerFires: z.optional(time()),
+    cancels: z.array(objectKey()),
+    prunes: z.array(objectKey()),
+    holds: z.optional(time()),
+    releases: z.optional(time()),
+  });
+}
+
+function unresolved() {
+  const scalar = z.optional(z.union([z.string(), z.number(), z.boolean(), z.null()]));
+  return z.strictObject({
+    reason: z.enum(UNRESOLVED_REASONS),
+    message: z.string(),
+    file: z.string(),
+    line: count(),
+    object: z.optional(objectKey()),
+    target: z.optional(z.string()),
+    change: z.enum(['added', 'removed', 'changed', 'unknown']),
+    versionOnly: z.boolean(),
+    touchesSchedule: z.optional(z.boolean()),
+    keys: z.optional(z.array(z.string())),
+    values: z.array(z.strictObject({ path: z.string(), before: scalar, after: scalar })),
+  });
+}
+
+/** The source of `examples/comparison.schema.json`. */
+function comparisonSchema() {
+  const common = {
+    ...objectRef(),
+    change: z.enum(Object.keys(CHANGES)),
+    place: z.optional(place()),
+    target: z.optional(z.string()),
+    broken: z.array(diagnostic()),
+    mended: z.array(diagnostic()),
+    fields: z.array(fieldDiff()),
+  };
+  const schedule = z.strictObject({
+    ...common,
+    undeployed: z.optional(z.strictObject({ reason: z.enum(UNDEPLOYED_REASONS), message: z.string() })),
+    unknown: z.optional(z.enum(['unreadable', 'unselected'])),
+    before: z.optional(verdict()),
+    after: z.optional(verdict()),
+    runsBefore: count(),
+    runsAfter: count(),
+    firings: firings(),
+    merge: merge(),
+    clockChanges: z.array(
+      z.strictObject({ at: time(), before: z.optional(z.string()), after: z.optional(z.string()) }),
+    ),
+    neverFires: z.boolean(),
+    acknowledged: z.array(z.string()),
+  });
+  const peak = z.nullable(z.strictObject({ at: time(), starts: count() }));
+  return z.strictObject({
+    formatVersion: z.literal(1),
+    now: time(),
+    until: time(),
+    basis: z.enum(Object.keys(BASES)),
+    base: z.string(),
+    head: z.string(),
+    totals: z.record(z.enum(Object.keys(TOTALS)), count()),
+    days: days(),
+    peaks: z.array(z.strictObject({ lane: z.optional(objectKey()), before: peak, after: peak })),
+    schedules: z.array(schedule),
+    referents: z.array(z.strictObject({ ...common, prunes: z.array(objectKey()) })),
+    broken: z.array(diagnostic()),
+    unresolved: z.array(unresolved()),
+    coverage: z.optional(
+      z.array(z.strictObject({ change: z.enum(COVERAGE_CHANGES), ...coverageRowShape() })),
+    ),
+    tripped: z.array(
+      z.strictObject({
+        guard: z.enum(GUARD_NAMES),
+        above: z.optional(count()),
+        schedules: z.array(objectKey()),
+      }),
+    ),
+  });
+}
+
+export function comparisonJsonSchema(): object {
+  const { $schema, ...schema } = z.toJSONSchema(comparisonSchema(), { target: 'draft-2020-12' });
+  return { $schema, $id: ID, title: 'Minutehand comparison, format 1', ...schema };
+}

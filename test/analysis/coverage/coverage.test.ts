@@ -1,0 +1,446 @@
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { describe, expect, test } from 'vitest';
+import type { CoverageDocument } from '#analysis/coverage/coverage-document.ts';
+import { coverageJsonSchema } from '#schemas/coverage-schema.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import {
+  annotated,
+  backupBy,
+  claim,
+  clusterScoped,
+  cronJob,
+  database,
+  deployment,
+  k8up,
+  kopiur,
+  longhorn,
+  manifest,
+  maxGap,
+  operator,
+  plan,
+  release,
+  scheduledBackup,
+  statefulSet,
+  storageClass,
+  velero,
+  volsync,
+} from './objects.ts';
+
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+const matchesSchema = new Ajv2020().compile(coverageJsonSchema());
+
+async function run(objects: readonly object[], ...flags: string[]) {
+  const cwd = await temporaryFolder({
+    'all.yaml': objects
+      .flat()
+      .map((one) => JSON.stringify(one, null, 1))
+      .join('\n---\n'),
+  });
+  return runMinutehand(['coverage', '-f', 'all.yaml', '--now', '2026-11-29T12:00:00Z', ...flags], { cwd });
+}
+
+async function report(objects: readonly object[], ...flags: string[]): Promise<CoverageDocument> {
+  const { stdout, stderr } = await run(objects, '-o', 'json', ...flags);
+  expect(stdout, stderr).not.toBe('');
+  const document = JSON.parse(stdout);
+  matchesSchema(document);
+  expect(matchesSchema.errors).toBeNull();
+  return document;
+}
+
+const HANDED_OVER = annotated({ 'minutehand.dev/scheduler': 'minutehand' });
+const LABELLED = { labels: { tier: 'gold' } };
+const GOLD = { matchLabels: { tier: 'gold' } };
+const BY_LABEL = { pvcSelector: { labelSelector: GOLD } };
+const FILES = { defaultVolumesToFsBackup: true };
+const CSI = storageClass('csi.example');
+const LONGHORN = storageClass('driver.longhorn.io');
+const MOUNTED = [claim(), deployment(), CSI];
+const SNAPSHOT_CLASS = clusterScoped('snapshot.storage.k8s.io/v1', 'VolumeSnapshotClass', 'csi', {
+  driver: 'csi.example',
+});
+const EXCLUDED = { labels: { 'velero.io/exclude-from-backup': 'true' } };
+const PLUGIN = { method: 'plugin', pluginConfiguration: { name: 'barman' } };
+const k8upOperator = (value: string) =>
+  operator('k8up', { args: ['operator'], env: [{ name: 'BACKUP_SKIP_WITHOUT_ANNOTATION', value }] });
+const veleroServer = (...args: string[]) => operator('velero', { args: ['server', ...args] });
+const inGroup = (group: string, source: string) => ({
+  labels: {
+    [`recurring-job-group.longhorn.io/${group}`]: 'enabled',
+    'recurring-job.longhorn.io/source': source,
+  },
+});
+
+/** Each case has one row. */
+const CASES: Record<
+  string,
+  readonly (readonly [title: string, reason: string, objects: readonly object[]])[]
+> = {
+  annotations: [
+    ['none', 'NoBackup', [claim()]],
+    ['exempt', 'Exempt', [claim(backupBy('exempt'))]],
+    ['an exempt StatefulSet', 'Exempt', [statefulSet(2, {}, backupBy('exempt'))]],
+    ['an exempt template', 'Exempt', [statefulSet(2, backupBy('exempt'))]],
+    ['an unknown value', 'InvalidAnnotation', [claim(backupBy('no')), volsync()]],
+    ['a dump', 'BackedUp', [database({}, backupBy('cronjob/dump')), cronJob()]],
+    [
+      'a dump in another namespace',
+      'BackedUp',
+      [claim(backupBy('cronjob/ops/dump')), cronJob({}, { namespace: 'ops' })],
+    ],
+    ['a missing dump', 'BackupInactive', [claim(backupBy('cronjob/dump'))]],
+    ['a dump that a chart may create', 'BackupUncertain', [claim(backupBy('cronjob/app-dump')), release()]],
+    ['a suspended dump', 'BackupInactive', [claim(backupBy('cronjob/dump')), cronJob({ suspend: true })]],
+    [
+      'a handed-over dump',
+      'BackedUp',
+      [claim(backupBy('cronjob/dump')), cronJob({ suspend: true }, HANDED_OVER)],
+    ],
+    ['a gap at the limit', 'BackedUp', [claim(maxGap('24h')), volsync()]],
+    ['a gap over the limit', 'GapExceeded', [claim(maxGap('24h')), volsync({}, '0 3 * * 1-5')]],
+    ['a limit without a unit', 'InvalidAnnotation', [claim(maxGap('24')), volsync()]],
+    [
+      'an uncertain backup does not close a gap',
+      'GapExceeded',
+      [claim(maxGap('2h')), volsync(), velero({}, { schedule: '0 * * * *' })],
+    ],
+  ],
+  VolSync: [
+    ['restic', 'BackedUp', [claim(), volsync()]],
+    ['another namespace', 'NoBackup', [claim({ namespace: 'other' }), volsync()]],
+    ['paused', 'BackupInactive', [claim(), volsync({ paused: true })]],
+    ['manual', 'BackupInactive', [claim(), volsync({ trigger: { schedule: '0 3 * * *', manual: 'once' } })]],
+    ['invalid', 'BackupInactive', [claim(), volsync({}, '0 25 * * *')]],
+    ['30 February', 'BackupInactive', [claim(), volsync({}, '0 3 30 2 *')]],
+    ['no trigger', 'BackupUncertain', [claim(), volsync({ trigger: undefined })]],
+    ['a mirror', 'BackupUncertain', [claim(), volsync({ restic: undefined, rclone: {} })]],
+    ['no mover', 'BackupInactive', [claim(), volsync({ restic: undefined })]],
+    ['the only replica', 'BackedUp', [statefulSet(1), volsync({ sourcePVC: 'data-db-0' })]],
+    ['one of two replicas', 'NoBackup', [statefulSet(2), volsync({ sourcePVC: 'data-db-0' })]],
+  ],
+  Kopiur: [
+    ['by name', 'BackedUp', [claim(), kopiur()]],
+    ['no schedule', 'NoBackup', [claim(), kopiur().slice(1)]],
+    ['an invalid policy', 'BackupInactive', [claim(), kopiur({ suspend: 'no' })]],
+    ['a policy with a variable', 'BackupUncertain', [claim(), kopiur({ suspend: `\${OFF}` })]],
+    ['no repository', 'BackupUncertain', [claim(), kopiur().slice(0, 2)]],
+    ['suspended', 'BackupInactive', [claim(), kopiur({}, { suspend: true })]],
+    ['handed over', 'BackedUp', [claim(), kopiur({}, { suspend: true }, HANDED_OVER)]],
+    ['a suspended policy', 'BackupInactive', [claim(), kopiur({ suspend: true })]],
+    [
+      'a second source',
+      'BackupInactive',
+      [claim(), kopiur({ sources: [{ nfs: {} }, { pvc: { name: 'data' } }] })],
+    ],
+    ['a matching selector', 'BackedUp', [claim(LABELLED), kopiur({ sources: [BY_LABEL] })]],
+    ['another label', 'NoBackup', [claim(), kopiur({ sources: [BY_LABEL] })]],
+    [
+      'a name next to a selector',
+      'BackupUncertain',
+      [claim(), kopiur({ sources: [BY_LABEL, { pvc: { name: 'data' } }] })],
+    ],
+    [
+      'a selector for another namespace',
+      'BackupInactive',
+      [claim(), kopiur({ sources: [{ pvcSelector: { namespaceSelector: { matchNames: ['x'] } } }] })],
+    ],
+    [
+      "the labels of a StatefulSet's selector",
+      'BackedUp',
+      [
+        statefulSet(3),
+        kopiur({ sources: [{ pvcSelector: { labelSelector: { matchLabels: { app: 'db' } } } }] }),
+      ],
+    ],
+  ],
+  CloudNativePG: [
+    ['an object store', 'BackedUp', [database(), scheduledBackup()]],
+    ['no schedule', 'NoBackup', [database()]],
+    ['no backup section', 'BackupInactive', [database({}), scheduledBackup()]],
+    ['a plugin', 'BackedUp', [database({ plugins: [{ name: 'barman' }] }), scheduledBackup(PLUGIN)]],
+    [
+      'a disabled plugin',
+      'BackupInactive',
+      [database({ plugins: [{ name: 'barman', enabled: false }] }), scheduledBackup(PLUGIN)],
+    ],
+    [
+      'hibernated',
+      'BackupInactive',
+      [database(undefined, annotated({ 'cnpg.io/hibernation': 'on' })), scheduledBackup()],
+    ],
+    [
+      'its claims are part of it',
+      'BackedUp',
+      [database(), scheduledBackup(), claim({ labels: { 'cnpg.io/cluster': 'pg' } })],
+    ],
+    ['a copy of its volumes', 'BackupUncertain', [database(), longhorn(), LONGHORN]],
+  ],
+  K8up: [
+    ['annotated', 'BackedUp', [claim(annotated({ 'k8up.io/backup': 'true' })), k8up()]],
+    ['excluded', 'BackupInactive', [claim(annotated({ 'k8up.io/backup': 'no' })), k8up()]],
+    ['an unknown operator', 'BackupUncertain', [claim(), k8up()]],
+    ['the default setting', 'BackedUp', [claim(), k8up(), k8upOperator('false')]],
+    ['the operator skips', 'BackupInactive', [claim(), k8up(), k8upOperator('true')]],
+    [
+      'ReadWriteOncePod',
+      'BackupInactive',
+      [claim({}, { accessModes: ['ReadWriteOncePod'] }), k8up(), k8upOperator('false')],
+    ],
+    ['another label', 'NoBackup', [claim(), k8up({ labelSelectors: [GOLD] }), k8upOperator('false')]],
+    ['only checks', 'NoBackup', [claim(), k8up({}, { backup: undefined, check: { schedule: '@daily' } })]],
+  ],
+  Longhorn: [
+    ['the default group', 'BackedUp', [claim(), longhorn(), LONGHORN]],
+    ['no group', 'NoBackup', [claim(), longhorn({ groups: [] }), LONGHORN]],
+    ['another driver', 'NoBackup', [claim(), longhorn(), CSI]],
+    ['an unknown class', 'BackupUncertain', [claim({}, { storageClassName: 'longhorn' }), longhorn()]],
+    ['snapshots', 'BackupInactive', [claim(), longhorn({ task: 'snapshot' }), LONGHORN]],
+    ['trim', 'NoBackup', [claim(), longhorn({ task: 'filesystem-trim' }), LONGHORN]],
+    [
+      "the claim's group",
+      'BackedUp',
+      [claim(inGroup('gold', 'enabled')), longhorn({ groups: ['gold'] }), LONGHORN],
+    ],
+    [
+      'a group without the source label',
+      'NoBackup',
+      [claim(inGroup('gold', 'ignored')), longhorn({ groups: ['gold'] }), LONGHORN],
+    ],
+    ['a group replaces the default', 'NoBackup', [claim(inGroup('gold', 'enabled')), longhorn(), LONGHORN]],
+    [
+      "the class's job",
+      'BackedUp',
+      [
+        claim(),
+        longhorn({ groups: [] }),
+        storageClass('driver.longhorn.io', { recurringJobSelector: '[{"name":"nightly","isGroup":false}]' }),
+      ],
+    ],
+  ],
+  Velero: [
+    ['files', 'BackedUp', [MOUNTED, velero(FILES)]],
+    ['paused', 'BackupInactive', [MOUNTED, velero(FILES, { paused: true })]],
+    ['a namespace glob', 'BackedUp', [MOUNTED, velero({ ...FILES, includedNamespaces: ['s*[o-q]?'] })]],
+    ['another namespace', 'NoBackup', [MOUNTED, velero({ ...FILES, includedNamespaces: ['sho', 'shop?'] })]],
+    ['an excluded namespace', 'NoBackup', [MOUNTED, velero({ ...FILES, excludedNamespaces: ['sh*'] })]],
+    [
+      'a labelled namespace',
+      'BackupInactive',
+      [MOUNTED, velero(FILES), clusterScoped('v1', 'Namespace', 'shop', {}, EXCLUDED)],
+    ],
+    ['a labelled claim', 'BackupInactive', [claim(EXCLUDED), deployment(), velero(FILES)]],
+    ['other resources', 'NoBackup', [MOUNTED, velero({ ...FILES, includedResources: ['secrets'] })]],
+    [
+      'no pods',
+      'BackupInactive',
+      [MOUNTED, velero({ ...FILES, excludedResources: ['pods'], snapshotVolumes: false })],
+    ],
+    [
+      "the pod's label",
+      'BackedUp',
+      [claim(), deployment(LABELLED), CSI, velero({ ...FILES, orLabelSelectors: [GOLD] })],
+    ],
+    ['another label', 'NoBackup', [MOUNTED, velero({ ...FILES, labelSelector: GOLD })]],
+    [
+      'opted in',
+      'BackedUp',
+      [claim(), CSI, deployment(annotated({ 'backup.velero.io/backup-volumes': 'a,files' })), velero()],
+    ],
+    [
+      'opted out',
+      'BackupInactive',
+      [
+        claim(),
+        deployment(annotated({ 'backup.velero.io/backup-volumes-excludes': 'files' })),
+        velero({ ...FILES, snapshotVolumes: false }),
+      ],
+    ],
+    ["the server's default", 'BackedUp', [MOUNTED, velero(), veleroServer('--default-volumes-to-fs-backup')]],
+    ['an unknown server', 'BackupUncertain', [MOUNTED, velero({ snapshotVolumes: false })]],
+    ['an unknown pod', 'BackupUncertain', [claim(), CSI, velero(FILES)]],
+    [
+      'local-path',
+      'BackupUncertain',
+      [claim(), deployment(), storageClass('rancher.io/local-path'), velero(FILES)],
+    ],
+    ['CSI snapshots', 'BackedUp', [MOUNTED, velero(), veleroServer('--features=EnableCSI'), SNAPSHOT_CLASS]],
+    ['no CSI feature', 'BackupUncertain', [MOUNTED, velero(), veleroServer(), SNAPSHOT_CLASS]],
+    ['no snapshot class', 'BackupUncertain', [MOUNTED, velero(), veleroServer('--features=EnableCSI')]],
+    ['volume policies', 'BackupUncertain', [MOUNTED, velero({ ...FILES, resourcePolicy: { name: 'p' } })]],
+    ['a variable', 'BackupUncertain', [MOUNTED, velero({ ...FILES, excludedNamespaces: [`\${SKIP}`] })]],
+  ],
+  Plan: [
+    ['a StatefulSet', 'BackedUp', [statefulSet(3), plan()]],
+    [
+      'suspended',
+      'BackupInactive',
+      [statefulSet(1), plan(undefined, annotated({ 'minutehand.dev/suspend': 'true' }))],
+    ],
+    ['no class', 'BackupUncertain', [statefulSet(1), plan().slice(0, 1)]],
+    [
+      'no strategy',
+      'BackupInactive',
+      [database(), plan({ apiGroup: 'postgresql.cnpg.io', kind: 'Cluster', name: 'pg' })],
+    ],
+    ['a similar name', 'BackupUncertain', [claim(), plan({ kind: 'Redis', name: 'data' })]],
+    [
+      "Cozystack's labels",
+      'BackedUp',
+      [
+        claim({
+          labels: {
+            'apps.cozystack.io/application.group': 'apps.cozystack.io',
+            'apps.cozystack.io/application.kind': 'Redis',
+            'apps.cozystack.io/application.name': 'r',
+          },
+        }),
+        plan({ kind: 'Redis', name: 'r' }),
+      ],
+    ],
+  ],
+  'unrendered charts': [
+    ['an unrelated chart', 'NoBackup', [claim(), release({ replicas: 2 })]],
+    [
+      'a dump and a database',
+      'NotRendered',
+      [database(), release({ backup: { cronjob: { schedule: '@daily' } } })],
+    ],
+    ['a dump and a claim', 'NoBackup', [claim(), release({ backup: { cronjob: { schedule: '@daily' } } })]],
+    ['a source that a chart may create', 'NotRendered', [volsync({ sourcePVC: 'app-data' }), release()]],
+    [
+      'a claim that a chart mounts',
+      'NotRendered',
+      [release({ persistence: { config: { existingClaim: 'data', size: '1Gi' } } })],
+    ],
+    [
+      'storage in the values',
+      'NotRendered',
+      [release({ persistence: { config: { size: '1Gi' }, old: { enabled: false, size: '1Gi' } } })],
+    ],
+    ['a backup in the values', 'NotRendered', [claim(), release({ backup: { schedule: '@daily' } })]],
+    [
+      'a backup in another namespace',
+      'NoBackup',
+      [claim(), release({ backup: { schedule: '@daily' } }, { namespace: 'other' })],
+    ],
+    [
+      "Velero's chart",
+      'NotRendered',
+      [
+        claim(),
+        release({ schedules: { all: { schedule: '@daily' } } }, { name: 'velero', namespace: 'velero' }),
+      ],
+    ],
+    [
+      'a source with a variable',
+      'NotRendered',
+      [claim({ name: 'other' }), volsync({ sourcePVC: `\${APP}` })],
+    ],
+  ],
+};
+
+describe.each(Object.entries(CASES))('%s', (_, cases) => {
+  test.each(cases)('%s: %s', async (_title, reason, objects) => {
+    const { data } = await report(objects);
+    const rows = data.filter(({ name }) => !name.includes('$'));
+    expect(
+      rows.map((row) => row.reason),
+      JSON.stringify(data),
+    ).toEqual([reason]);
+  });
+});
+
+test.each<[string, readonly object[], number]>([
+  ['uneven hours', [volsync({}, '0 1,3 * * *')], 22 * HOUR],
+  ['a weekend', [volsync({}, '*/5 * * * 1-5')], 2 * DAY + 300],
+  ['a month without slots', [volsync({}, '* * * 2-12 *')], 31 * DAY + 60],
+  ['29 February', [volsync({}, '0 0 29 2 *')], 1461 * DAY],
+  ['two backups together', [volsync(), volsync({}, '0 15 * * *', 'second')], 12 * HOUR],
+  ['a suspended second backup', [volsync(), volsync({ paused: true }, '0 15 * * *', 'second')], DAY],
+  ['a clock change', kopiur({}, { cron: '0 4 * * *', timezone: 'Europe/Berlin' }), 25 * HOUR],
+  ['H', kopiur({}, { cron: 'H * * * *' }), HOUR],
+  ['jitter', kopiur({}, { jitter: '30m' }), DAY + 1800],
+  ["K8up's checks", [k8up({}, { check: { schedule: '@hourly' } })], DAY],
+])('the longest gap with %s', async (_, objects, seconds) => {
+  expect((await report([claim(), ...objects])).data).toMatchObject([{ longestGapSeconds: seconds }]);
+});
+
+test.each<[string, readonly object[], readonly string[]]>([
+  ['a claim', [volsync()], ['PersistentVolumeClaim']],
+  ['a database', [scheduledBackup()], ['Cluster']],
+  ['a policy', kopiur().slice(0, 1), ['SnapshotPolicy']],
+  ['a StatefulSet', plan(), ['StatefulSet']],
+  ['a replica', [statefulSet(1), volsync({ sourcePVC: 'data-db-1' })], ['PersistentVolumeClaim']],
+  ['a chart with its name', [volsync({ sourcePVC: 'app-data' }), release()], []],
+  ["an operator's claim", [volsync({ sourcePVC: 'data-0-broker-0' }), release()], []],
+  [
+    'a chart with another name',
+    [volsync(), scheduledBackup(), release()],
+    ['PersistentVolumeClaim', 'Cluster'],
+  ],
+  [
+    'a chart that mounts it',
+    [volsync({ sourcePVC: 'app' }), release({ a: { existingClaim: 'app' } })],
+    ['PersistentVolumeClaim'],
+  ],
+  ['a chart elsewhere', [volsync(), release({}, { namespace: 'other' })], ['PersistentVolumeClaim']],
+])('missing sources: %s', async (_, objects, kinds) => {
+  expect((await report(objects)).missingSources.map(({ source }) => source.kind).sort()).toEqual(
+    kinds.toSorted(),
+  );
+});
+
+test('a selection applies to the data, not to its backups', async () => {
+  const { data } = await report([MOUNTED, claim({ namespace: 'other' }), velero(FILES)], '-n', 'shop');
+  expect(data).toMatchObject([{ namespace: 'shop', coverage: 'protected' }]);
+});
+
+test.each<[string, readonly object[], number]>([
+  ['unprotected,unknown,missing-source', [claim(), volsync()], 0],
+  ['unprotected', [claim()], 3],
+  ['unknown', [claim()], 0],
+  ['unknown', [claim(), volsync(), release()], 3],
+  ['missing-source', [volsync()], 3],
+])('--fail-on %s, case %#', async (words, objects, code) => {
+  expect((await run(objects, '--fail-on', words)).code).toBe(code);
+});
+
+test.each(['text', 'markdown'])(
+  '%s says that an unrendered chart leaves the list incomplete',
+  async (format) => {
+    const { stdout } = await run([claim(), volsync(), release()], '-o', format);
+    expect(stdout).toContain(
+      '1 protected. The list is incomplete: 1 unrendered input may declare more data.',
+    );
+  },
+);
+
+test("Markdown escapes a user's text", async () => {
+  const { stdout } = await run([claim(backupBy('a|<b>'))], '-o', 'markdown');
+  expect(stdout).toContain('| unknown |');
+  expect(stdout).not.toContain('a|<b>');
+});
+
+test.each(['data', 'a-claim-whose-name-leaves-no-room-for-the-reason'])(
+  'the row of %s fits a terminal',
+  async (name) => {
+    const names = ['first', 'second', 'third', 'fourth'];
+    const backups = names.map((one) => volsync({ sourcePVC: name, paused: true }, '0 3 * * *', one));
+    const { stdout } = await run([claim({ name }), ...backups], '-o', 'text');
+    expect(stdout).toContain('shop/fourth');
+    expect(stdout.split('\n').filter((line) => line.length > 100)).toEqual([]);
+  },
+);
+
+test.each(['max-backup-gab', 'max-gap'])('the misspelled annotation %s is reported', async (name) => {
+  const object = manifest(
+    'v1',
+    'PersistentVolumeClaim',
+    'data',
+    {},
+    annotated({ [`minutehand.dev/${name}`]: '1h' }),
+  );
+  expect((await run([object])).stderr).toContain('did you mean minutehand.dev/max-backup-gap?');
+});

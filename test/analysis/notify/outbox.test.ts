@@ -1,0 +1,200 @@
+import { describe, expect, test } from 'vitest';
+import { type ScheduleHealth, STATE_BY_REASON } from '#analysis/health/health.ts';
+import type { View } from '#analysis/notify/alerts.ts';
+import { observe } from '#analysis/notify/observation.ts';
+import { planOutbox, type SinkPolicy, type SinkState } from '#analysis/notify/outbox.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+
+const START = 1_800_000_000;
+const CHAT: SinkPolicy = { repeats: false, remindSeconds: 86_400 };
+const ALERTMANAGER: SinkPolicy = { ...CHAT, repeats: true };
+
+function row(
+  reason: string,
+  { name = 'a', namespace = 'shop', mute = 'false', team = 'ours' } = {},
+): ScheduleHealth {
+  const known = reason as ScheduleHealth['reason'];
+  return {
+    type: CRON_JOB,
+    key: { group: 'batch', kind: 'CronJob', namespace, name },
+    state: STATE_BY_REASON[known],
+    reason: known,
+    message: 'a message',
+    cause: 'a cause',
+    next: undefined,
+    metadata: { name, labels: { team }, annotations: { 'minutehand.dev/mute': mute } },
+  };
+}
+
+/** Returns a function that runs one sink's tick at a minute. */
+function sink(policy = CHAT, bytes = 100_000) {
+  let state: SinkState = { alerts: [] };
+  return (minute: number, rows: readonly ScheduleHealth[], { isDown = false, isWhole = true } = {}) => {
+    const now = instant(START + minute * 60);
+    const view: View = {
+      now,
+      observations: observe(rows, new Map(), now),
+      isRouted: ({ labels }) => labels['team'] === 'ours',
+      covers: () => isWhole,
+      bytes,
+    };
+    const { unsent, sent, message } = planOutbox(state, view, policy, isWhole);
+    state = isDown ? unsent : sent;
+    return { state, message: isDown ? undefined : message };
+  };
+}
+
+const ROWS: Readonly<Record<string, readonly ScheduleHealth[]>> = {
+  gone: [],
+  unread: [],
+  muted: [row('RunFailed', { mute: 'true' })],
+  mutedTo10: [row('RunFailed', { mute: formatInstant(instant(START + 600)) })],
+  mistyped: [row('RunFailed', { mute: 'yes' })],
+  theirs: [row('RunFailed', { team: 'theirs' })],
+};
+
+/** A step is `[MINUTE:]REASON`, with `!` if the sink is down. Returns each step's event, or `-`. */
+function play(steps: string, policy = CHAT): string {
+  const tick = sink(policy);
+  let minute = -1;
+  const results = steps.split(' ').map((step) => {
+    const [, at, word = '', down] = /^(?:(\d+):)?(\w+)(!)?$/.exec(step) ?? [];
+    minute = at === undefined ? minute + 1 : Number(at);
+    const { message } = tick(minute, ROWS[word] ?? [row(word)], {
+      isDown: !!down,
+      isWhole: word !== 'unread',
+    });
+    const words = message?.events.map(
+      (one) => one.status + (one.missed ? '+missed' : '') + (one.flapping ? '~' : ''),
+    );
+    return words?.join() ?? '-';
+  });
+  return results.join(' ');
+}
+
+test.each([
+  ['a schedule that never breaks', 'NoOutcome Succeeded Suspended Unreadable gone', '- - - - -'],
+  ['a break and a recovery', 'RunFailed RunFailed Succeeded Succeeded', 'firing - recovered -'],
+  ['a change of reason', 'RunPending RunFailed SlotNotStarted Invalid', 'firing - - -'],
+  ['unknown health', 'RunFailed Unreadable NoOutcome RunFailed Succeeded', 'firing - - - recovered'],
+  ['a kind without outcomes', 'Invalid NotRecorded NotRecorded', 'firing unknown -'],
+  ['an incomplete read', 'RunFailed unread RunFailed unread gone gone', 'firing - - - deleted -'],
+  ['a deletion in progress', 'RunFailed Deleting gone', 'firing deleted -'],
+  ['a suspension', 'RunFailed Suspended Suspended RunFailed', 'firing suspended - firing'],
+  ['a mute', 'muted RunFailed muted muted Succeeded', '- firing muted - -'],
+  ['a mute that expires', 'mutedTo10 9:mutedTo10 mutedTo10', '- - firing'],
+  ['an invalid mute', 'mistyped', 'firing'],
+  ['a change of labels', 'theirs RunFailed theirs Succeeded', '- firing unrouted -'],
+  [
+    'reminders',
+    'RunFailed 1439:RunFailed RunFailed RunFailed 2880:NoOutcome',
+    'firing - reminder - reminder',
+  ],
+  [
+    'a first alert after a long calm',
+    'RunFailed Succeeded 9000:RunFailed RunFailed',
+    'firing recovered firing -',
+  ],
+  [
+    'a sink that is down',
+    'RunFailed! RunFailed Succeeded! 500:Succeeded Succeeded',
+    '- firing - recovered -',
+  ],
+  [
+    'a whole alert while the sink is down',
+    'RunFailed! Succeeded! 500:Succeeded Succeeded',
+    '- - recovered+missed -',
+  ],
+  ['a reminder while the sink is down', 'RunFailed 1440:RunFailed! RunFailed', 'firing - reminder'],
+  ['a recovery that did not last until the sink was up', 'RunFailed Succeeded! RunFailed', 'firing - -'],
+  [
+    'flapping',
+    'RunFailed Succeeded RunFailed Succeeded RunFailed Succeeded 64:Succeeded Succeeded',
+    'firing recovered firing~ - - - - recovered~',
+  ],
+  [
+    'a break an hour after a recovery',
+    'RunFailed Succeeded 61:RunFailed Succeeded',
+    'firing recovered firing recovered',
+  ],
+])('%s', (_, steps, expected) => expect(play(steps)).toBe(expected));
+
+test.each([
+  ['repeats an open alert', 'RunFailed RunPending Unreadable unread', 'firing reminder reminder reminder'],
+  [
+    'repeats an end for five minutes',
+    'RunFailed Succeeded 5:Succeeded Succeeded',
+    'firing recovered recovered -',
+  ],
+  [
+    'gets a missed alert before its end',
+    'RunFailed! Succeeded! 30:Succeeded Succeeded Succeeded',
+    '- - recovered+missed recovered -',
+  ],
+])('Alertmanager %s', (_, steps, expected) => expect(play(steps, ALERTMANAGER)).toBe(expected));
+
+test('a job that flaps every minute causes three messages in a day', () => {
+  const steps = Array.from({ length: 1440 }, (_, minute) => (minute % 2 ? 'Succeeded' : 'RunFailed'));
+  expect(play(steps.join(' ')).match(/\w+/g)).toEqual(['firing', 'recovered', 'firing']);
+});
+
+test('a missed alert keeps its cause', () => {
+  const tick = sink();
+  tick(0, [row('RunFailed')], { isDown: true });
+  expect(tick(1, []).message?.events).toMatchObject([
+    { status: 'deleted', reason: 'RunFailed', cause: 'a cause' },
+  ]);
+});
+
+test('alerts that began at different times share one reminder', () => {
+  const tick = sink();
+  const rows = Array.from({ length: 24 }, (_, index) => row('RunFailed', { name: `job-${index}` }));
+  const sizes = Array.from(
+    { length: 48 },
+    (_, hour) => tick(hour * 60, rows.slice(0, hour + 1)).message?.events.length,
+  );
+  expect(sizes.filter(Boolean)).toEqual([...Array(24).fill(1), 24]);
+});
+
+test.each([
+  ['Succeeded', { health: 'failing', reason: 'WriteRejected', cause: 'exceeded quota' }],
+  ['SlotNotStarted', { health: 'overdue', reason: 'SlotNotStarted', cause: 'exceeded quota' }],
+  ['Suspended', { health: 'suspended', cause: 'a cause' }],
+])('a rejected write of a schedule with the reason %s', (reason, expected) => {
+  const rejected = new Map([['batch/CronJob/shop/a', 'exceeded quota']]);
+  expect([...observe([row(reason)], rejected, instant(START)).values()]).toMatchObject([expected]);
+});
+
+describe('with 10,000 broken schedules', () => {
+  const rows = (reason: string, length = 10_000) =>
+    Array.from({ length }, (_, index) => row(reason, { name: `job-${index}` }));
+
+  test('one message counts all of them, and later ticks are silent', () => {
+    const tick = sink();
+    const { events = [], untracked = 0 } = tick(0, rows('RunFailed')).message ?? {};
+    expect(events.length).toBeGreaterThan(500);
+    expect(events.length + untracked).toBe(10_000);
+    expect(tick(1, rows('RunFailed')).message).toBeUndefined();
+    expect(tick(2, [], { isWhole: false }).message).toBeUndefined();
+    expect(tick(3, rows('Succeeded')).message).toMatchObject({ untracked: 0, wasTruncated: true });
+    expect(tick(64, rows('Succeeded'))).toMatchObject({
+      message: undefined,
+      state: { alerts: [], overflow: undefined },
+    });
+  });
+
+  test('a growing number is reported once an hour', () => {
+    const tick = sink();
+    tick(0, rows('RunFailed', 9000));
+    expect(tick(59, rows('RunFailed')).message).toBeUndefined();
+    expect(tick(60, rows('RunFailed')).message).toMatchObject({ events: [] });
+  });
+
+  test('another namespace still gets its alert', () => {
+    const tick = sink();
+    tick(0, rows('RunFailed'));
+    const { message } = tick(1, [...rows('RunFailed'), row('RunFailed', { namespace: 'vault' })]);
+    expect(message?.events).toMatchObject([{ key: { namespace: 'vault' } }]);
+  });
+});
