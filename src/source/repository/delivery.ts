@@ -1,9 +1,9 @@
 import { keyId } from '#core/object/key.ts';
 import type { Json, JsonObject, ObjectKey } from '#core/object/object.ts';
+import type { Reader } from './builders/helm.ts';
 import type { Document, Gap } from './documents.ts';
-import type { Reader } from './helm.ts';
+import type { Variables } from './flux/substitute.ts';
 import type { Identity } from './identity.ts';
-import type { Variables } from './substitute.ts';
 
 /** A rendering, and what Flux or Argo CD does to it before applying it. */
 export interface Output {

@@ -3,10 +3,10 @@ import type { Undeployed } from '#core/model/undeployed.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { Application, ApplicationSet, Metadata } from './argo-objects.ts';
+import { Application, ApplicationSet, Metadata } from './argo-cd/objects.ts';
 import { fields, flag, parsed, read } from './declare.ts';
 import type { Delivered, PackagedChart } from './delivery.ts';
-import { Dependent, Kustomization } from './flux-objects.ts';
+import { Dependent, Kustomization } from './flux/objects.ts';
 
 export type Deliverer = Delivered & { readonly packaged?: PackagedChart };
 /** The Flux and Argo CD objects of one side of a diff, by cluster and ID. */

@@ -3,19 +3,23 @@ import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { comparableText } from '#source/comparable.ts';
 import { statedKinds } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
-import { readPlainFiles } from './application.ts';
-import { ARGOCD_APPS, declaredApplications } from './argocd-apps.ts';
+import { readPlainFiles } from './argo-cd/application.ts';
+import { ARGOCD_APPS, declaredApplications } from './argo-cd/apps-chart.ts';
+import { isValuesVariant, readInputFile, renderChart } from './builders/helm.ts';
+import {
+  isKustomizationFile,
+  kustomizationIn,
+  readKustomizationFile,
+} from './builders/kustomization-file.ts';
+import { kustomize } from './builders/kustomize.ts';
 import { ancestors, type Checkout, filesBelow, isWithin, joinPaths } from './checkout.ts';
 import type { Render } from './delivery.ts';
 import { DELIVERY_KINDS, type Document, mentionsCron } from './documents.ts';
 import { RepositoryError, recover } from './errors.ts';
 import { at, memoized, textAt, textsAt } from './fields.ts';
-import { buildDirectory } from './flux-kustomization.ts';
-import { inArtifact } from './flux-sources.ts';
-import { isValuesVariant, readInputFile, renderChart } from './helm.ts';
+import { buildDirectory } from './flux/kustomization.ts';
+import { inArtifact } from './flux/sources.ts';
 import type { Hole } from './hole.ts';
-import { isKustomizationFile, kustomizationIn, readKustomizationFile } from './kustomization-file.ts';
-import { kustomize } from './kustomize.ts';
 import { type WalkContext, type Walked, walkFrom } from './walk.ts';
 
 export interface EntryPoint {

@@ -4,7 +4,7 @@ import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { type Checkout, openCheckout } from './checkout.ts';
 import { buildFailed, RepositoryError, Unresolvable } from './errors.ts';
-import { pullChart } from './oci-chart.ts';
+import { pullChart } from './flux/oci-chart.ts';
 import { digest, type Tool, type Workspace } from './workspace.ts';
 
 export const HELM: Tool = {

@@ -5,11 +5,11 @@
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { statedKinds } from '#source/objects/unrelated.ts';
+import { isKustomizationFile, kustomizationIn } from './builders/kustomization-file.ts';
 import { ancestors, filesBelow, joinPaths } from './checkout.ts';
 import { canAffectSchedules, fingerprints, isChanged, mentionsCron } from './documents.ts';
 import { chartOf, FLUX, isOpenEnded, isTestData, manifestFiles, type Root, reaches } from './entry-points.ts';
 import type { Hole } from './hole.ts';
-import { isKustomizationFile, kustomizationIn } from './kustomization-file.ts';
 import type { WalkContext } from './walk.ts';
 
 export interface Unreached extends UnresolvedInput {

@@ -3,8 +3,8 @@ import { isTiming, leavesOf } from '#core/model/unresolved.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { unsupportedSchedule } from '#source/comparable.ts';
 import { CIPHERTEXT } from '#source/objects/encrypted.ts';
-import { application } from './application.ts';
-import { applicationSet } from './application-set.ts';
+import { application } from './argo-cd/application.ts';
+import { applicationSet } from './argo-cd/application-set.ts';
 import {
   type Delivered,
   type Find,
@@ -27,10 +27,10 @@ import {
 } from './documents.ts';
 import { buildFailed, RepositoryError, recover, Unresolvable } from './errors.ts';
 import { mapAt, memoized, merged, omit, pick, textAt } from './fields.ts';
-import { fluxKustomization, resourceSet } from './flux-kustomization.ts';
-import { helmRelease } from './helm-release.ts';
+import { helmRelease } from './flux/helm-release.ts';
+import { fluxKustomization, resourceSet } from './flux/kustomization.ts';
+import { substitute, UNKNOWN_VALUE } from './flux/substitute.ts';
 import { failure, type Hole, withVariables } from './hole.ts';
-import { substitute, UNKNOWN_VALUE } from './substitute.ts';
 import { MAX_DEPTH } from './workspace.ts';
 
 const FOLLOWERS = new Map<string, Follower>([

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Flux variables
 import { expect, it } from 'vitest';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { substitute, type Variable } from '#source/repository/substitute.ts';
+import { substitute, type Variable } from '#source/repository/flux/substitute.ts';
 
 const VARIABLES: Readonly<Record<string, Variable>> = {
   A: { value: '1' },

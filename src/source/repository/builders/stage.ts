@@ -7,16 +7,22 @@ import { posix } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { withEmbeddedYaml } from '#source/comparable.ts';
-import { Capabilities } from './argo-objects.ts';
-import { type Checkout, joinPaths } from './checkout.ts';
-import { read } from './declare.ts';
-import { documentTexts, fingerprints, type Gap, type Origin, parseValue } from './documents.ts';
-import { buildFailed, recover, Unresolvable } from './errors.ts';
-import { at, listAt, mapAt, omit, pick, textAt, textsAt } from './fields.ts';
+import { Capabilities } from '#source/repository/argo-cd/objects.ts';
+import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { read } from '#source/repository/declare.ts';
+import {
+  documentTexts,
+  fingerprints,
+  type Gap,
+  type Origin,
+  parseValue,
+} from '#source/repository/documents.ts';
+import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
+import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/repository/fields.ts';
+import { isRemote, isRemoteFile, remoteBase, remoteFile } from '#source/repository/remote.ts';
+import { digest, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { capabilityFlags, type Reader, readInputFile, renderChartText } from './helm.ts';
 import { kustomizationIn, readKustomizationFile, withCanonicalKeys } from './kustomization-file.ts';
-import { isRemote, isRemoteFile, remoteBase, remoteFile } from './remote.ts';
-import { digest, MAX_DEPTH, type Workspace } from './workspace.ts';
 
 const MAX_KUSTOMIZATIONS = 20_000;
 const LARGE_FILE_BYTES = 1_000_000;

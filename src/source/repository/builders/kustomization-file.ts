@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { leavesOf } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { type Checkout, joinPaths } from './checkout.ts';
-import { parseMap } from './documents.ts';
-import { buildFailed } from './errors.ts';
-import { listAt, mapAt, omit, textAt } from './fields.ts';
+import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { parseMap } from '#source/repository/documents.ts';
+import { buildFailed } from '#source/repository/errors.ts';
+import { listAt, mapAt, omit, textAt } from '#source/repository/fields.ts';
 import type { Reader } from './helm.ts';
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];

@@ -1,4 +1,4 @@
-import type { Checkout } from './checkout.ts';
+import type { Checkout } from '#source/repository/checkout.ts';
 
 const found = new WeakMap<Checkout, readonly string[]>();
 

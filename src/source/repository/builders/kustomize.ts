@@ -1,11 +1,11 @@
 import type { JsonObject } from '#core/object/object.ts';
+import { type Document, type Rendering, wantedDocuments } from '#source/repository/documents.ts';
+import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
+import type { Workspace } from '#source/repository/workspace.ts';
 import { KUSTOMIZE, runKustomize, withDescendants } from './batch.ts';
-import { type Document, type Rendering, wantedDocuments } from './documents.ts';
-import { buildFailed, recover, Unresolvable } from './errors.ts';
 import type { Reader } from './helm.ts';
 import { kustomizationIn } from './kustomization-file.ts';
 import { type Staged, stage, stagedOrigins } from './stage.ts';
-import type { Workspace } from './workspace.ts';
 
 const ORIGIN = /^ {4}config\.kubernetes\.io\/origin: \|\n((?: {6}.*\n)+)/m;
 

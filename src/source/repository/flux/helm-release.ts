@@ -2,13 +2,23 @@ import { createHash } from 'node:crypto';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
 import { comparableText } from '#source/comparable.ts';
-import { joinPaths } from './checkout.ts';
-import { read } from './declare.ts';
-import type { Delivered, Followed, Output, PackagedChart, Scope } from './delivery.ts';
-import { parseMap, type Rendering } from './documents.ts';
-import { Unresolvable } from './errors.ts';
-import { mapAt, pick, textAt } from './fields.ts';
-import { HelmChart, HelmRelease, type Reference, Source } from './flux-objects.ts';
+import {
+  type Release,
+  readInputFile,
+  renderChart,
+  renderChartText,
+} from '#source/repository/builders/helm.ts';
+import { edited } from '#source/repository/builders/kustomization-file.ts';
+import { kustomize } from '#source/repository/builders/kustomize.ts';
+import { joinPaths } from '#source/repository/checkout.ts';
+import { read } from '#source/repository/declare.ts';
+import type { Delivered, Followed, Output, PackagedChart, Scope } from '#source/repository/delivery.ts';
+import { parseMap, type Rendering } from '#source/repository/documents.ts';
+import { Unresolvable } from '#source/repository/errors.ts';
+import { mapAt, pick, textAt } from '#source/repository/fields.ts';
+import { placedIn } from '#source/repository/git-source.ts';
+import { digest } from '#source/repository/workspace.ts';
+import { HelmChart, HelmRelease, type Reference, Source } from './objects.ts';
 import {
   countMissing,
   dataOf,
@@ -17,12 +27,7 @@ import {
   referenceText,
   remoteCluster,
   sourcePath,
-} from './flux-sources.ts';
-import { placedIn } from './git-source.ts';
-import { type Release, readInputFile, renderChart, renderChartText } from './helm.ts';
-import { edited } from './kustomization-file.ts';
-import { kustomize } from './kustomize.ts';
-import { digest } from './workspace.ts';
+} from './sources.ts';
 
 const MAX_RELEASE_NAME = 53;
 

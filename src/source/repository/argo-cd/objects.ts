@@ -3,7 +3,7 @@
  * See https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/.
  */
 import type * as z from 'zod/mini';
-import { data, fields, flag, ifSet, list, text, texts } from './declare.ts';
+import { data, fields, flag, ifSet, list, text, texts } from '#source/repository/declare.ts';
 
 const capabilities = { apiVersions: texts, kubeVersion: text };
 /** The `helmCharts` of a kustomization have these fields too. */

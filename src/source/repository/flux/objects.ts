@@ -1,6 +1,6 @@
 /** The fields of Flux objects that decide what is deployed. See https://fluxcd.io/flux/components/. */
 import type * as z from 'zod/mini';
-import { data, fields, flag, ifSet, list, text, texts } from './declare.ts';
+import { data, fields, flag, ifSet, list, text, texts } from '#source/repository/declare.ts';
 
 const reference = { kind: text, namespace: text, name: text };
 const Reference = fields(reference);

@@ -1,16 +1,20 @@
 import { posix } from 'node:path';
 import ignore from 'ignore';
 import type { JsonObject } from '#core/object/object.ts';
-import { ancestors, type Checkout, joinPaths } from './checkout.ts';
-import { read } from './declare.ts';
-import type { Delivered, Find, Followed, Output, Scope } from './delivery.ts';
-import { buildFailed, Unresolvable } from './errors.ts';
-import { mapAt, omit, pick, textAt } from './fields.ts';
-import { Kustomization, ResourceSet, Source } from './flux-objects.ts';
-import { countMissing, dataOf, lookUp, referenceOf, remoteCluster, sourcePath } from './flux-sources.ts';
-import { placedIn } from './git-source.ts';
-import { edited, kustomizationIn, readKustomizationFile } from './kustomization-file.ts';
-import { kustomize } from './kustomize.ts';
+import {
+  edited,
+  kustomizationIn,
+  readKustomizationFile,
+} from '#source/repository/builders/kustomization-file.ts';
+import { kustomize } from '#source/repository/builders/kustomize.ts';
+import { ancestors, type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { read } from '#source/repository/declare.ts';
+import type { Delivered, Find, Followed, Output, Scope } from '#source/repository/delivery.ts';
+import { buildFailed, Unresolvable } from '#source/repository/errors.ts';
+import { mapAt, omit, pick, textAt } from '#source/repository/fields.ts';
+import { placedIn } from '#source/repository/git-source.ts';
+import { Kustomization, ResourceSet, Source } from './objects.ts';
+import { countMissing, dataOf, lookUp, referenceOf, remoteCluster, sourcePath } from './sources.ts';
 import type { Variable, Variables } from './substitute.ts';
 
 /** The YAML files that source-controller leaves out by default. */

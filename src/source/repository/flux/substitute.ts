@@ -1,6 +1,6 @@
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
-import { buildFailed } from './errors.ts';
-import { MAX_DEPTH } from './workspace.ts';
+import { buildFailed } from '#source/repository/errors.ts';
+import { MAX_DEPTH } from '#source/repository/workspace.ts';
 
 export interface Variable {
   /** The value as far as the repository shows it. */

@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
-import type { Document } from './documents.ts';
-import { at, mapAt, omit, textAt } from './fields.ts';
+import type { Document } from '#source/repository/documents.ts';
+import { at, mapAt, omit, textAt } from '#source/repository/fields.ts';
 
 /** The Argo project's chart that turns its values into Applications and ApplicationSets. */
 export const ARGOCD_APPS = 'argocd-apps';

@@ -3,8 +3,8 @@
  * See https://github.com/opencontainers/distribution-spec/blob/main/spec.md#pull.
  */
 import { parseJson } from '#core/object/parse-json.ts';
-import { fields, list, read, text } from './declare.ts';
-import { buildFailed } from './errors.ts';
+import { fields, list, read, text } from '#source/repository/declare.ts';
+import { buildFailed } from '#source/repository/errors.ts';
 
 const Token = fields({ token: text, access_token: text });
 const Manifest = fields({ layers: list(fields({ mediaType: text, digest: text })) });

@@ -1,10 +1,11 @@
 import { posix } from 'node:path';
 import { CIPHERTEXT } from '#source/objects/encrypted.ts';
-import { ancestors, type Checkout, isWithin, joinPaths } from './checkout.ts';
-import { read } from './declare.ts';
-import type { Delivered, Find, Scope } from './delivery.ts';
-import { Unresolvable } from './errors.ts';
-import { mapAt, pick, textAt } from './fields.ts';
+import { ancestors, type Checkout, isWithin, joinPaths } from '#source/repository/checkout.ts';
+import { read } from '#source/repository/declare.ts';
+import type { Delivered, Find, Scope } from '#source/repository/delivery.ts';
+import { Unresolvable } from '#source/repository/errors.ts';
+import { mapAt, pick, textAt } from '#source/repository/fields.ts';
+import { gitSource } from '#source/repository/git-source.ts';
 import {
   type Artifact,
   ArtifactGenerator,
@@ -13,8 +14,7 @@ import {
   type Kustomization,
   type Reference,
   Source,
-} from './flux-objects.ts';
-import { gitSource } from './git-source.ts';
+} from './objects.ts';
 import type { Variable, Variables } from './substitute.ts';
 
 /** Fills in the namespace of the object that holds the reference. */

@@ -2,10 +2,21 @@ import { posix } from 'node:path';
 import picomatch from 'picomatch';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { Application, ApplicationSource } from './argo-objects.ts';
-import { ancestors, filesBelow, joinPaths } from './checkout.ts';
-import { read } from './declare.ts';
-import type { Delivered, Followed, Output, Scope } from './delivery.ts';
+import {
+  capabilityFlags,
+  type Release,
+  readInputFile,
+  renderChart,
+} from '#source/repository/builders/helm.ts';
+import {
+  edited,
+  kustomizationIn,
+  readKustomizationFile,
+} from '#source/repository/builders/kustomization-file.ts';
+import { kustomize } from '#source/repository/builders/kustomize.ts';
+import { ancestors, filesBelow, joinPaths } from '#source/repository/checkout.ts';
+import { read } from '#source/repository/declare.ts';
+import type { Delivered, Followed, Output, Scope } from '#source/repository/delivery.ts';
 import {
   fingerprints,
   type Gap,
@@ -13,14 +24,12 @@ import {
   type Rendering,
   syntaxError,
   wantedDocuments,
-} from './documents.ts';
-import { Unresolvable } from './errors.ts';
-import { mapAt, merged, pick, textAt } from './fields.ts';
-import { gitSource, placedIn } from './git-source.ts';
-import { capabilityFlags, type Release, readInputFile, renderChart } from './helm.ts';
-import { edited, kustomizationIn, readKustomizationFile } from './kustomization-file.ts';
-import { kustomize } from './kustomize.ts';
-import { isRemote, normalizeUrl } from './remote.ts';
+} from '#source/repository/documents.ts';
+import { Unresolvable } from '#source/repository/errors.ts';
+import { mapAt, merged, pick, textAt } from '#source/repository/fields.ts';
+import { gitSource, placedIn } from '#source/repository/git-source.ts';
+import { isRemote, normalizeUrl } from '#source/repository/remote.ts';
+import { Application, ApplicationSource } from './objects.ts';
 
 const SKIP_FILE = '+argocd:skip-file-rendering';
 

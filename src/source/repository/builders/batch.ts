@@ -3,11 +3,11 @@
  * resource of one parent kustomization, with an annotation by which its objects are told apart again.
  */
 import { setImmediate } from 'node:timers/promises';
-import { documentTexts } from './documents.ts';
-import { recover } from './errors.ts';
-import { listAt, textAt } from './fields.ts';
+import { documentTexts } from '#source/repository/documents.ts';
+import { recover } from '#source/repository/errors.ts';
+import { listAt, textAt } from '#source/repository/fields.ts';
+import { digest, type Tool, type Workspace } from '#source/repository/workspace.ts';
 import type { Staged } from './stage.ts';
-import { digest, type Tool, type Workspace } from './workspace.ts';
 
 export const KUSTOMIZE: Tool = {
   name: 'kustomize',

@@ -3,14 +3,14 @@ import { join, posix } from 'node:path';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { comparableText } from '#source/comparable.ts';
+import { ARGOCD_APPS, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
+import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { type Gap, parseMap, type Rendering, wantedDocuments } from '#source/repository/documents.ts';
+import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
+import { at, listAt, mapAt, merged, pick, textAt } from '#source/repository/fields.ts';
+import { chartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
+import { digest, type Files, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { apiVersionsOf } from './api-versions.ts';
-import { ARGOCD_APPS, declaredApplications } from './argocd-apps.ts';
-import { type Checkout, joinPaths } from './checkout.ts';
-import { type Gap, parseMap, type Rendering, wantedDocuments } from './documents.ts';
-import { buildFailed, recover, Unresolvable } from './errors.ts';
-import { at, listAt, mapAt, merged, pick, textAt } from './fields.ts';
-import { chartArchive, HELM, type RemoteChart } from './remote.ts';
-import { digest, type Files, MAX_DEPTH, type Workspace } from './workspace.ts';
 
 const MAX_CHART_FILES = 20_000;
 
