@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { EXAMPLES } from '#test/gen/examples.ts';
-import { SCHEMAS } from '#test/gen/schema.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { EXAMPLES } from '#tools/gen/examples.ts';
+import { SCHEMAS } from '#tools/gen/schema.ts';
 
 const REFRESH = 'refresh it with "npm run gen" and look at what changed';
 const WITH_OUTPUT = ['etcd-defrag', 'cron-job-dump', 'snapshot-nightly', 'snapshot-fan-out'];

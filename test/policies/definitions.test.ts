@@ -4,9 +4,9 @@ import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
-import { CRDS, CUSTOM_RESOURCES } from '#test/gen/crd/files.ts';
-import { structuralSchema } from '#test/gen/crd/structural.ts';
-import { isFresh } from '#test/gen/generated.ts';
+import { CRDS, CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
+import { structuralSchema } from '#tools/gen/crd/structural.ts';
+import { isFresh } from '#tools/gen/generated.ts';
 import {
   fileNames,
   kustomization,

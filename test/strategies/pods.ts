@@ -11,7 +11,7 @@ import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { locate } from '#test/cluster/backups/services.ts';
 import { guardProcesses } from '#test/cluster/support/process-guard.ts';
 import { type StartedProcess, startProcess } from '#test/cluster/support/started-process.ts';
-import { SCRIPTS } from '#test/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/strategies.ts';
 
 /** Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands. */
 export function podOf(

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
 import { locate } from '#test/cluster/backups/services.ts';
-import { PASSWD } from '#test/gen/strategies.ts';
+import { PASSWD } from '#tools/gen/strategies.ts';
 
 const WRAPPERS = globSync('/usr/lib{/*,}/libnss_wrapper.so');
 

@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { SCRIPTS } from '#test/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { describeWith } from './pods.ts';
 
 describeWith(['shellcheck'], 'the scripts of the strategies', () => {

@@ -1,5 +1,5 @@
 import { execa } from 'execa';
-import { MODE_SETTINGS } from '#test/gen/chart/rbac.ts';
+import { MODE_SETTINGS } from '#tools/gen/chart/rbac.ts';
 import { findProgram } from './find-program.ts';
 
 export const HELM = findProgram('helm');

@@ -3,11 +3,11 @@ import { keyOf } from '#core/object/key.ts';
 import { isSwept } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
-import { planWorld, SLOT } from '#test/bench/history-worlds.ts';
 import { Site, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { foresee, runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 const NOW = instant(SLOT + 10);
 const { schedules, runOf } = planWorld(1);

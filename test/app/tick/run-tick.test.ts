@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { isSwept } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
-import { planWorld, SLOT } from '#test/bench/history-worlds.ts';
 import { nameOf, Site } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { memoryWatermark } from '#test/fakes/memory-watermark.ts';
 import { runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 function nextSweep(namespace: string, from: number) {
   let now = instant(from);

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Instant } from '#core/time/instant.ts';
-import { median } from '#test/bench/section.ts';
 import { startTick, type TickEnd, type Ticker } from '#test/cluster/support/tick-process.ts';
 import { type FaultProxy, type FaultRule, faults, type ProxiedRequest } from '#test/support/fault-proxy.ts';
+import { median } from '#tools/bench/section.ts';
 import type { Dice } from './dice.ts';
 import { disturb } from './disturbance.ts';
 import { count, type Minute, type Tally } from './report.ts';

@@ -1,4 +1,4 @@
-import { median } from '#test/bench/section.ts';
+import { median } from '#tools/bench/section.ts';
 import type { FaultName } from './disturbance.ts';
 
 /** One minute that was settled, as far as figures go. */

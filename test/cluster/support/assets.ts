@@ -34,10 +34,10 @@ export interface Assets extends AssetFolder {
 
 /** The release that the set-up builds, as its go.mod says it: `1.36.3`. */
 export function kubernetesVersion(): string {
-  const file = new URL('../setup/kubernetes/go.mod', import.meta.url);
+  const file = new URL('../../../tools/cluster/setup/kubernetes/go.mod', import.meta.url);
   const version = /^\s*k8s\.io\/kubernetes v(\S+)/m.exec(readFileSync(file, 'utf8'))?.[1];
   if (version === undefined)
-    throw new Error('test/cluster/setup/kubernetes/go.mod requires no k8s.io/kubernetes');
+    throw new Error('tools/cluster/setup/kubernetes/go.mod requires no k8s.io/kubernetes');
   return version;
 }
 

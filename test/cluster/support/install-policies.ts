@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { CUSTOM_RESOURCES } from '#test/gen/crd/files.ts';
 import {
   type Account,
   NAMESPACE,
@@ -10,6 +9,7 @@ import {
   usernameOf,
 } from '#test/policies/rule-case.ts';
 import { RULE_CASES } from '#test/policies/rule-cases.ts';
+import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import type { ApiServer } from './api-server.ts';
 import { type Answer, request } from './request.ts';
 import { tryAttempt } from './try-attempt.ts';

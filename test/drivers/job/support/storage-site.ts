@@ -7,7 +7,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { isSwept } from '#core/read-plan/sweep.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { SCRIPTS } from '#test/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { backupClass, backupJob } from './given.ts';
 import { nameOf, Site, statusField } from './site.ts';
 

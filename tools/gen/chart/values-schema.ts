@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/notifications.ts';
-import { CUSTOM_RESOURCES } from '#test/gen/crd/files.ts';
+import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';
 
 const string = { type: 'string' };

@@ -19,7 +19,7 @@ import { startUpSection } from './start-up.section.ts';
 import { type Figure, figures, table } from './table.ts';
 
 /*
- * node test/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
+ * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, health and the history sections. --rounds applies to the last two, and --namespaces
  * to the history sections.

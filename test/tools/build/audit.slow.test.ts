@@ -37,6 +37,6 @@ test.each([
     npm_config_cache: join(cwd, 'cache'),
   };
   const run = execa({ cwd, env, extendEnv: false, reject: false, all: true });
-  const result = await run`${process.execPath} ${resolve('test/build/audit.ts')}`;
+  const result = await run`${process.execPath} ${resolve('tools/build/audit.ts')}`;
   expect(result).toMatchObject({ exitCode, all: expect.stringContaining(output) });
 });

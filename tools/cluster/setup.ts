@@ -2,8 +2,14 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Assets, Binary } from './support/assets.ts';
-import { BINARIES, kubernetesVersion, missingReason, OF_KUBERNETES, readAssets } from './support/assets.ts';
+import type { Assets, Binary } from '#test/cluster/support/assets.ts';
+import {
+  BINARIES,
+  kubernetesVersion,
+  missingReason,
+  OF_KUBERNETES,
+  readAssets,
+} from '#test/cluster/support/assets.ts';
 
 const MODULES: Readonly<Record<Binary, { readonly folder: string; readonly package: string }>> = {
   etcd: { folder: 'etcd', package: 'go.etcd.io/etcd/server/v3' },

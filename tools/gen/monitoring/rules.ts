@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
-import type { Generated } from '#test/gen/generated.ts';
+import type { Generated } from '#tools/gen/generated.ts';
 
 const FOLDER = 'examples/monitoring';
 const ROOT = resolve(import.meta.dirname, '..', '..', '..');

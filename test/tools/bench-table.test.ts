@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Measurement } from './section.ts';
-import { figures, table } from './table.ts';
+import type { Measurement } from '#tools/bench/section.ts';
+import { figures, table } from '#tools/bench/table.ts';
 
 function measured(scenario: string, subject: string, runs: readonly number[], items: number): Measurement {
   return { scenario, subject, runs, items };

@@ -27,7 +27,7 @@ const REPOSITORY = [
   'docs',
   'policies',
   'examples',
-  'test/build',
+  'test/tools/build',
 ];
 const PLANTED = [
   '.env',

@@ -8,7 +8,7 @@ import { noticesOf } from './notices.ts';
 import { sbomOf } from './sbom.ts';
 
 /*
- * Usage: node src/build/bundle.ts --outfile=FILE
+ * Usage: node tools/build/bundle.ts --outfile=FILE
  * FILE is the entry point. It enables Node's compile cache and then loads program.cjs, the bundle next to it.
  * index.cjs is the library.
  */

@@ -3,10 +3,10 @@ import { chmod, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { BINARIES, REQUIRED } from '#test/cluster/support/assets.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { BINARIES, REQUIRED } from './support/assets.ts';
 
-const PROGRAM = fileURLToPath(new URL('./setup.ts', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../../tools/cluster/setup.ts', import.meta.url));
 
 /** The set-up with nothing in its environment but this. */
 function setUp(environment: Readonly<Record<string, string>>) {

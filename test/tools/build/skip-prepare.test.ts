@@ -14,7 +14,7 @@ test.each([
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   mkdirSync(join(cwd, 'dist'));
   if (built) writeFileSync(join(cwd, 'dist/minutehand.mjs'), '');
-  const script = resolve('src/build/skip-prepare.ts');
+  const script = resolve('tools/build/skip-prepare.ts');
   const { status } = spawnSync(process.execPath, [script], { cwd, env: { npm_command: command } });
   expect(status).toBe(skips ? 0 : 1);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
-import type { Generated } from '#test/gen/generated.ts';
 import { policyFiles } from '#test/policies/read-policies.ts';
+import type { Generated } from '#tools/gen/generated.ts';
 import { chartRbac } from './rbac.ts';
 import { valuesSchema } from './values-schema.ts';
 

@@ -1,4 +1,4 @@
-import type { Generated } from '#test/gen/generated.ts';
+import type { Generated } from '#tools/gen/generated.ts';
 import { DATASOURCE, panelJson } from './panel.ts';
 import { ROWS, type Row } from './panels.ts';
 
