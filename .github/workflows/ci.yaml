@@ -71,7 +71,7 @@ jobs:
         with:
           cluster_name: kind
           kubeconfig: ${{ runner.temp }}/kubeconfig
-      # The node pulls the other images in test/node/images.ts.
+      # The node pulls the other images in test/system/node/images.ts.
       - run: |
           docker build --tag localhost/minutehand:e2e .
           kind load docker-image localhost/minutehand:e2e

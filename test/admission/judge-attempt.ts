@@ -4,8 +4,8 @@ import { readRuleSet } from '#admission/rule-set.ts';
 import type { Violation } from '#admission/tally.ts';
 import { JOB } from '#api/resources.ts';
 import { EVENT } from '#core/object/resource.ts';
-import { policyFiles } from '#test/policies/read-policies.ts';
-import { type Account, type Attempt, NAMESPACE, usernameOf } from '#test/policies/rule-case.ts';
+import { policyFiles } from '#test/system/policies/read-policies.ts';
+import { type Account, type Attempt, NAMESPACE, usernameOf } from '#test/system/policies/rule-case.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 
 export const TYPES = [...CUSTOM_RESOURCES.map(({ resource }) => resource), JOB, EVENT];

@@ -3,7 +3,7 @@ import { build } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { createAdmission } from '#admission/admission.ts';
 import { ownRules } from '#admission/own-rules.ts';
-import { RULE_CASES } from '#test/policies/rule-cases.ts';
+import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { isFresh } from '#tools/gen/generated.ts';
 import { OWN_RULES } from '#tools/gen/own-rules.ts';
 import { judgeAttempt, ownAdmission, TYPES } from './judge-attempt.ts';

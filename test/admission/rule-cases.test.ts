@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { pathText } from '#api/issue.ts';
-import { ADMISSION_CASES } from '#test/policies/admission-cases.ts';
-import { BACKUP_CASES } from '#test/policies/backup-cases.ts';
-import { DEFINITION_CASES } from '#test/policies/definition-cases.ts';
-import { LIMIT_CASES } from '#test/policies/limit-cases.ts';
-import type { Attempt, RuleCase } from '#test/policies/rule-case.ts';
-import { RULE_CASES } from '#test/policies/rule-cases.ts';
+import { ADMISSION_CASES } from '#test/system/policies/admission-cases.ts';
+import { BACKUP_CASES } from '#test/system/policies/backup-cases.ts';
+import { DEFINITION_CASES } from '#test/system/policies/definition-cases.ts';
+import { LIMIT_CASES } from '#test/system/policies/limit-cases.ts';
+import type { Attempt, RuleCase } from '#test/system/policies/rule-case.ts';
+import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { judgeAttempt, ownAdmission } from './judge-attempt.ts';
 
 const CEL_CASES = [...DEFINITION_CASES, ...ADMISSION_CASES, ...BACKUP_CASES];

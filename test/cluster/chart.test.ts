@@ -104,7 +104,7 @@ function define(): void {
 admissionPolicies: {objects: true}
 monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, namespace: default}}`);
     await areServed(await sharedServer());
-    await kubectl('create -f test/cluster/chart-objects.yaml');
+    await kubectl('create -f test/fixtures/chart-objects.yaml');
     await kubectl('wait --for=condition=Established crd/redises.apps.cozystack.io');
     await kubectl('create -f examples/demo/manifests');
     await tick();

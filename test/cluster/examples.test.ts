@@ -7,8 +7,8 @@ import type { ChangeDocument } from '#core/change/change-document.ts';
 import type { ChangeSetDocument } from '#core/change/document.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import type { ClusterObject } from '#test/examples/cluster-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import type { ClusterObject } from '#test/system/examples/cluster-files.ts';
 import { EXAMPLE_CASES, expectedText, manifestsOf } from './examples/cases.ts';
 import { withNumberedUids, without, withoutDigests } from './examples/comparable.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
@@ -203,7 +203,7 @@ describeOnServer('examples/ on a real API server', () => {
 /** These directories are not inputs of a tick. The demo supplies its own clock and objects. */
 const NO_INPUT = ['status', 'cluster', 'demo', 'monitoring', 'schemas', 'coverage', 'argo-cd'];
 
-/** What is expected of it is a comment, which `test/pull-request` holds. */
+/** What is expected of it is a comment, which `test/system/pull-request` holds. */
 const OF_CHANGES = ['pull-request'];
 
 /** Their applications are of a kind that no definition here brings: `backups.test.ts` plays that chain. */

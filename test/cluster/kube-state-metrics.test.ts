@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { allRules } from '#test/monitoring/files.ts';
-import { namesIn, namesOfObjects, OF_CRON_JOBS } from '#test/monitoring/metric-names.ts';
+import { allRules } from '#test/system/monitoring/files.ts';
+import { namesIn, namesOfObjects, OF_CRON_JOBS } from '#test/system/monitoring/metric-names.ts';
 import { type KubeStateMetrics, startKubeStateMetrics } from './metrics/kube-state-metrics.ts';
 import { EXPORTED, NAMESPACE, nameOf } from './metrics/objects.ts';
 import type { ApiServer } from './support/api-server.ts';

@@ -2,8 +2,14 @@ import { beforeAll, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { KINDS } from '#kinds/index.ts';
-import { defrag, defragPolicy, NAMESPACE, snapshot, snapshotSchedule } from '#test/policies/rule-case.ts';
-import { RULE_CASES } from '#test/policies/rule-cases.ts';
+import {
+  defrag,
+  defragPolicy,
+  NAMESPACE,
+  snapshot,
+  snapshotSchedule,
+} from '#test/system/policies/rule-case.ts';
+import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { installPolicies, isWarned, mustKubectl, POLICIES, takesEffect } from './support/install-policies.ts';
 import { request } from './support/request.ts';

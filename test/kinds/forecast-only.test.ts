@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import cases from '#test/cases/forecast-cases.json' with { type: 'json' };
+import cases from '#test/fixtures/forecast-cases.json' with { type: 'json' };
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const now = '2027-01-13T10:17:20Z';

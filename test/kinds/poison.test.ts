@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
-import { loadScenario } from '#test/scenarios/support/scenario.ts';
+import { loadScenario } from '#test/system/scenarios/support/scenario.ts';
 import { decideOne } from './support/decide-one.ts';
 
 /** Scenarios whose objects have fields of every kind; each is poisoned beside two whole schedules. */

@@ -1,4 +1,4 @@
-import { objectAt, objects, policyFiles, texts } from '#test/policies/read-policies.ts';
+import { objectAt, objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 import type { Generated } from './generated.ts';
 
 /** Maps each permission to the roles that grant it, for the advice after a 403. */

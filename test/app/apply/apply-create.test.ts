@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import type { FailureKind } from '#store/port.ts';
-import { ownerReference, runNameOf } from '#test/properties/support/run-object.ts';
+import { ownerReference, runNameOf } from '#test/system/properties/support/run-object.ts';
 import {
   applyTick,
   found,

@@ -6,8 +6,8 @@ import { isObject } from '#core/object/canonical.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { cronJob } from '#kinds/cron-job/index.ts';
-import { runStatus } from '#test/properties/support/run-object.ts';
-import { SETTINGS } from '#test/properties/support/tick.ts';
+import { runStatus } from '#test/system/properties/support/run-object.ts';
+import { SETTINGS } from '#test/system/properties/support/tick.ts';
 import {
   applyTick,
   CREATE,

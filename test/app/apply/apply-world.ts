@@ -7,9 +7,9 @@ import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { type Progress, runNameOf, runObject } from '#test/properties/support/run-object.ts';
-import { foresee, SETTINGS } from '#test/properties/support/tick.ts';
-import { scheduleObject, type Timetable } from '#test/properties/support/timetable.ts';
+import { type Progress, runNameOf, runObject } from '#test/system/properties/support/run-object.ts';
+import { foresee, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { scheduleObject, type Timetable } from '#test/system/properties/support/timetable.ts';
 
 export const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
 export const SLOT = 1_781_060_400;

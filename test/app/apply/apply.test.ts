@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
-import { runNameOf } from '#test/properties/support/run-object.ts';
+import { runNameOf } from '#test/system/properties/support/run-object.ts';
 import {
   applyTick,
   CREATE,

@@ -8,7 +8,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const CASES = 'test/cases/repositories';
+const CASES = 'test/fixtures/repositories';
 const NOW = ['--now', '2026-12-02T01:00:00Z'];
 const GUARDS = ['--fail-on', 'fires-now,cancels,prunes,invalid,never-fires,stops,unresolved,peak>0'];
 

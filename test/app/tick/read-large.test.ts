@@ -6,7 +6,7 @@ import type { Store } from '#store/port.ts';
 import { Site, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { foresee, runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 const NOW = instant(SLOT + 10);

@@ -5,7 +5,7 @@ import { nameOf, Site } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { memoryWatermark } from '#test/fakes/memory-watermark.ts';
-import { runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 function nextSweep(namespace: string, from: number) {

@@ -9,9 +9,9 @@ import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { runName } from '#kinds/backup-plan/build.ts';
 import type { ListNarrowing, Store } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { checkBothReadings } from '#test/properties/support/both-readings.ts';
-import { effort, PATIENCE } from '#test/properties/support/effort.ts';
-import { foresee, runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { checkBothReadings } from '#test/system/properties/support/both-readings.ts';
+import { effort, PATIENCE } from '#test/system/properties/support/effort.ts';
+import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
 const VERSION = 'backups.cozystack.io/v1alpha1';
 /** The namespaces of these tests are not swept then. */

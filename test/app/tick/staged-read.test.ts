@@ -4,7 +4,7 @@ import { isSwept } from '#core/read-plan/sweep.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { foresee, runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
 /** The namespaces of these tests are not swept then. */
 const NOW = parseInstant('2026-06-10T03:00:10Z') as Instant;

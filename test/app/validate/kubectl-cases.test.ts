@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const cwd = join(import.meta.dirname, 'kubectl-cases');
+const cwd = join(import.meta.dirname, '../../fixtures/kubectl');
 const NOW = ['--now', '2026-09-10T04:10:20Z'];
 const UNKNOWN = 'error UnknownField';
 

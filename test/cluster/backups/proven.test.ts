@@ -9,8 +9,8 @@ import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import { findPostgres, PASSWORD, startPostgres } from '#test/strategies/postgres-server.ts';
-import { stateOf } from '#test/strategies/postgres-state.ts';
+import { findPostgres, PASSWORD, startPostgres } from '#test/system/strategies/postgres-server.ts';
+import { stateOf } from '#test/system/strategies/postgres-state.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ClusterObject, readDocuments } from '#test/examples/cluster-files.ts';
+import { type ClusterObject, readDocuments } from '#test/system/examples/cluster-files.ts';
 
 /** One tick over an example. */
 export interface ExampleCase {

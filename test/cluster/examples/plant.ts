@@ -3,7 +3,7 @@ import { KINDS } from '#kinds/index.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { APPLY, must } from '#test/cluster/world/api.ts';
-import type { ClusterObject } from '#test/examples/cluster-files.ts';
+import type { ClusterObject } from '#test/system/examples/cluster-files.ts';
 import { mustKubectl } from './must-kubectl.ts';
 
 export const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { filesBelow } from '#test/examples/cluster-files.ts';
+import { filesBelow } from '#test/system/examples/cluster-files.ts';
 import { without } from './comparable.ts';
 import { nameOf, type StoredObject } from './objects.ts';
 import { UID } from './plant.ts';

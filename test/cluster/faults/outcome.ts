@@ -4,8 +4,8 @@ import { compareText, keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import type { ClusterStore } from '#store/cluster/open-cluster-store.ts';
-import { TYPES } from '#test/scenarios/support/scenario-store.ts';
 import { sortedConditions } from '#test/store/cluster/fault-matrix/sorted-conditions.ts';
+import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 
 /** One object, in words that are the same for every namespace. */
 interface Seen {

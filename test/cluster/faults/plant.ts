@@ -3,8 +3,8 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { APPLY, type CreateBody, create, MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
-import { TYPES } from '#test/scenarios/support/scenario-store.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
+import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 
 /** By the uid that an object has in its scenario: the one that the server gave it. */
 type Uids = ReadonlyMap<string, string>;

@@ -4,11 +4,11 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type ClusterStore, openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import { decide } from '#test/scenarios/support/run-scenario.ts';
-import { readAll } from '#test/scenarios/support/scenario-store.ts';
 import type { Scene } from '#test/store/cluster/fault-matrix/scene.ts';
 import type { Disturbance } from '#test/store/cluster/fault-matrix/stage.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
+import { decide } from '#test/system/scenarios/support/run-scenario.ts';
+import { readAll } from '#test/system/scenarios/support/scenario-store.ts';
 import { type Outcome, objectsIn, outcomeOf } from './outcome.ts';
 import { plant } from './plant.ts';
 

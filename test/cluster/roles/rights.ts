@@ -4,7 +4,7 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { MERGE, must } from '#test/cluster/world/api.ts';
-import { objectAt, objects, policyFiles, texts } from '#test/policies/read-policies.ts';
+import { objectAt, objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
 export type Role =
   | 'minutehand-cron-jobs'

@@ -1,5 +1,5 @@
-import type { Timetable as SnapshotTimetable } from '#test/properties/support/snapshot/objects.ts';
-import type { Timetable } from '#test/properties/support/timetable.ts';
+import type { Timetable as SnapshotTimetable } from '#test/system/properties/support/snapshot/objects.ts';
+import type { Timetable } from '#test/system/properties/support/timetable.ts';
 import type { PlanTimetable } from './books/plan.ts';
 import type { Cell } from './books/snapshots.ts';
 import type { Dice } from './dice.ts';

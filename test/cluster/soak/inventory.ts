@@ -3,7 +3,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiBody, Endpoint } from '#test/cluster/support/request.ts';
 import { must } from '#test/cluster/world/api.ts';
-import { member } from '#test/properties/support/expected.ts';
+import { member } from '#test/system/properties/support/expected.ts';
 import { type Book, runId, runNamespace } from './books/book.ts';
 
 async function listAll(server: Endpoint, type: ResourceType): Promise<readonly ApiBody[]> {

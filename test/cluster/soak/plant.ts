@@ -7,14 +7,14 @@ import { REPOSITORY, SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot
 import { inLanes } from '#store/in-lanes.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { create, createNamespace, LANES } from '#test/cluster/world/api.ts';
-import { secondsOf } from '#test/properties/support/expected.ts';
+import { secondsOf } from '#test/system/properties/support/expected.ts';
 import {
   NAMESPACE,
   policyObject,
   repositoryObject,
   scheduleSpec,
-} from '#test/properties/support/snapshot/objects.ts';
-import { specOf } from '#test/properties/support/timetable.ts';
+} from '#test/system/properties/support/snapshot/objects.ts';
+import { specOf } from '#test/system/properties/support/timetable.ts';
 import { type Authors, CRONS, EXPRESSIONS, namespaces } from './authors.ts';
 import type { Book } from './books/book.ts';
 import { minutelyBook } from './books/minutely.ts';

@@ -7,8 +7,8 @@ import {
   PLAIN_ACCOUNT,
   type RuleCase,
   usernameOf,
-} from '#test/policies/rule-case.ts';
-import { RULE_CASES } from '#test/policies/rule-cases.ts';
+} from '#test/system/policies/rule-case.ts';
+import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import type { ApiServer } from './api-server.ts';
 import { type Answer, request } from './request.ts';

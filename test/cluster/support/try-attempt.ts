@@ -4,7 +4,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import { type Account, type Attempt, NAMESPACE, usernameOf } from '#test/policies/rule-case.ts';
+import { type Account, type Attempt, NAMESPACE, usernameOf } from '#test/system/policies/rule-case.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import type { ApiServer } from './api-server.ts';
 import { type Answer, request } from './request.ts';

@@ -4,9 +4,9 @@ import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
-import { decided, observedOf } from '#test/properties/support/decided.ts';
-import { apartObjects } from '#test/properties/support/snapshot/apart.ts';
-import { MANAGING } from '#test/properties/support/snapshot/history.ts';
+import { decided, observedOf } from '#test/system/properties/support/decided.ts';
+import { apartObjects } from '#test/system/properties/support/snapshot/apart.ts';
+import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 
 const NOW = instant(1_781_060_410);
 

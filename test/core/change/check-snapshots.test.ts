@@ -7,8 +7,8 @@ import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import { mover, policy, schedule, snapshot } from '#test/kinds/snapshot-schedule/world.ts';
-import { observedOf } from '#test/properties/support/decided.ts';
-import { SETTINGS as BASE } from '#test/properties/support/tick.ts';
+import { observedOf } from '#test/system/properties/support/decided.ts';
+import { SETTINGS as BASE } from '#test/system/properties/support/tick.ts';
 
 const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
 const SETTINGS = { ...BASE, retention: { 'snapshot-policy': 'manage' } } as const;

@@ -10,9 +10,9 @@ import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
 import { etcdDefragPolicy } from '#kinds/etcd-defrag-policy/index.ts';
 import { KINDS } from '#kinds/index.ts';
-import { observedOf } from '#test/properties/support/decided.ts';
-import { type RunDraft, runNameOf, runObject } from '#test/properties/support/run-object.ts';
-import { scheduleObject, type Timetable } from '#test/properties/support/timetable.ts';
+import { observedOf } from '#test/system/properties/support/decided.ts';
+import { type RunDraft, runNameOf, runObject } from '#test/system/properties/support/run-object.ts';
+import { scheduleObject, type Timetable } from '#test/system/properties/support/timetable.ts';
 
 const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
 const SLOT = 1_781_060_400;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
-import { decided } from '#test/properties/support/decided.ts';
 import { at, cronJobNamed, policy } from '#test/support/given-tick.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
+import { decided } from '#test/system/properties/support/decided.ts';
 
 const now = '2026-11-29T03:00:40Z';
 const [YESTERDAY, SLOT] = ['2026-11-28T03:00:00Z', '2026-11-29T03:00:00Z'];

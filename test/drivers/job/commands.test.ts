@@ -9,7 +9,8 @@ const cwd = mkdtempSync(join(tmpdir(), 'minutehand-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const write = (name: string, text: string) => writeFileSync(join(cwd, name), text);
-const caseText = (name: string) => readFileSync(join(import.meta.dirname, 'cases', `${name}.yaml`), 'utf8');
+const caseText = (name: string) =>
+  readFileSync(join(import.meta.dirname, '../../fixtures/job-driver', `${name}.yaml`), 'utf8');
 const run = (line: string) => runMinutehand(line.split(' '), { cwd });
 const json = async (line: string) => JSON.parse((await run(`${line} -o json`)).stdout);
 

@@ -4,7 +4,7 @@ import { soundPart } from '#core/change/sound-part.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { read } from '#test/properties/support/tick.ts';
+import { read } from '#test/system/properties/support/tick.ts';
 import { nameOf, Site, statusField } from './support/site.ts';
 
 const codesOf = async (site: Site) => (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);

@@ -19,7 +19,7 @@ const reasonOf = async (site: StorageSite) => (await site.health())?.reason;
 const retain = (site: StorageSite, retention: string) => site.annotate(site.first('Plan'), { retention });
 
 test('a failed restore that found no artifact stops the deletion of the older Backup in the same tick', async () => {
-  const file = join(import.meta.dirname, 'cases/retention-keeps-lost-backup.yaml');
+  const file = join(import.meta.dirname, '../../fixtures/job-driver/retention-keeps-lost-backup.yaml');
   const { stdout } = await runMinutehand(['plan', '-f', file, '--now', '2026-11-29T09:05:00Z', '-o', 'json']);
   const backups = JSON.parse(stdout).works.filter(({ kind }) => kind === 'Backup');
   expect(backups).toMatchObject([{ name: 'orders-lost', reason: 'BackupLost' }]);

@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
 
-/** A pod of a row of `test/cases/job-cases.json`. */
+/** A pod of a row of `test/fixtures/job-cases.json`. */
 export interface PodRow {
   readonly name: string;
   readonly phase: string;

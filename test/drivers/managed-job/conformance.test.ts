@@ -8,7 +8,7 @@ import { evaluateRow } from './run-row.ts';
 import type { ByVerb } from './support/by-verb.ts';
 
 const ROWS: readonly CaseRow[] = JSON.parse(
-  readFileSync(new URL('../../cases/job-cases.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../fixtures/job-cases.json', import.meta.url), 'utf8'),
 );
 
 /** Events of pods are not in the rows. */

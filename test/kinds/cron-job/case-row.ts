@@ -1,4 +1,4 @@
-/** One row of `test/cases/cronjob-cases.json`. */
+/** One row of `test/fixtures/cronjob-cases.json`. */
 export interface JobRow {
   readonly scheduled?: string;
   readonly name?: string;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
-import { decided } from '#test/properties/support/decided.ts';
+import { decided } from '#test/system/properties/support/decided.ts';
 import { claim, policy, schedule } from './world.ts';
 
 const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z

@@ -3,8 +3,8 @@ import type { JsonObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { REFERENTS } from '#kinds/snapshot-schedule/referents.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { runTick } from '#test/properties/support/tick.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { runTick } from '#test/system/properties/support/tick.ts';
 import { claim, policy, schedule, snapshot } from './world.ts';
 
 const SLOT = '2026-06-10T03:00:00Z';

@@ -9,8 +9,8 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { snapshotSchedule } from '#kinds/snapshot-schedule/index.ts';
 import { retention } from '#kinds/snapshot-schedule/retention.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { effort } from '#test/properties/support/effort.ts';
-import { read, runTick, SETTINGS } from '#test/properties/support/tick.ts';
+import { effort } from '#test/system/properties/support/effort.ts';
+import { read, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { policy, snapshot } from './world.ts';
 
 const NOW = instant(Date.parse('2026-09-10T12:00:10Z') / 1000);

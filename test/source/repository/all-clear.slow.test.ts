@@ -8,7 +8,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { diff, diffIn, type Files, next } from './support.ts';
 
-const CASES = resolve('test/cases/repositories');
+const CASES = resolve('test/fixtures/repositories');
 const EDITS_PER_FIXTURE = IS_LONG ? 60 : 4;
 
 function filesOf(name: string): Files {

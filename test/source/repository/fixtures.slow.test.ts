@@ -5,7 +5,7 @@ import type { ForecastDocument } from '#core/forecast/forecast-document.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { diffIn, NOW } from './support.ts';
 
-const CASES = resolve('test/cases/repositories');
+const CASES = resolve('test/fixtures/repositories');
 
 interface Want {
   readonly now: string;

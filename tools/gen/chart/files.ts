@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
-import { policyFiles } from '#test/policies/read-policies.ts';
+import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
 import { chartRbac } from './rbac.ts';
 import { valuesSchema } from './values-schema.ts';

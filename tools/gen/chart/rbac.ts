@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import type { JsonObject } from '#core/object/object.ts';
-import { objectAt, objects, policyFiles, texts } from '#test/policies/read-policies.ts';
+import { objectAt, objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
 export const KIND_SETTINGS = ['etcdDefragPolicy', 'snapshotSchedule', 'backupPlan', 'cronJob'];
 export const MODE_SETTINGS = [...KIND_SETTINGS, 'jobDriver', 'managedJobs'];

@@ -6,12 +6,12 @@ import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import type { Dice } from '#test/cluster/soak/dice.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
-import { isEnded } from '#test/properties/support/cluster.ts';
-import { activeOf, expect, member, secondsOf } from '#test/properties/support/expected.ts';
-import { endOf, outlived } from '#test/properties/support/ledger.ts';
-import { runNameOf } from '#test/properties/support/run-object.ts';
-import { timeText } from '#test/properties/support/snapshot/objects.ts';
-import { scheduleObject, specOf, type Timetable } from '#test/properties/support/timetable.ts';
+import { isEnded } from '#test/system/properties/support/cluster.ts';
+import { activeOf, expect, member, secondsOf } from '#test/system/properties/support/expected.ts';
+import { endOf, outlived } from '#test/system/properties/support/ledger.ts';
+import { runNameOf } from '#test/system/properties/support/run-object.ts';
+import { timeText } from '#test/system/properties/support/snapshot/objects.ts';
+import { scheduleObject, specOf, type Timetable } from '#test/system/properties/support/timetable.ts';
 import type { Book, Edit, Member, SlotOutcome } from './book.ts';
 
 const TYPES = {

@@ -1,8 +1,8 @@
 import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { latestIn, type When } from '#test/properties/support/slot-model.ts';
-import { timeText } from '#test/properties/support/snapshot/objects.ts';
+import { latestIn, type When } from '#test/system/properties/support/slot-model.ts';
+import { timeText } from '#test/system/properties/support/snapshot/objects.ts';
 import type { Book, Member } from './book.ts';
 
 export interface PlanTimetable {

@@ -1,7 +1,7 @@
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import type { Dice } from '#test/cluster/soak/dice.ts';
-import { expect } from '#test/properties/support/snapshot/expected.ts';
+import { expect } from '#test/system/properties/support/snapshot/expected.ts';
 import {
   type Defaults,
   NAMESPACE,
@@ -11,12 +11,17 @@ import {
   scheduleSpec,
   type Timetable,
   timeText,
-} from '#test/properties/support/snapshot/objects.ts';
-import { statusOf } from '#test/properties/support/snapshot/operator.ts';
-import { planOf } from '#test/properties/support/snapshot/plan.ts';
-import { whenOf } from '#test/properties/support/snapshot/resolve.ts';
-import { type Authors, isUnfinished, ownRuns, type Scene } from '#test/properties/support/snapshot/scene.ts';
-import { failedRuns, outdated } from '#test/properties/support/snapshot/trim.ts';
+} from '#test/system/properties/support/snapshot/objects.ts';
+import { statusOf } from '#test/system/properties/support/snapshot/operator.ts';
+import { planOf } from '#test/system/properties/support/snapshot/plan.ts';
+import { whenOf } from '#test/system/properties/support/snapshot/resolve.ts';
+import {
+  type Authors,
+  isUnfinished,
+  ownRuns,
+  type Scene,
+} from '#test/system/properties/support/snapshot/scene.ts';
+import { failedRuns, outdated } from '#test/system/properties/support/snapshot/trim.ts';
 import type { Book, Edit, Member, SlotOutcome } from './book.ts';
 
 /** Schedules with the policies and repositories that only they point to. */

@@ -7,9 +7,9 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { FAULTS } from '#test/properties/support/crash-at-write.ts';
-import { Crash, faultyStore } from '#test/properties/support/faulty-store.ts';
-import { read, runTick, SETTINGS, type Tick } from '#test/properties/support/tick.ts';
+import { FAULTS } from '#test/system/properties/support/crash-at-write.ts';
+import { Crash, faultyStore } from '#test/system/properties/support/faulty-store.ts';
+import { read, runTick, SETTINGS, type Tick } from '#test/system/properties/support/tick.ts';
 import { backupClass, GROUP, restoreJob, strategy } from './given.ts';
 
 /** 2026-01-01T00:30:00Z, a Thursday. */

@@ -1,5 +1,5 @@
-import { disturb } from '#test/scenarios/support/scenario-store.ts';
 import { type FaultRule, faults, isNextPage, nthWrite } from '#test/support/fault-proxy.ts';
+import { disturb } from '#test/system/scenarios/support/scenario-store.ts';
 import { differences, type Outcome, outcomeOf } from './outcome.ts';
 import type { Scene } from './scene.ts';
 import { playTick, type Stage, setScene, settle } from './stage.ts';

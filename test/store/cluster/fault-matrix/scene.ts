@@ -1,9 +1,9 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nameProblem } from '#test/fakes/api-server/name-rules.ts';
-import { decide } from '#test/scenarios/support/run-scenario.ts';
-import { loadScenario, scenarioNames, type TickPlan } from '#test/scenarios/support/scenario.ts';
-import { disturb, openStore, readAll, refusing } from '#test/scenarios/support/scenario-store.ts';
+import { decide } from '#test/system/scenarios/support/run-scenario.ts';
+import { loadScenario, scenarioNames, type TickPlan } from '#test/system/scenarios/support/scenario.ts';
+import { disturb, openStore, readAll, refusing } from '#test/system/scenarios/support/scenario-store.ts';
 import { withOwners } from './with-owners.ts';
 
 /** One tick of a scenario, as it finds its objects. */

@@ -1,10 +1,10 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { hasChanges } from '#core/change/change-set.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
-import { decide } from '#test/scenarios/support/run-scenario.ts';
-import { disturb, readAll, refusing, TYPES } from '#test/scenarios/support/scenario-store.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultProxy, type FaultRule, faultProxy } from '#test/support/fault-proxy.ts';
+import { decide } from '#test/system/scenarios/support/run-scenario.ts';
+import { disturb, readAll, refusing, TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 import type { Scene } from './scene.ts';
 
 /** A server with a proxy before it, on which one scene after the other is played. */

@@ -3,10 +3,10 @@ import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { KINDS } from '#kinds/index.ts';
-import { CRASH_WORLD } from '#test/properties/support/crash-worlds.ts';
-import { CRASH_WORLDS as SNAPSHOT_WORLDS } from '#test/properties/support/snapshot/crash-worlds.ts';
-import type { Tick } from '#test/properties/support/tick.ts';
 import { withOwners } from '#test/store/cluster/fault-matrix/with-owners.ts';
+import { CRASH_WORLD } from '#test/system/properties/support/crash-worlds.ts';
+import { CRASH_WORLDS as SNAPSHOT_WORLDS } from '#test/system/properties/support/snapshot/crash-worlds.ts';
+import type { Tick } from '#test/system/properties/support/tick.ts';
 
 /** Schedules of every kind, each with much to write; the clock of both parts is the same. */
 export const READ_WORLD: readonly KubeObject[] = [

@@ -2,13 +2,13 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Listing } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Store } from '#store/port.ts';
-import { NOW } from '#test/properties/support/crash-worlds.ts';
-import { MANAGING } from '#test/properties/support/snapshot/history.ts';
-import { runTick } from '#test/properties/support/tick.ts';
-import { TYPES } from '#test/scenarios/support/scenario-store.ts';
 import { openStage, type Stage } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultRule, faults, isNextPage } from '#test/support/fault-proxy.ts';
+import { NOW } from '#test/system/properties/support/crash-worlds.ts';
+import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
+import { runTick } from '#test/system/properties/support/tick.ts';
+import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 import { type Done, doneIn, misdeeds, READ_WORLD } from './read-world.ts';
 
 /** So short that most lists have several. */

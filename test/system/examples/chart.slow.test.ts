@@ -1,0 +1,183 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parse, parseAllDocuments, stringify } from 'yaml';
+import type { JsonObject } from '#core/object/object.ts';
+import { blocksOf } from '#test/cluster/readme/blocks.ts';
+import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
+import { objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
+
+const documentsOf = (text: string) => parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
+const render = async (values: string, kind: string) =>
+  documentsOf(await helmChart(['template', '--namespace=ops'], values)).filter((one) => one.kind === kind);
+
+function permissions(roles: readonly JsonObject[]): readonly string[] {
+  const all = roles
+    .flatMap(({ rules }) => objects(rules))
+    .flatMap(({ apiGroups, resources, verbs }) =>
+      texts(resources).flatMap((resource) => texts(verbs).map((verb) => `${verb} ${resource} ${apiGroups}`)),
+    );
+  return [...new Set(all)].sort();
+}
+
+describe.skipIf(!HELM)('the chart (needs helm)', () => {
+  test('passes helm lint', async () => {
+    expect(await helmChart(['lint', '--strict'], '')).toContain('0 chart(s) failed');
+  });
+
+  test.each([
+    ['', ['reconcile']],
+    ['handover: [cronJob]', ['reconcile', 'handover']],
+    ['config: {jobDriver: manage}', ['reconcile', 'job-driver', 'applications']],
+    ['config: {managedJobs: manage}', ['reconcile', 'managed-jobs']],
+    ['{config: {cronJob: manage}, handover: [cronJob]}', ['reconcile', 'cron-jobs']],
+    ['{handover: [cronJob], workloadNamespaces: [a]}', ['reconcile', 'handover']],
+    ['health: {enabled: true}', ['reconcile', 'read']],
+    ['notifications: {existingSecret: hooks}', ['reconcile', 'read']],
+    [modeValues('off'), []],
+  ])('%j grants the roles %j', async (values, names) => {
+    const files = policyFiles('rbac').filter(({ path }) =>
+      names.some((name) => path === `rbac/${name}.yaml`),
+    );
+    expect(permissions(await render(values, 'ClusterRole'))).toEqual(
+      permissions(files.flatMap((file) => file.documents)),
+    );
+  });
+
+  test('observing grants only reads', async () => {
+    const granted = permissions(await render(modeValues('observe'), 'ClusterRole'));
+    expect(new Set(granted.map((text) => text.split(' ')[0]))).toEqual(new Set(['get', 'list']));
+  });
+
+  test.each([
+    ['shard: 2', /shard/],
+    ['serviceAccount: {name: minutehand-job-driver}', /serviceAccount/],
+    ['shards: 0', /shards/],
+    ['workloadNamespaces: [""]', /workloadNamespaces/],
+    ['{workloadNamespaces: [a], config: {namespaces: [b]}}', /add it to config.namespaces/],
+    ['notifications: {url: "https://a.example", existingSecret: b}', /keep one/],
+    ['notifications: {url: a.example/hook}', /notifications.url is not valid/],
+    ['notifications: {type: mail}', /type/],
+    ['config: {cronJob: on}', /cronJob/],
+    ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
+    ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
+  ])('rejects %s', (values, error) => expect(render(values, 'CronJob')).rejects.toThrow(error));
+
+  test.each([
+    ['', 0],
+    ['crds: {install: true, groups: [jobdriver.backups.cozystack.io]}', 1],
+  ])('%j installs %i CRDs', async (values, count) => {
+    expect(await render(values, 'CustomResourceDefinition')).toHaveLength(count);
+  });
+
+  test('passes values to the pod', async () => {
+    const digest = `sha256:${'a'.repeat(64)}`;
+    const [env, nodeSelector] = [[{ name: 'A', value: '{{ b }}' }], { pool: 'ops' }];
+    const resources = { limits: { memory: '1Gi' } };
+    const values = {
+      image: { digest },
+      env,
+      nodeSelector,
+      resources,
+      extraArgs: ['--health'],
+      podLabels: { a: 'b' },
+    };
+    const [{ spec }] = await render(stringify(values), 'CronJob');
+    const args = expect.arrayContaining(['reconcile', '--health']);
+    expect(spec.jobTemplate.spec.template).toMatchObject({
+      metadata: { labels: { a: 'b', 'app.kubernetes.io/name': 'minutehand' } },
+      spec: {
+        nodeSelector,
+        containers: [{ image: `registry.example/minutehand@${digest}`, env, resources, args }],
+      },
+    });
+  });
+
+  const configOf = async (values: string) =>
+    parse((await render(values, 'ConfigMap'))[0].data['config.yaml']);
+
+  test('keeps the URL in a Secret, which the tick and the test pod mount', async () => {
+    const url = 'https://chat.example/hooks/s3cret';
+    const values = `notifications: {url: "${url}", type: ntfy}`;
+    expect(await helmChart(['template'], values)).not.toContain('s3cret');
+    const [secret] = await render(values, 'Secret');
+    expect(atob(secret.data.url)).toBe(url);
+    const [[cronJob], [pod]] = [await render(values, 'CronJob'), await render(values, 'Pod')];
+    for (const { volumes } of [cronJob.spec.jobTemplate.spec.template.spec, pod.spec])
+      expect(volumes[1].secret).toEqual({ secretName: secret.metadata.name, optional: true });
+    expect(pod.metadata.annotations).toEqual({ 'helm.sh/hook': 'test' });
+    expect(pod.spec.containers[0].args).toEqual(['notify', 'test', '--config', '/config/config.yaml']);
+    expect((await configOf(values)).notifications.sinks).toEqual([
+      { name: 'default', type: 'ntfy', urlFile: '/notifications/url' },
+    ]);
+  });
+
+  test('matches the kustomize overlay for notifications', async () => {
+    const overlay = parse(readFileSync('examples/cluster/notifications/config.yaml', 'utf8'));
+    expect(await configOf('notifications: {existingSecret: a}')).toMatchObject({
+      ...overlay,
+      lease: 'ops/minutehand',
+    });
+  });
+
+  test('prefers the given settings to the defaults for health', async () => {
+    const config = {
+      rejectedWrites: 'fail',
+      telemetry: { health: false },
+      budgets: { maxDeletes: 0, healthTime: '30s' },
+      notifications: { sinks: [{ name: 'a', type: 'webhook', urlFile: '/notifications/a' }] },
+    };
+    expect(await configOf(stringify({ config, notifications: { existingSecret: 'a' } }))).toMatchObject(
+      config,
+    );
+  });
+
+  test('lets each shard store its notifications', async () => {
+    const [role] = await render('{shards: 2, notifications: {existingSecret: a}}', 'Role');
+    expect(role.rules[0].resourceNames).toEqual(
+      ['0', '1', 'notifications-0', 'notifications-1'].map((suffix) => `minutehand-${suffix}`),
+    );
+  });
+
+  test('grants list on the added forecast-only kinds and their runs', async () => {
+    const run = { kind: 'Run', succeeded: [{ path: 'status.done' }], failed: [{ path: 'status.error' }] };
+    const runs = [
+      { ...run, plural: 'dumpruns' },
+      { ...run, plural: 'checks', group: 'b.example' },
+    ];
+    const expressions = [{ cron: 'spec.schedule' }];
+    const kind = { group: 'a.example', version: 'v1', expressions };
+    const forecastKinds = [
+      { ...kind, kind: 'Dump', plural: 'dumps', runs },
+      { ...kind, kind: 'Unused', plural: 'offs', enabled: false },
+      { group: 'velero.io', kind: 'Schedule', timeZone: 'Europe/Berlin' },
+    ];
+    const granted = async (enabled: boolean) => {
+      const values = stringify({ health: { enabled }, config: { forecastKinds } });
+      const roles = documentsOf(await helmChart(['template'], values));
+      return permissions(roles).filter((one) => one.endsWith('.example'));
+    };
+    expect(await granted(true)).toEqual([
+      'list checks b.example',
+      'list dumpruns a.example',
+      'list dumps a.example',
+    ]);
+    expect(await granted(false)).toEqual([]);
+  });
+
+  test('keeps the templates in the alert rules', async () => {
+    const [rule] = await render(
+      'monitoring: {prometheusRule: {enabled: true, labels: {release: a}}}',
+      'PrometheusRule',
+    );
+    expect(rule.metadata.labels.release).toBe('a');
+    expect(rule.spec).toEqual(parse(readFileSync('examples/monitoring/rules.yaml', 'utf8')));
+  });
+
+  test('accepts the values of the Flux and Argo CD examples', async () => {
+    const examples = blocksOf(readFileSync('docs/installation.md', 'utf8'))
+      .flatMap(({ language, text }) => (language === 'yaml' ? documentsOf(text) : []))
+      .flatMap(({ spec }) => spec?.values ?? spec?.source?.helm.valuesObject ?? []);
+    expect(examples).toHaveLength(2);
+    for (const values of examples) expect(await render(stringify(values), 'CronJob')).toHaveLength(1);
+  });
+});

@@ -1,0 +1,74 @@
+import { beforeAll, expect, test } from 'vitest';
+import { apply, eventually, kubectl, SHOP } from '#test/system/node/support/cluster.ts';
+import { minutehand, tickUntil } from '#test/system/node/support/installation.ts';
+import { cronJob, shell, soon } from '#test/system/node/support/manifests.ts';
+import { createPlan } from '#test/system/node/support/plans.ts';
+import { receivedMessages } from '#test/system/node/support/servers.ts';
+import { runTickPod } from '#test/system/node/support/tick-pod.ts';
+
+/** No DNS server resolves the top-level domain "invalid". */
+const MISSING_IMAGE = 'registry.invalid/export:1';
+
+const FAILURES = [
+  {
+    problem: 'a missing Secret',
+    kind: 'Plan',
+    name: 'ledger',
+    reason: 'PodCannotStart',
+    cause: 'secret "ledger-backup" not found',
+  },
+  {
+    problem: 'a missing image',
+    kind: 'CronJob',
+    name: 'export',
+    reason: 'PodCannotStart',
+    cause: MISSING_IMAGE,
+  },
+  {
+    problem: 'an out-of-memory kill',
+    kind: 'CronJob',
+    name: 'hungry',
+    reason: 'RunFailed',
+    cause: 'OOMKilled',
+  },
+];
+
+export async function createBrokenSchedules(): Promise<void> {
+  await createPlan('ledger', 'postgres-s3');
+  const hungry = { ...shell('sleep 3; exec tail /dev/zero'), resources: { limits: { memory: '32Mi' } } };
+  await apply(
+    cronJob({ name: 'export' }, { schedule: soon() }, { image: MISSING_IMAGE }),
+    cronJob({ name: 'hungry' }, { schedule: soon() }, hungry),
+  );
+}
+
+export function defineFailures(): void {
+  const events = async () =>
+    (await receivedMessages()).filter(({ test }) => !test).flatMap((message) => message.events);
+
+  beforeAll(async () => {
+    const isUnhealthy = async ({ kind, name }: { kind: string; name: string }) =>
+      /stuck|failing/.test(
+        JSON.parse(await minutehand(`status ${kind}/${name} -n ${SHOP} -o json`)).schedules[0].health,
+      );
+    await tickUntil('the Plan has started its Job', async () =>
+      (await kubectl('get jobs -o name')).includes('ledger'),
+    );
+    for (const failure of FAILURES)
+      await eventually(`${failure.name} is unhealthy`, () => isUnhealthy(failure), 8);
+    await runTickPod('notifying');
+  });
+
+  test.each(FAILURES)(
+    '$problem ends in a notification with its cause',
+    async ({ kind, name, reason, cause }) => {
+      expect((await events()).filter((event) => event.name === name)).toMatchObject([
+        { status: 'firing', kind, namespace: SHOP, reason, cause: expect.stringContaining(cause) },
+      ]);
+    },
+  );
+
+  test('no working schedule has been reported', async () => {
+    expect((await events()).map(({ name }) => name).sort()).toEqual(FAILURES.map(({ name }) => name).sort());
+  });
+}

@@ -1,0 +1,86 @@
+import { IMAGES } from '#test/system/node/images.ts';
+import { shell } from './manifests.ts';
+import { createSecret, exec, startServer } from './servers.ts';
+
+export interface Database {
+  /** The name of the application, its Plan and the server's pod. */
+  readonly name: string;
+  readonly strategy: string;
+  /** Starts the server and creates the Secret for its backups. */
+  start(): Promise<void>;
+  /** Runs statements, one per line. */
+  run(statements: string): Promise<string>;
+  readonly seed: string;
+  /** Adds, changes and removes data. */
+  readonly change: string;
+  /** A restore test's check that passes only after the change. */
+  readonly check: string;
+  /** Prints all data, including a text that the change removes. */
+  readonly read: string;
+}
+
+/** Kubernetes and the shell must both leave it unchanged. */
+const PASSWORD = 'open $esame';
+const env = (name: string) => [{ name, value: PASSWORD }];
+
+export const POSTGRESQL: Database = {
+  name: 'orders',
+  strategy: 'postgres-s3',
+  async start() {
+    const script = `printenv PGPASSWORD >password
+      initdb --no-sync --encoding=UTF8 --locale=C --auth=scram-sha-256 --pwfile=password data
+      echo 'host all all all scram-sha-256' >>data/pg_hba.conf
+      exec postgres -F -D data -h 0.0.0.0 -k ''`;
+    const container = { image: IMAGES.postgres, env: env('PGPASSWORD'), ...shell(script) };
+    const PGHOST = await startServer(this.name, container, /ready to accept connections/);
+    await createSecret('orders-backup', {
+      PGHOST,
+      PGUSER: 'postgres',
+      PGPASSWORD: PASSWORD,
+      PGDATABASE: 'postgres',
+    });
+  },
+  run: (statements) => exec('orders', 'psql', '-XAt', '-h', '127.0.0.1', '-c', statements),
+  seed: `CREATE TABLE orders (id serial PRIMARY KEY, item text);
+    INSERT INTO orders (item) VALUES ('Zürich'), (NULL);
+    INSERT INTO orders (item) SELECT md5(n::text) FROM generate_series(1, 1000) n`,
+  change: `DELETE FROM orders WHERE id = 1;
+    UPDATE orders SET item = 'changed' WHERE id = 2;
+    INSERT INTO orders (item) VALUES ('new');
+    CREATE TABLE refunds AS SELECT 1 AS id`,
+  check: 'SELECT count(*) = 1 FROM refunds',
+  read: `SELECT * FROM orders ORDER BY id;
+    SELECT last_value FROM orders_id_seq;
+    SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY 1`,
+};
+
+export const REDIS: Database = {
+  name: 'sessions',
+  strategy: 'redis-s3',
+  async start() {
+    const script = `exec redis-server --save '' --repl-diskless-sync-delay 0 --requirepass "$REDISCLI_AUTH"`;
+    const container = { image: IMAGES.redis, env: env('REDISCLI_AUTH'), ...shell(script) };
+    const REDIS_HOST = await startServer(this.name, container, /Ready to accept connections/);
+    await createSecret('sessions-backup', { REDIS_HOST, REDISCLI_AUTH: PASSWORD });
+  },
+  run: (statements) => exec('sessions', 'sh', '-c', 'echo "$0" | redis-cli --raw', statements),
+  seed: `SET city Zürich EXAT 4000000000
+    RPUSH queue a b c
+    HSET user name Ada
+    SELECT 3
+    ZADD scores 1.5 a 2 b`,
+  change: `DEL city
+    LPOP queue
+    SET refunds 1
+    SELECT 3
+    ZADD scores 9 a`,
+  check: 'EXISTS refunds',
+  read: `GET city
+    EXPIRETIME city
+    LRANGE queue 0 -1
+    HGETALL user
+    EXISTS refunds
+    DBSIZE
+    SELECT 3
+    ZRANGE scores 0 -1 WITHSCORES`,
+};

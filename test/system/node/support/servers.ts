@@ -1,0 +1,64 @@
+import { IMAGES } from '#test/system/node/images.ts';
+import { apply, eventually, get, kubectl } from './cluster.ts';
+import { podSpec, shell } from './manifests.ts';
+
+/* The servers are pods that are addressed by IP, so the cluster needs no DNS, Services or storage class. */
+
+/** Returns the pod's IP once its log matches. */
+export async function startServer(name: string, container: object, ready: RegExp): Promise<string> {
+  const spec = podSpec(
+    { workingDir: '/work', volumeMounts: [{ name: 'work', mountPath: '/work' }], ...container },
+    { volumes: [{ name: 'work', emptyDir: {} }] },
+  );
+  await apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { server: name } }, spec });
+  return eventually(`the server ${name} is ready`, async () => {
+    const { phase, podIP } = (await get(`pod/${name}`)).status;
+    const log = phase === 'Pending' ? '' : await kubectl(`logs ${name}`);
+    if (phase === 'Failed' || phase === 'Succeeded') throw new Error(`the server ${name} has ended:\n${log}`);
+    return ready.test(log) ? podIP : undefined;
+  });
+}
+
+export const exec = (server: string, ...command: readonly string[]): Promise<string> =>
+  kubectl(['exec', server, '--', ...command]);
+
+export function createSecret(name: string, stringData: Readonly<Record<string, string>>): Promise<void> {
+  return apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData });
+}
+
+const RECEIVER = `
+  require('node:http').createServer(async (request, response) => {
+    console.log(JSON.stringify(await require('node:stream/consumers').json(request)));
+    response.end();
+  }).listen(8080, '0.0.0.0', () => console.log('listening'));`;
+
+/** Starts a webhook that logs each message, and returns its URL. */
+export async function startReceiver(): Promise<string> {
+  const container = { image: IMAGES.minutehand, command: ['/nodejs/bin/node', '-e', RECEIVER] };
+  return `http://${await startServer('receiver', container, /listening/)}:8080`;
+}
+
+export async function receivedMessages() {
+  const lines = (await kubectl('logs receiver')).match(/^\{.*/gm) ?? [];
+  return lines.map((line) => JSON.parse(line));
+}
+
+let s3: Promise<void> | undefined;
+
+/** Starts an S3 server with the bucket "backups" and creates its Secret, once. */
+export function startS3(): Promise<void> {
+  const script = 'mkdir backups; exec rclone serve s3 /work --addr=0.0.0.0:9000 --auth-key=key,secret';
+  s3 ??= startServer('s3', { image: IMAGES.rclone, ...shell(script) }, /Starting s3 server/).then((address) =>
+    createSecret('backup-s3', {
+      RCLONE_S3_PROVIDER: 'Rclone',
+      RCLONE_S3_ENDPOINT: `http://${address}:9000`,
+      RCLONE_S3_ACCESS_KEY_ID: 'key',
+      RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
+    }),
+  );
+  return s3;
+}
+
+export async function storedFiles(): Promise<readonly string[]> {
+  return (await exec('s3', 'find', 'backups', '-type', 'f')).match(/\S+/g)?.sort() ?? [];
+}

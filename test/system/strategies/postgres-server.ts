@@ -1,0 +1,151 @@
+import { existsSync } from 'node:fs';
+import { chmod, copyFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { basename, join } from 'node:path';
+import { execa } from 'execa';
+import { until } from '#test/cluster/support/until.ts';
+import { freePort } from '#test/support/free-port.ts';
+import { DEFAULT_IMAGE, type Image, inImage, isolated } from './postgres-images.ts';
+
+const TOOLS = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools');
+const SCRIPTS = join(import.meta.dirname, '../../../examples/strategies/scripts');
+/** PostgreSQL does not run as root. */
+const USER = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
+export const PASSWORD = 'open $esame';
+export type Env = Record<string, string>;
+export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
+
+export const findPostgres = (version: number) =>
+  [`/usr/lib/postgresql/${version}`, join(TOOLS, `postgresql-${version}`)].find((prefix) =>
+    existsSync(join(prefix, 'bin/initdb')),
+  );
+
+/** Returns a PATH with that version. The server's user may be unable to enter the home directory. */
+async function install(version: number, root: string): Promise<string> {
+  const prefix = findPostgres(version);
+  if (prefix === undefined) throw new Error(`PostgreSQL ${version} is not installed`);
+  if (!(prefix.startsWith(TOOLS) && 'uid' in USER)) return `${prefix}/bin:/usr/bin:/bin`;
+  const copy = join(root, 'tools');
+  await execa('cp', ['-alT', prefix, copy]).catch(() => execa('cp', ['-aT', prefix, copy]));
+  // conda writes the prefix into the programs, so its replacement needs the same length.
+  for (const program of ['initdb', 'postgres'].map((name) => join(copy, 'bin', name))) {
+    const bytes = (await readFile(program, 'latin1')).replaceAll(prefix, copy.padEnd(prefix.length, '/'));
+    await rm(program);
+    await writeFile(program, bytes, { encoding: 'latin1', mode: 0o755 });
+  }
+  return `${copy}/bin:/usr/bin:/bin`;
+}
+
+export interface ServerOptions {
+  /** Lines of postgresql.conf. */
+  readonly settings?: readonly string[];
+  /** The size of a file system for the data, and of another for the log. */
+  readonly volume?: string;
+  readonly logVolume?: string;
+  /** Makes the server a streaming replica of the one with this port. */
+  readonly primary?: string;
+}
+
+/** Starts a server on loopback. `env` has the PATH of its programs and the credentials of its superuser. */
+export async function startPostgres(
+  version: number,
+  { settings = [], volume, logVolume, primary }: ServerOptions = {},
+) {
+  const root = await mkdtemp('/tmp/minutehand-pg-');
+  await chmod(root, 0o777);
+  await cp(SCRIPTS, join(root, 'scripts'), { recursive: true });
+  await writeFile(join(root, 'password'), PASSWORD);
+  const env = {
+    PATH: await install(version, root),
+    PGHOST: '127.0.0.1',
+    PGPORT: `${await freePort()}`,
+    PGUSER: 'postgres',
+    PGPASSWORD: PASSWORD,
+    PGDATABASE: 'postgres',
+  };
+  const options = (more: Env = {}) => ({ ...USER, cwd: root, env: { ...env, ...more }, extendEnv: false });
+  const run = async (program: string, args: string[], more: Env = {}, input = '') =>
+    (await execa(program, args, { ...options({ PGCLIENTENCODING: 'UTF8', ...more }), input })).stdout;
+  const lines = [
+    'fsync=off',
+    `listen_addresses='${env.PGHOST}'`,
+    "unix_socket_directories=''",
+    'wal_level=logical',
+    'autovacuum=off',
+    `external_pid_file='${root}/pid'`,
+    ...settings,
+  ];
+  await writeFile(join(root, 'settings'), `${lines.join('\n')}\n`);
+  const create = primary
+    ? `PGAPPNAME=replica1 pg_basebackup -R -N -c fast -p ${primary} -D volume/data`
+    : `initdb -N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C -X ${root}/wal/log volume/data`;
+  const launch = `mkdir -p volume wal; ${create}; cat settings >>volume/data/postgresql.conf; pg_ctl -D volume/data -l log start`;
+  if (volume) {
+    const mounts = [
+      `mkdir volume; mount -t tmpfs -o size=${volume} data volume`,
+      logVolume ? `mkdir wal; mount -t tmpfs -o size=${logVolume} log wal` : 'ln -s volume wal',
+    ];
+    await execa('env', isolated(mounts, 65534, ['sh', '-ec', launch]), { cwd: root, env, extendEnv: false });
+  } else await run('sh', ['-ec', launch]);
+  const pid = Number.parseInt(await readFile(join(root, 'pid'), 'utf8'), 10);
+  const psql = ['-XAtq', '-v', 'ON_ERROR_STOP=1'];
+
+  /** Starts a script in a new directory, with the files that an earlier one has left in `from`. */
+  async function start(
+    name: 'dump' | 'restore' | 'verify',
+    more: Env,
+    from?: string,
+    image: Image | undefined = DEFAULT_IMAGE,
+  ) {
+    const cwd = await mkdtemp(join(root, 'pod-'));
+    await chmod(cwd, 0o777);
+    for (const file of ['dump', 'roles'])
+      if (from && existsSync(join(from, file))) await copyFile(join(from, file), join(cwd, file));
+    const script = join(root, `scripts/postgres-${name}.sh`);
+    const pod = options({ TERMINATION_LOG: 'message', HOSTNAME: `${basename(cwd)}-abcde`, ...more });
+    const child = execa('env', image ? await inImage(image, root, pod.env.PATH, script) : [script], {
+      ...(image ? { env: pod.env, extendEnv: false } : pod),
+      cwd,
+      reject: false,
+      detached: true,
+      stdin: 'ignore',
+    });
+    const done = child.then(async ({ failed, stdout, stderr }) => ({
+      ok: !failed,
+      message: await readFile(join(cwd, 'message'), 'utf8'),
+      stdout,
+      stderr,
+      directory: cwd,
+    }));
+    return { done, kill: () => child.pid && process.kill(-child.pid, 'SIGKILL') };
+  }
+
+  return {
+    env,
+    root,
+    /** The data directory, also if only the server can see its volume. */
+    data: `/proc/${pid}/cwd`,
+    run,
+    start,
+    script: async (...args: Parameters<typeof start>) => (await start(...args)).done,
+    sql: (text: string, PGDATABASE = 'postgres', PGUSER = 'postgres') =>
+      run('psql', psql, { PGDATABASE, PGUSER }, text),
+    /** Runs the text, and stays connected until the returned function is called. */
+    async session(text: string, PGDATABASE: string, PGUSER = 'postgres') {
+      const child = execa('env', ['psql', ...psql], { ...options({ PGDATABASE, PGUSER }), reject: false });
+      child.stdin.write(`${text}; SELECT 1;\n`);
+      await new Promise((resolve) => child.stdout.once('data', resolve));
+      return async () => {
+        child.stdin.end();
+        await child;
+      };
+    },
+    async stop() {
+      // A server that has stopped by itself has removed this file.
+      const isRunning = () => existsSync(join(root, 'pid'));
+      if (isRunning()) process.kill(pid, 'SIGQUIT');
+      await until('the end of the server', async () => (isRunning() ? undefined : true));
+      await rm(root, { recursive: true, force: true });
+    },
+  };
+}

@@ -1,0 +1,372 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, expect, test } from 'vitest';
+import { type ArtifactState, lossIn } from '#api/backups/artifact-state.ts';
+import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
+import { PATH } from '#test/cluster/backups/services.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { freePort } from '#test/support/free-port.ts';
+import { describeWith, podOf, suiteResources } from './pods.ts';
+
+const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
+const failure = (message: RegExp) => ({ exitCode: 1, message: expect.stringMatching(message) });
+const passphrase = (PASSPHRASE: string) => ({ 'backup-encryption': { PASSPHRASE } });
+const PHRASE = '-open $esame "ü"';
+const RECORD = { name: 'a $$ $(URI) %s \\n', checksum: 'nested', sizeBytes: 1 };
+const RESTORED = { exitCode: 0, output: 'customers\nowners' };
+
+describeWith(['rclone', 'busybox'], 'backup storage', async () => {
+  const { directory, start } = await suiteResources();
+  const [buckets, volume, port] = [await directory(), await directory(), await freePort()];
+  await mkdir(join(buckets, 'backups'));
+  await start('rclone', [
+    'serve',
+    's3',
+    buckets,
+    `--addr=127.0.0.1:${port}`,
+    '--auth-key=key,secret',
+    '--dir-cache-time=20ms',
+  ]);
+  const endpoint = `http://127.0.0.1:${port}`;
+  await until('S3 answers', () => fetch(endpoint).catch(() => undefined));
+  const s3 = (settings = {}) => ({
+    'backup-s3': {
+      RCLONE_S3_PROVIDER: 'Rclone',
+      RCLONE_S3_ENDPOINT: endpoint,
+      RCLONE_S3_ACCESS_KEY_ID: 'key',
+      RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
+      RCLONE_RETRIES: '1',
+      RCLONE_LOW_LEVEL_RETRIES: '1',
+      ...settings,
+    },
+  });
+
+  /** For each destination, the line of an intact artifact that replaces the deleted ones. */
+  const replacements: Record<string, string> = {};
+  beforeAll(async () => {
+    for (const destination of ['s3', 'volume'])
+      replacements[destination] = (await stored(backupOn(destination))).line();
+  });
+
+  /** A Backup that is not stored yet, by default in a namespace of its own. */
+  function backupOn(destination: string, parameters = {}, Namespace: string = randomUUID(), Name = 'orders') {
+    const Parameters = { bucket: 'backups', claim: 'backups', ...parameters };
+    const job = { Name, Namespace, UID: `${randomUUID()}`, Record: JSON.stringify(RECORD) };
+    const root = destination === 's3' ? `s3://${Parameters.bucket}` : 'pvc://backups';
+    const artifact = {
+      URI: `${root}/${Namespace}/${Name}.${job.UID.slice(0, 8)}.pgdump`,
+      Checksum: '',
+      SizeBytes: '-',
+    };
+    const record = { Name: job.Name, Namespace, Artifact: artifact };
+    const file = (suffix = '') =>
+      artifact.URI.replace('s3:/', buckets).replace('pvc://backups', volume) + suffix;
+    const run = async (template: string, secrets: Secrets = {}, data = '', more = {}) => {
+      const pod = podOf(
+        `postgres-${destination}`,
+        template,
+        { Parameters, Release: { Name: 'orders' }, BackupJob: job, Backup: record, ...more },
+        { dump: `echo ${data} >dump; echo owners >roles`, restore: 'cat *' },
+      );
+      return (await runContainers(pod, { ...s3(), ...secrets }, { backups: volume })).at(-1);
+    };
+    return {
+      job,
+      record,
+      artifact,
+      file,
+      files: () => readdir(dirname(file())).catch(() => []),
+      download: (secrets?: Secrets) => run('restoreTemplate', secrets),
+      line: (depth = 'listing') =>
+        `${artifact.SizeBytes} ${artifact.Checksum || '-'} ${depth} ${artifact.URI}`,
+      remove: (secrets?: Secrets, Artifacts = replacements[destination], named = {}) =>
+        run('deleteTemplate', secrets, '', { Replacement: { Artifacts, Parameters: named } }),
+      check: (Artifacts: string, secrets?: Secrets) =>
+        run('checkTemplate', secrets, '', { Check: { Artifacts } }),
+      async upload(secrets?: Secrets, data = 'customers') {
+        const result = await run('template', secrets, data);
+        if (result?.exitCode !== 0) return result;
+        const { checksum, sizeBytes } = JSON.parse(result.message.split('\n')[0]);
+        Object.assign(artifact, { Checksum: checksum, SizeBytes: sizeBytes });
+        return result;
+      },
+    };
+  }
+  type Backup = ReturnType<typeof backupOn>;
+
+  async function stored(backup = backupOn('s3'), secrets?: Secrets) {
+    expect(await backup.upload(secrets)).toMatchObject({ exitCode: 0, output: '' });
+    return backup;
+  }
+
+  /** The layout of 0.2.0: no uid in the key, and no record. */
+  async function released() {
+    const backup = backupOn('s3');
+    backup.artifact.URI = `s3://backups/${backup.job.Namespace}/orders.pgdump`;
+    backup.artifact.Checksum = `sha256:${sha256('old')}`;
+    await mkdir(dirname(backup.file()));
+    await writeFile(backup.file(), 'old');
+    await writeFile(backup.file('.sha256'), `${sha256('old')}\n`);
+    return backup;
+  }
+
+  test.each([
+    ['s3', false],
+    ['s3', true],
+    ['volume', false],
+    ['volume', true],
+  ])('stores, fetches and deletes on %s, encrypted: %s', async (destination, encrypted) => {
+    const backup = await stored(backupOn(destination), encrypted ? passphrase(`${PHRASE}\n`) : {});
+    const [bytes, roles] = [await readFile(backup.file()), await readFile(backup.file('.roles'))];
+    expect([bytes.includes('customers'), roles.includes('owners')]).toEqual([!encrypted, !encrypted]);
+    expect(await readFile(backup.file('.sha256'), 'utf8')).toBe(`${sha256(bytes)}\n`);
+    expect(JSON.parse(await readFile(backup.file('.json'), 'utf8'))).toEqual({
+      formatVersion: 1,
+      backup: RECORD,
+      takenAt: expect.stringMatching(/^[\d-]{10}T[\d:]{8}Z$/),
+      sizeBytes: bytes.length,
+      checksum: `sha256:${sha256(bytes)}`,
+      encrypted,
+      rolesChecksum: `sha256:${sha256(roles)}`,
+      passphraseSecret: encrypted ? 'backup-encryption' : '',
+      backupJobUID: backup.job.UID,
+    });
+    expect(await backup.download(passphrase(PHRASE))).toMatchObject(RESTORED);
+    expect([await backup.remove(), await backup.remove()]).toMatchObject([{ exitCode: 0 }, { exitCode: 0 }]);
+    expect(await backup.files()).toEqual([]);
+  });
+
+  test('two clusters that back up the same slot keep separate artifacts', async () => {
+    const first = await stored(backupOn('s3', { bucket: 'backups/prefix/' }));
+    const second = backupOn('s3', { bucket: 'backups/prefix/' }, first.job.Namespace);
+    expect([await second.upload({}, 'other'), await second.remove()]).toMatchObject([
+      { exitCode: 0 },
+      { exitCode: 0 },
+    ]);
+    expect(await first.download()).toMatchObject(RESTORED);
+  });
+
+  test('a retry replaces an unfinished upload, but nothing replaces a finished one', async () => {
+    const backup = backupOn('s3');
+    await mkdir(dirname(backup.file()));
+    await writeFile(backup.file(), 'cust');
+    const first = await backup.upload();
+    expect(await backup.upload({}, 'later')).toEqual(first);
+    backup.job.UID += '0';
+    expect(await backup.upload({}, 'other')).toMatchObject(failure(/belongs to another Backup/));
+    expect(await backup.download()).toMatchObject(RESTORED);
+  });
+
+  test.each([{ Namespace: 'stage' }, { Name: 'order' }])(
+    'a copy with %j restores, and cannot delete',
+    async (change) => {
+      const backup = await stored();
+      Object.assign(backup.record, change);
+      expect(await backup.remove()).toMatchObject(failure(/belongs to another Backup/));
+      expect(await backup.download()).toMatchObject(RESTORED);
+    },
+  );
+
+  test('an artifact of 0.2.0 restores, also without a recorded URI, and is deleted alone', async () => {
+    const backup = await released();
+    await writeFile(backup.file('.pgdump'), 'of the Backup orders.pgdump');
+    for (const Artifact of [undefined, backup.artifact]) {
+      Object.assign(backup.record, { Artifact });
+      expect(await backup.download()).toMatchObject({ exitCode: 0, output: 'old' });
+    }
+    expect(await backup.remove()).toMatchObject({ exitCode: 0 });
+    expect(await backup.files()).toEqual(['orders.pgdump.pgdump']);
+  });
+
+  test('an artifact of 0.2.0 that another cluster overwrote is not deleted', async () => {
+    const backup = await released();
+    backup.artifact.Checksum = `sha256:${sha256('ours')}`;
+    expect(await backup.remove()).toMatchObject(failure(/overwritten/));
+    expect(await backup.files()).toHaveLength(2);
+  });
+
+  test.each<[string, (backup: Backup) => Promise<unknown>, RegExp]>([
+    ['a missing artifact', ({ file }) => rm(file()), /artifact .* does not exist/],
+    [
+      'a missing directory',
+      ({ file }) => rm(dirname(file()), { recursive: true }),
+      /artifact .* does not exist/,
+    ],
+    ['a truncated artifact', ({ file }) => truncate(file(), 4), /truncated: it has 4 of 10 bytes/],
+    ['a damaged artifact', ({ file }) => writeFile(file(), 'x', { flag: 'r+' }), /damaged/],
+    ['missing roles', ({ file }) => rm(file('.roles')), /roles does not exist/],
+    ['damaged roles', ({ file }) => truncate(file('.roles'), 1), /roles does not match/],
+    ['no checksum', ({ file }) => Promise.all([rm(file('.json')), rm(file('.sha256'))]), /no checksum/],
+  ])('a download reports %s', async (_, damage, message) => {
+    const backup = await stored();
+    backup.artifact.Checksum = '';
+    await damage(backup);
+    const result = await backup.download();
+    expect(result).toMatchObject(failure(message));
+    expect(result?.message).toContain('The target was not changed.');
+  });
+
+  test.each([
+    ['a wrong secret key', {}, { RCLONE_S3_SECRET_ACCESS_KEY: 'wrong' }, /denied.*credentials/],
+    ['a wrong access key', {}, { RCLONE_S3_ACCESS_KEY_ID: 'wrong' }, /denied.*credentials/],
+    ['a missing bucket', { bucket: 'absent' }, {}, /bucket .* does not exist/],
+  ])('every container reports %s', async (_, parameters, settings, message) => {
+    const { upload, download, remove, check, line } = backupOn('s3', parameters);
+    for (const run of [upload, download, remove, (secrets) => check(line(), secrets)])
+      expect(await run(s3(settings))).toMatchObject(failure(message));
+  });
+
+  test('an upload or deletion fails if rclone succeeds without doing it', async () => {
+    const idle = s3({ RCLONE_DRY_RUN: 'true' });
+    expect(await backupOn('s3').upload(idle)).toMatchObject(failure(/cannot be read back/));
+    expect(await (await released()).remove(idle)).toMatchObject(failure(/still exists/));
+  });
+
+  test('an upload that fails halfway removes what it has stored', async () => {
+    const backup = backupOn('s3');
+    // The dump is below this limit, and the record is above it.
+    const limited = s3({ RCLONE_MAX_TRANSFER: '100B' });
+    expect(await backup.upload(limited)).toMatchObject(failure(/Cannot write/));
+    expect(await backup.files()).toEqual([]);
+  });
+
+  test('a deletion fails on an empty or write-protected volume', async ({ onTestFinished }) => {
+    const backup = backupOn('volume');
+    expect(await backup.remove()).toMatchObject(failure(/another volume/));
+    await stored(backup);
+    await chmod(dirname(backup.file()), 0o555);
+    onTestFinished(() => chmod(dirname(backup.file()), 0o755));
+    expect(await backup.remove()).toMatchObject(failure(/permission denied/));
+  });
+
+  test.each<[string, object, Secrets]>([
+    ['a missing Secret', { encryptionSecret: 'key' }, {}],
+    ['a misspelled parameter', { encrypt: 'key' }, { key: { PASSPHRASE: PHRASE } }],
+    ['a misspelled key', {}, { 'backup-encryption': { password: PHRASE } }],
+    ['an empty passphrase', {}, passphrase('\n')],
+    ['a passphrase of several lines', {}, passphrase('-----BEGIN\nsecret')],
+    ['a password in the storage Secret', {}, s3({ RCLONE_CRYPT_PASSWORD: PHRASE })],
+  ])('encryption with %s stores nothing', async (_, parameters, secrets) => {
+    const backup = backupOn('s3', parameters);
+    expect(await backup.upload(secrets)).toMatchObject(failure(/PASSPHRASE/));
+    expect(await backup.files()).toEqual([]);
+  });
+
+  const overwrite = (file: string) => writeFile(file, 'x', { flag: 'r+' });
+  const LOSSES: [string, (backup: Backup) => Promise<unknown>, string, ArtifactState][] = [
+    ['is missing', ({ file }) => rm(file()), PHRASE, 'Missing'],
+    ['has lost its directory', ({ file }) => rm(dirname(file()), { recursive: true }), PHRASE, 'Missing'],
+    ['has lost its roles', ({ file }) => rm(file('.roles')), PHRASE, 'Missing'],
+    ['is truncated', ({ file }) => truncate(file(), 40), PHRASE, 'Changed'],
+    ['has another byte', ({ file }) => overwrite(file()), PHRASE, 'Changed'],
+    ['has changed roles', ({ file }) => overwrite(file('.roles')), PHRASE, 'Changed'],
+    ['needs another passphrase', async () => {}, 'other', 'Undecryptable'],
+  ];
+
+  test.each(LOSSES.map((loss, index) => [index % 2 ? 'volume' : 's3', ...loss] as const))(
+    'on %s, an artifact that %s is reported by a check and a restore, and stops a deletion',
+    async (destination, _, damage, phrase, state) => {
+      const old = await stored(backupOn(destination));
+      const newer = await stored(backupOn(destination), passphrase(PHRASE));
+      await damage(newer);
+      const secrets = passphrase(phrase);
+      const check = await newer.check(`${newer.line()}\n${old.line()}`, secrets);
+      expect(check).toMatchObject({ exitCode: 0, message: `{"artifacts":"${state[0]}P"}` });
+      const deletion = await old.remove(secrets, `${replacements[destination]}\n${newer.line()}`);
+      expect(deletion).toMatchObject(failure(/Nothing was deleted\./));
+      expect(await old.files()).toHaveLength(4);
+      for (const result of [deletion, await newer.download(secrets)])
+        expect(lossIn(result.message, newer.artifact.URI), result.message).toBe(state);
+    },
+  );
+
+  test('a change that keeps the size and time is found only by reading the content', async () => {
+    const backup = await stored();
+    await overwrite(backup.file());
+    await utimes(backup.file(), 1000, 1000);
+    const { message } = await backup.check(`${backup.line()}\n${backup.line('content')}`);
+    expect(message).toBe('{"artifacts":"PC"}');
+  });
+
+  test('an artifact that was copied back, and one without a record, are present', async () => {
+    const [backup, old] = [await stored(), await released()];
+    await writeFile(backup.file(), await readFile(backup.file()));
+    expect((await backup.check(`${backup.line()}\n${old.line()}`)).message).toBe('{"artifacts":"PP"}');
+  });
+
+  test('an unreachable endpoint fails a check and a deletion, and reports no loss', async () => {
+    const backup = await stored();
+    const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${await freePort()}` });
+    for (const result of [await backup.check(backup.line(), secrets), await backup.remove(secrets)]) {
+      expect(result).toMatchObject(failure(/Cannot list/));
+      expect(lossIn(result.message, backup.artifact.URI)).toBeUndefined();
+    }
+  });
+
+  test.each([
+    ['no replacement', '', /No artifact is known.*Nothing was deleted/],
+    [
+      'a replacement on another claim',
+      '1 - listing pvc://other/shop/a.pgdump',
+      /Pin this Backup.*Nothing was deleted/,
+    ],
+  ])('a deletion with %s keeps the artifact', async (_, lines, message) => {
+    const backup = await stored(backupOn('volume'));
+    expect(await backup.remove({}, lines)).toMatchObject(failure(message));
+    expect(await backup.files()).toHaveLength(4);
+  });
+
+  test('a replacement in S3 with its own encryption Secret lets a deletion on a volume succeed', async () => {
+    const [named, secrets] = [{ encryptionSecret: 'key' }, { key: { PASSPHRASE: PHRASE } }];
+    const [old, newer] = [await stored(backupOn('volume')), await stored(backupOn('s3', named), secrets)];
+    expect(await old.remove(secrets, newer.line(), named)).toMatchObject({ exitCode: 0 });
+    expect(await old.files()).toEqual([]);
+  });
+
+  test.each<[string, boolean, object, Secrets]>([
+    ['the same passphrase', false, {}, passphrase('first')],
+    ['a replaced passphrase', true, {}, passphrase('second')],
+    ['a deleted Secret', true, {}, {}],
+    [
+      'a kept old passphrase',
+      false,
+      {},
+      { 'backup-encryption': { PASSPHRASE: 'second', PASSPHRASE_OLD: 'first' } },
+    ],
+    ['a new Secret', false, { encryptionSecret: 'key' }, { key: { PASSPHRASE: 'second' } }],
+  ])('the next backup with %s warns: %s', async (_, warns, parameters, secrets) => {
+    const first = await stored(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
+    const { Namespace } = first.job;
+    await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
+    const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
+    expect(message.includes('\nwarning: ')).toBe(warns);
+    expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
+  });
+
+  test.each<[string, Secrets]>([
+    ['an older key of its Secret', { key: { PASSPHRASE: 'new', PASSPHRASE_2025: PHRASE } }],
+    ['the default Secret', { key: { PASSPHRASE: 'new' }, ...passphrase(PHRASE) }],
+  ])('a download finds the passphrase in %s', async (_, secrets) => {
+    const backup = backupOn('s3', { encryptionSecret: 'key' });
+    // The dump has several encrypted blocks.
+    await backup.upload({ key: { PASSPHRASE: PHRASE } }, '$(head -c 99999 /dev/urandom | base64)');
+    expect(await backup.download(secrets)).toMatchObject({ exitCode: 0 });
+    expect((await backup.check(backup.line(), secrets)).message).toBe('{"artifacts":"P"}');
+  });
+
+  test('only the right passphrase decrypts, also with the documented command', async () => {
+    const backup = await stored(backupOn('s3', { encryptionSecret: 'key' }), { key: { PASSPHRASE: PHRASE } });
+    expect(await backup.download()).toMatchObject(failure(/is encrypted, but Secret key is missing/));
+    expect(await backup.download({ key: { PASSPHRASE: 'wrong' } })).toMatchObject(
+      failure(/does not decrypt/),
+    );
+    const page = await readFile(join(import.meta.dirname, '../../../docs/backup-storage.md'), 'utf8');
+    const cwd = dirname(backup.file());
+    await writeFile(join(cwd, 'passphrase.txt'), PHRASE);
+    const command = /export RCLONE_CRYPT[^`]*/.exec(page)?.[0].replace('ARTIFACT', basename(backup.file()));
+    await execa('sh', ['-ec', `${command}`], { cwd, env: { PATH } });
+    expect(await readFile(join(cwd, 'dump'), 'utf8')).toBe('customers\n');
+  });
+});
