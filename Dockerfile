@@ -6,6 +6,7 @@ COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY tsconfig.json ./
 COPY src ./src
+COPY tools/build ./tools/build
 RUN npm run build
 
 # For pipelines: `docker build --target pipeline`. It adds a shell and the programs that `--repo` runs.

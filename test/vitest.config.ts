@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { ClosingLine } from './support/closing-line.ts';
 
 /** Tests that need a program other than Node, or that run a large matrix. */
-const SLOW = ['test/{cluster,browser,pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
+const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
 
 const COMMON = {
   root: new URL('..', import.meta.url).pathname,

@@ -7,7 +7,7 @@ import { needsKubernetes } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { manifestOf } from './validate/cron-jobs.ts';
 
-const ROWS = readFileSync(new URL('validate/cron-jobs.txt', import.meta.url), 'utf8')
+const ROWS = readFileSync(new URL('../fixtures/cronjob-validation.txt', import.meta.url), 'utf8')
   .split('\n')
   .filter((line) => /^\w/.test(line));
 

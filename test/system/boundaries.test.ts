@@ -24,7 +24,6 @@ const LAYERS = {
   '#app/': '#core/ #analysis/ #api/ #source/ #admission/ #store/*.ts zod',
   '#schemas/': '#core/ #analysis/ #render/log/ zod',
   '#cli/': '#app/ #render/ #analysis/ #core/ #api/ @stricli/core',
-  '#build/': 'node: esbuild',
 };
 
 /** Modules that only one part of a layer may import. */
@@ -97,6 +96,5 @@ test.each([
   ['#app/a.ts', '#cli/run.ts'],
   ['#app/a.ts', '#store/cluster/b.ts'],
   ['#cli/a.ts', '#kinds/cron-job/index.ts'],
-  ['#build/a.ts', '#core/b.ts'],
   ['#unlisted/a.ts', '#core/b.ts'],
 ])('%s may not import %s', (file, imported) => expect(isAllowed(file, imported)).toBe(false));

@@ -14,7 +14,7 @@ const IMPURE = [
   'performance.now()',
   'new Intl.Collator()',
 ];
-const PURE_FOLDERS = ['src/core', 'src/kinds/cron-job', 'src/render', 'src/api'];
+const PURE_FOLDERS = ['src/core', 'src/analysis', 'src/kinds/cron-job', 'src/render', 'src/api'];
 
 interface Planted {
   readonly file: string;

@@ -13,6 +13,7 @@ const CLONED = [
   'package-lock.json',
   'tsconfig.json',
   'src',
+  'tools',
   'policies',
   'examples',
 ];

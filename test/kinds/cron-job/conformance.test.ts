@@ -25,8 +25,8 @@ function readJson<T>(path: string): T {
   return JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
 }
 
-const ROWS = readJson<readonly CaseRow[]>('../../cases/cronjob-cases.json');
-const DEVIATIONS = readJson<Readonly<Record<string, Deviation>>>('./deviations.json');
+const ROWS = readJson<readonly CaseRow[]>('../../fixtures/cronjob-cases.json');
+const DEVIATIONS = readJson<Readonly<Record<string, Deviation>>>('../../fixtures/cronjob-deviations.json');
 
 describe('one pass over one CronJob as Kubernetes does it, with --grace 0s', () => {
   test.each(ROWS.map((row) => [row.id, row] as const))('%s', (id, row) => {

@@ -14,11 +14,10 @@ function readJson<T>(path: string): T {
   return JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
 }
 
-const ROWS = readJson<readonly CaseRow[]>('../../cases/cronjob-cases.json');
-const DEVIATIONS =
-  readJson<
-    Readonly<Record<string, { readonly class: string; readonly ours: { readonly create?: unknown } }>>
-  >('./deviations.json');
+const ROWS = readJson<readonly CaseRow[]>('../../fixtures/cronjob-cases.json');
+const DEVIATIONS = readJson<
+  Readonly<Record<string, { readonly class: string; readonly ours: { readonly create?: unknown } }>>
+>('../../fixtures/cronjob-deviations.json');
 
 function notesOf(row: CaseRow): readonly string[] {
   const { changeSet } = reconcile({

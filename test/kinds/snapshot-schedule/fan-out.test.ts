@@ -29,7 +29,7 @@ describe('fan-out', () => {
     { file: 'other-namespace', created: [], reason: 'CrossNamespaceSource', validate: 3 },
     { file: 'same-source-path', created: [], reason: 'SourcePathConflict' },
   ])('$file', async ({ file, created, reason, validate = 0 }) => {
-    const input = ['-f', `${import.meta.dirname}/cases/${file}.yaml`];
+    const input = ['-f', `${import.meta.dirname}/../../fixtures/snapshot-schedule/${file}.yaml`];
     const { stdout } = await runMinutehand(['plan', ...input, '--now', '2026-12-02T03:00:20Z', '-o', 'json']);
     const {
       schedules: [{ changes, verdict }],

@@ -39,7 +39,10 @@ async function deleted(objects: readonly KubeObject[]): Promise<readonly string[
 }
 
 test('Unchanged Snapshots do not displace the Snapshot that holds the data', async () => {
-  const text = readFileSync(`${import.meta.dirname}/cases/unchanged-retention.yaml`, 'utf8');
+  const text = readFileSync(
+    `${import.meta.dirname}/../../fixtures/snapshot-schedule/unchanged-retention.yaml`,
+    'utf8',
+  );
   expect(await deleted(parseAllDocuments(text).map((document) => document.toJS()))).toEqual([]);
 });
 

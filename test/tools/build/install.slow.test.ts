@@ -4,7 +4,15 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const SOURCES = ['package.json', 'package-lock.json', 'tsconfig.json', '.gitignore', 'src', 'policies'];
+const SOURCES = [
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  '.gitignore',
+  'src',
+  'tools',
+  'policies',
+];
 const PROGRAM = `import { createMinutehand, directoryStore, files } from 'minutehand';
 const app = createMinutehand({ clock: () => Date.parse('2026-11-29T03:00:20Z') });
 const { data } = await app.plan(directoryStore(files('deploy')));

@@ -19,7 +19,7 @@ export interface GrammarCase {
 }
 
 function read(name: string): string {
-  return readFileSync(new URL(`../../../cases/${name}`, import.meta.url), 'utf8');
+  return readFileSync(new URL(`../../../fixtures/${name}`, import.meta.url), 'utf8');
 }
 
 export function slotCases(): readonly SlotCase[] {

@@ -32,7 +32,7 @@ export interface Scenario {
   readonly want: readonly unknown[];
 }
 
-const ROOT = new URL('..', import.meta.url);
+const ROOT = new URL('../../../fixtures/scenarios/', import.meta.url);
 const DEFAULT_GRACE = '90s';
 
 type Raw = Readonly<Record<string, unknown>>;
@@ -84,9 +84,7 @@ export function loadScenario(name: string): Scenario {
 
 /** `<kind>/<name>` of every folder that holds a scenario. */
 export function scenarioNames(): readonly string[] {
-  const kinds = readdirSync(ROOT, { withFileTypes: true }).filter(
-    (entry) => entry.isDirectory() && entry.name !== 'support',
-  );
+  const kinds = readdirSync(ROOT, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   return kinds
     .flatMap(({ name: kind }) => readdirSync(new URL(`${kind}/`, ROOT)).map((name) => `${kind}/${name}`))
     .sort();
