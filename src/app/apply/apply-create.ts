@@ -9,7 +9,8 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { isRunOfSlot } from '#core/run/ownership.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { failWrite, type Progress, recordChange, report } from './apply-progress.ts';
+import { type Progress, recordChange } from './apply-progress.ts';
+import { createOnce } from './create-once.ts';
 
 const MAX_CLAIMS = 3;
 
@@ -73,45 +74,17 @@ async function applyCreate(progress: Progress, change: CreateChange): Promise<Cr
   const entry = handedOverEntry(progress);
   const object =
     entry !== undefined && mayLoseRuns(entry) ? asUnrecorded(change.object, entry) : change.object;
-  const result = await progress.store.create(change.type, object);
-  if (result.ok) {
-    recordChange(progress, change, 'done');
-    return { state: 'created', object: result.object };
-  }
-  if (result.failure.kind !== 'exists') {
-    failWrite(progress, change, result.failure);
-    return failedCreateOutcome(result.failure);
-  }
-  const outcome = await existing(progress, change);
-  if (outcome.state === 'found')
-    recordChange(progress, change, 'unnecessary', 'the run for this slot already exists');
-  if (outcome.state === 'failed')
-    failWrite(progress, change, { kind: 'transient', message: outcome.message });
-  if (outcome.state === 'taken') {
-    recordChange(progress, change, 'failed', outcome.message);
-    report(progress, change, 'NameTaken', outcome);
-  }
-  return outcome;
+  const result = await createOnce(progress, change, {
+    object,
+    isWanted: (existing) => isWanted(existing, progress, change),
+    foundText: 'the run for this slot already exists',
+    takenText: 'is not the run for this schedule and slot',
+  });
+  if (result.state === 'taken') return { state: 'taken', message: result.message };
+  return result.state === 'failed' ? failedCreateOutcome(result.failure) : result;
 }
 
-/** AlreadyExists counts as success only if the object is this schedule's run for this slot and is not being deleted. */
-async function existing(progress: Progress, change: CreateChange): Promise<CreateOutcome> {
-  const read = await progress.store.get(change.type, change.key);
-  switch (read.state) {
-    case 'missing':
-      return { state: 'failed', message: `${change.key.name} was deleted during the create` };
-    case 'failed':
-      return { state: 'failed', message: read.message };
-    case 'found':
-      return isWanted(read.object, progress, change)
-        ? { state: 'found', object: read.object }
-        : {
-            state: 'taken',
-            message: `${change.key.name} already exists and is not the run for this schedule and slot`,
-          };
-  }
-}
-
+/** Whether the object is this schedule's run for this slot, and is not being deleted. */
 function isWanted(object: KubeObject, { schedule, reconciliation }: Progress, change: CreateChange): boolean {
   const kind = decidedEntry(reconciliation, schedule.key)?.kind;
   if (kind === undefined || object.metadata.deletionTimestamp !== undefined) return false;

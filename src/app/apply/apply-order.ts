@@ -17,7 +17,8 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { WriteFailure } from '#store/port.ts';
 import { applyEvent } from './apply-event.ts';
 import { applyBatch, batchAt, type Parts, releaseOrDelete } from './apply-parts.ts';
-import { failWrite, type Progress, recordChange, recordWrite, report } from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, recordWrite } from './apply-progress.ts';
+import { createOnce } from './create-once.ts';
 import { writeStatus } from './write-status.ts';
 
 /** The state of applying one order's changes. */
@@ -243,63 +244,16 @@ async function applyCreate(
   change: OrderCreate,
   step: OrderStep | undefined,
 ): Promise<boolean> {
-  const { progress } = order;
-  const result = await progress.store.create(change.type, change.object);
-  if (result.ok) {
-    order.made = result.object;
-    recordChange(progress, change, 'done');
-    return true;
-  }
-  const { failure } = result;
-  if (step?.verb !== 'create') return fail(progress, change, failure);
-  switch (failure.kind) {
-    case 'exists':
-      return checkExisting(order, change, step);
-    case 'forbidden':
-    case 'invalid':
-      order.end = step.refused(failure.message, failure.kind);
-      return fail(progress, change, failure);
-    case 'transient':
-    case 'conflict':
-    case 'fieldConflict':
-    case 'gone':
-    case 'terminating':
-    case 'lost':
-      return fail(progress, change, failure);
-  }
-}
-
-/** AlreadyExists counts as success only if the existing object is the intended one. */
-async function checkExisting(
-  order: OrderProgress,
-  change: OrderCreate,
-  step: Extract<OrderStep, { readonly verb: 'create' }>,
-): Promise<boolean> {
-  const { progress } = order;
-  const { name } = change.key;
-  const read = await progress.store.get(change.type, change.key);
-  switch (read.state) {
-    case 'missing':
-      return fail(progress, change, {
-        kind: 'transient',
-        message: `${name} was deleted during the create`,
-      });
-    case 'failed':
-      return fail(progress, change, { kind: 'transient', message: read.message });
-    case 'found': {
-      const { object } = read;
-      if (step.isWanted(object)) {
-        order.made = object;
-        recordChange(progress, change, 'unnecessary', 'already exists');
-        return true;
-      }
-      const message = `${name} already exists and has another owner`;
-      order.end = step.taken(object);
-      recordChange(progress, change, 'failed', message);
-      report(progress, change, 'NameTaken', { message });
-      return false;
-    }
-  }
+  const create = step?.verb === 'create' ? step : undefined;
+  const result = await createOnce(order.progress, change, {
+    isWanted: (one) => create?.isWanted(one) ?? false,
+  });
+  if (result.state === 'failed') {
+    const { kind, message } = result.failure;
+    if (kind === 'forbidden' || kind === 'invalid') order.end = create?.refused(message, kind);
+  } else if (result.state === 'taken') order.end = create?.taken(result.object);
+  else order.made = result.object;
+  return result.state === 'created' || result.state === 'found';
 }
 
 /**

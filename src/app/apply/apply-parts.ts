@@ -5,7 +5,8 @@ import { preconditionOf } from '#core/model/change.ts';
 import { keyId } from '#core/object/key.ts';
 import { inLanes } from '#store/in-lanes.ts';
 import type { Store, WriteResult } from '#store/port.ts';
-import { failWrite, type Progress, recordChange, recordWrite, report } from './apply-progress.ts';
+import { type Progress, recordChange, recordWrite } from './apply-progress.ts';
+import { createOnce } from './create-once.ts';
 
 type PartProgress = Progress<OrderChanges>;
 
@@ -64,34 +65,15 @@ export async function applyBatch(
 }
 
 /** @returns the error message if the step failed */
-function applyPart(progress: PartProgress, step: PartStep, { versions }: Parts): Promise<string | undefined> {
-  return step.verb === 'add' ? add(progress, step) : end(progress, step, versions);
-}
-
-/** AlreadyExists counts as success only if the existing object is the intended one. */
-async function add(
+async function applyPart(
   progress: PartProgress,
-  { change, isWanted }: Extract<PartStep, { readonly verb: 'add' }>,
+  step: PartStep,
+  { versions }: Parts,
 ): Promise<string | undefined> {
-  const { store } = progress;
-  const result = await store.create(change.type, change.object);
-  if (result.ok) {
-    recordChange(progress, change, 'done');
-    return undefined;
-  }
-  if (result.failure.kind !== 'exists') {
-    failWrite(progress, change, result.failure);
-    return result.failure.message;
-  }
-  const read = await store.get(change.type, change.key);
-  if (read.state === 'found' && isWanted(read.object)) {
-    recordChange(progress, change, 'unnecessary', 'already exists');
-    return undefined;
-  }
-  const message = `${change.key.name} already exists and has another owner`;
-  recordChange(progress, change, 'failed', message);
-  report(progress, change, 'NameTaken', { message });
-  return message;
+  if (step.verb !== 'add') return end(progress, step, versions);
+  const result = await createOnce(progress, step.change, step);
+  if (result.state === 'taken') return result.message;
+  return result.state === 'failed' ? result.failure.message : undefined;
 }
 
 /** Removes finalizers from an object, or deletes it. */

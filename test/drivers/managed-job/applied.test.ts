@@ -160,3 +160,17 @@ test('many pods are told of by one event', async () => {
   expect(more).toEqual([]);
   expect(event).toMatch(/^SuccessfulCreate: Created 5 pods: work-\w{5}, work-\w{5}, work-\w{5} and 2 more$/);
 });
+
+test.each([
+  ['fails', { state: 'failed', message: 'etcd timed out' }],
+  ['finds nothing', { state: 'missing' }],
+])('reports WriteFailed, not NameTaken, if the read after AlreadyExists %s', async (_, read) => {
+  const store = storeOf({ parallelism: 1 });
+  await tickJobs(store, NOW);
+  const blind = {
+    ...store,
+    listLabelled: async () => ({ state: 'read', objects: [] }),
+    get: async (type, key) => (type.kind === 'Pod' ? read : store.get(type, key)),
+  };
+  expect((await tickJobs(blind, NOW)).diagnostics.map(({ code }) => code)).toEqual(['WriteFailed']);
+});
