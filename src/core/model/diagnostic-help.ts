@@ -1,7 +1,5 @@
-import type { DiagnosticCode } from './diagnostic.ts';
-
-/** A one-sentence description of each code, for rule lists. */
-export const DIAGNOSTIC_HELP: Readonly<Record<DiagnosticCode, string>> = {
+/** Every diagnostic code, with a one-sentence description. */
+export const DIAGNOSTIC_HELP = {
   BuildFailed: 'A tool that renders manifests failed.',
   RevisionUnreadable: 'A revision of the repository could not be read.',
   FileUnreadable: 'A file could not be read.',
