@@ -2,10 +2,19 @@ import * as z from 'zod/mini';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
+import type { Json } from '#core/object/object.ts';
 
-import { count, diagnostic, fieldDiff, objectRef, time, verdict } from './schema-parts.ts';
-
-const ID = 'https://minutehand.dev/schemas/change-set-v1.json';
+import {
+  count,
+  type DocumentOf,
+  diagnostic,
+  fieldDiff,
+  json,
+  objectRef,
+  published,
+  time,
+  verdict,
+} from './schema-parts.ts';
 
 function change() {
   const common = {
@@ -14,13 +23,14 @@ function change() {
     slot: z.optional(time()),
   };
   const precondition = z.strictObject({ uid: z.string(), resourceVersion: z.string() });
-  const body = z.record(z.string(), z.json());
+  const body: z.ZodMiniType<Json> = z.record(z.string(), json());
   return z.discriminatedUnion('verb', [
     z.strictObject({ verb: z.literal('create'), ...common, body }),
     z.strictObject({
       verb: z.literal('delete'),
       ...common,
       precondition,
+      /** Annotations written before the delete. */
       marks: z.optional(z.record(z.string(), z.string())),
     }),
     z.strictObject({
@@ -33,8 +43,9 @@ function change() {
       verb: z.literal('apply'),
       ...common,
       subresource: z.literal('status'),
+      /** Omitted if the target is the object that the preceding create made or found. */
       precondition: z.optional(precondition),
-      fields: z.json(),
+      fields: json(),
       annotations: z.optional(z.record(z.string(), z.nullable(z.string()))),
       diff: z.array(fieldDiff()),
     }),
@@ -99,6 +110,10 @@ function changeSetSchema() {
 }
 
 export function changeSetJsonSchema(): object {
-  const { $schema, ...schema } = z.toJSONSchema(changeSetSchema(), { target: 'draft-2020-12' });
-  return { $schema, $id: ID, title: 'Minutehand change set, format 1', ...schema };
+  return published(changeSetSchema(), 'change set');
 }
+
+export type ChangeSetDocument = DocumentOf<typeof changeSetSchema>;
+export type ScheduleDocument = ChangeSetDocument['schedules'][number];
+export type OrderChangesDocument = NonNullable<ChangeSetDocument['works']>[number];
+export type ChangeDocument = DocumentOf<typeof change>;

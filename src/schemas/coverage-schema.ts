@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { COVERAGE_STATES } from '#analysis/coverage/coverage.ts';
-import { count, objectKey, place, time } from './schema-parts.ts';
+import type { Unresolved } from '#core/model/unresolved.ts';
+import { count, type DocumentOf, objectKey, openEnum, place, published, time } from './schema-parts.ts';
 
 function located() {
   return { target: z.optional(z.string()), place: z.optional(place()) };
@@ -31,8 +32,8 @@ export function coverageRowShape() {
   };
 }
 
-export function coverageJsonSchema(): object {
-  const document = z.strictObject({
+function coverageSchema() {
+  return z.strictObject({
     formatVersion: z.literal(1),
     now: time(),
     complete: z.boolean(),
@@ -41,7 +42,7 @@ export function coverageJsonSchema(): object {
     missingSources: z.array(z.strictObject({ schedule: objectKey(), source: objectKey(), ...located() })),
     unresolved: z.array(
       z.strictObject({
-        reason: z.string(),
+        reason: openEnum<Unresolved['reason']>(),
         message: z.string(),
         file: z.string(),
         line: z.int(),
@@ -50,11 +51,11 @@ export function coverageJsonSchema(): object {
       }),
     ),
   });
-  const { $schema, ...schema } = z.toJSONSchema(document, { target: 'draft-2020-12' });
-  return {
-    $schema,
-    $id: 'https://minutehand.dev/schemas/coverage-v1.json',
-    title: 'Minutehand coverage, format 1',
-    ...schema,
-  };
 }
+
+export function coverageJsonSchema(): object {
+  return published(coverageSchema(), 'coverage');
+}
+
+export type CoverageDocument = DocumentOf<typeof coverageSchema>;
+export type CoverageRowDocument = CoverageDocument['data'][number];

@@ -6,9 +6,18 @@ import { GUARD_NAMES } from '#analysis/diff/diff.ts';
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { coverageRowShape } from './coverage-schema.ts';
-import { count, diagnostic, fieldDiff, objectKey, objectRef, place, time, verdict } from './schema-parts.ts';
-
-const ID = 'https://minutehand.dev/schemas/comparison-v1.json';
+import {
+  count,
+  type DocumentOf,
+  diagnostic,
+  fieldDiff,
+  objectKey,
+  objectRef,
+  place,
+  published,
+  time,
+  verdict,
+} from './schema-parts.ts';
 
 // These are records so that a missing value is a compile error.
 const CHANGES: Readonly<Record<ObjectChange, true>> = {
@@ -45,6 +54,15 @@ const TOTALS: Readonly<Record<keyof Totals, true>> = {
   neverFires: true,
 };
 
+function keysOf<Key extends string>(record: Readonly<Record<Key, true>>) {
+  return z.enum(Object.keys(record) as Key[]);
+}
+
+/** A field that is always written, but that the output of earlier releases lacks. */
+function addedLater<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {
+  return z.optional(schema) as z.ZodMiniType as z.ZodMiniType<T>;
+}
+
 function days() {
   return z.array(z.strictObject({ day: z.iso.date(), before: count(), after: count() }));
 }
@@ -65,7 +83,7 @@ function merge() {
   const firesNow = z.strictObject({
     slot: time(),
     lateSeconds: count(),
-    cause: z.enum(Object.keys(CAUSES)),
+    cause: keysOf(CAUSES),
     runs: z.array(objectKey()),
   });
   return z.strictObject({
@@ -89,8 +107,8 @@ function unresolved() {
     target: z.optional(z.string()),
     change: z.enum(['added', 'removed', 'changed', 'unknown']),
     versionOnly: z.boolean(),
-    touchesSchedule: z.optional(z.boolean()),
-    keys: z.optional(z.array(z.string())),
+    touchesSchedule: addedLater(z.boolean()),
+    keys: addedLater(z.array(z.string())),
     values: z.array(z.strictObject({ path: z.string(), before: scalar, after: scalar })),
   });
 }
@@ -99,7 +117,7 @@ function unresolved() {
 function comparisonSchema() {
   const common = {
     ...objectRef(),
-    change: z.enum(Object.keys(CHANGES)),
+    change: keysOf(CHANGES),
     place: z.optional(place()),
     target: z.optional(z.string()),
     broken: z.array(diagnostic()),
@@ -127,10 +145,10 @@ function comparisonSchema() {
     formatVersion: z.literal(1),
     now: time(),
     until: time(),
-    basis: z.enum(Object.keys(BASES)),
+    basis: keysOf(BASES),
     base: z.string(),
     head: z.string(),
-    totals: z.record(z.enum(Object.keys(TOTALS)), count()),
+    totals: z.record(keysOf(TOTALS), count()),
     days: days(),
     peaks: z.array(z.strictObject({ lane: z.optional(objectKey()), before: peak, after: peak })),
     schedules: z.array(schedule),
@@ -151,6 +169,8 @@ function comparisonSchema() {
 }
 
 export function comparisonJsonSchema(): object {
-  const { $schema, ...schema } = z.toJSONSchema(comparisonSchema(), { target: 'draft-2020-12' });
-  return { $schema, $id: ID, title: 'Minutehand comparison, format 1', ...schema };
+  return published(comparisonSchema(), 'comparison');
 }
+
+export type ComparisonDocument = DocumentOf<typeof comparisonSchema>;
+export type ScheduleComparisonDocument = ComparisonDocument['schedules'][number];

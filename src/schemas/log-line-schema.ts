@@ -8,10 +8,7 @@ import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
 import { ANSWER_CLASSES, REQUEST_VERBS } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { LEVELS } from '#render/log/log-line.ts';
-import { count, diagnosticShape, objectRef, time } from './schema-parts.ts';
-
-const ID = 'https://minutehand.dev/schemas/log-line-v1.json';
+import { count, type DocumentOf, diagnosticShape, objectRef, published, time } from './schema-parts.ts';
 
 function head() {
   return {
@@ -21,7 +18,7 @@ function head() {
         z.regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/),
         z.describe('When the line was written, in UTC'),
       ),
-    level: z.enum(LEVELS),
+    level: z.enum(['info', 'warn', 'error']),
     msg: z.string().check(z.describe('Human-readable message; its wording may change')),
   };
 }
@@ -31,7 +28,7 @@ function counts<const Word extends string>(words: readonly Word[], description: 
 }
 
 function exactly<const Word extends string>(words: readonly Word[]) {
-  return Object.fromEntries(words.map((word) => [word, count()]));
+  return Object.fromEntries(words.map((word) => [word, count()])) as Record<Word, ReturnType<typeof count>>;
 }
 
 function tick() {
@@ -139,6 +136,7 @@ function logLineSchema() {
 }
 
 export function logLineJsonSchema(): object {
-  const { $schema, ...schema } = z.toJSONSchema(logLineSchema(), { target: 'draft-2020-12' });
-  return { $schema, $id: ID, title: 'Minutehand log line, format 1', ...schema };
+  return published(logLineSchema(), 'log line');
 }
+
+export type LogLineDocument = DocumentOf<typeof logLineSchema>;

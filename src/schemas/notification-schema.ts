@@ -1,14 +1,14 @@
 import * as z from 'zod/mini';
 import { HEALTH_STATES } from '#analysis/health/health.ts';
 import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
-import { count, time } from './schema-parts.ts';
+import { count, published, time } from './schema-parts.ts';
 
 function described<T extends z.ZodMiniType>(schema: T, description: string): T {
   return schema.check(z.describe(description));
 }
 
 /** The body that a sink of the type `webhook` receives. */
-export function notificationJsonSchema(): object {
+function notificationSchema() {
   const text = () => z.nullable(z.string());
   const event = z.strictObject({
     status: described(z.enum(EVENT_STATUSES), 'Every status except firing and reminder ends the alert'),
@@ -29,7 +29,7 @@ export function notificationJsonSchema(): object {
     flapping: described(z.boolean(), 'The schedule broke within an hour of a recovery'),
     missed: described(z.boolean(), 'The alert ended before its start could be sent'),
   });
-  const document = z.strictObject({
+  return z.strictObject({
     formatVersion: z.literal(1),
     time: time(),
     cluster: text(),
@@ -39,11 +39,8 @@ export function notificationJsonSchema(): object {
     untracked: described(count(), 'Unhealthy schedules that have no alert, because the state is full'),
     events: z.array(event),
   });
-  const { $schema, ...schema } = z.toJSONSchema(document, { target: 'draft-2020-12' });
-  return {
-    $schema,
-    $id: 'https://minutehand.dev/schemas/notification-v1.json',
-    title: 'Minutehand notification, format 1',
-    ...schema,
-  };
+}
+
+export function notificationJsonSchema(): object {
+  return published(notificationSchema(), 'notification');
 }

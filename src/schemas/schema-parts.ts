@@ -1,6 +1,33 @@
 import * as z from 'zod/mini';
-import { SEVERITIES } from '#core/model/diagnostic.ts';
+import { type DiagnosticCode, SEVERITIES } from '#core/model/diagnostic.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
+import type { Json } from '#core/object/object.ts';
+
+/** Makes a type read-only at every depth. An optional field is omitted, and never undefined. */
+type Frozen<T> = Json extends T
+  ? T
+  : T extends readonly (infer Item)[]
+    ? readonly Frozen<Item>[]
+    : { readonly [Key in keyof T]: Frozen<Exclude<T[Key], undefined>> };
+
+/** The type of the documents that a function's schema describes. */
+export type DocumentOf<Make extends () => z.ZodMiniType> = Frozen<z.infer<ReturnType<Make>>>;
+
+/** Later releases add codes, so the JSON schema does not list them. Only the type does. */
+export function openEnum<Code extends string>(schema = z.string()): z.ZodMiniType<Code> {
+  return schema as z.ZodMiniType as z.ZodMiniType<Code>;
+}
+
+export function json(): z.ZodMiniType<Json> {
+  return z.json();
+}
+
+/** Converts a schema to the JSON Schema that is published under this name. */
+export function published(schema: z.ZodMiniType, name: string): object {
+  const { $schema, ...rest } = z.toJSONSchema(schema, { target: 'draft-2020-12' });
+  const $id = `https://minutehand.dev/schemas/${name.replace(' ', '-')}-v1.json`;
+  return { $schema, $id, title: `Minutehand ${name}, format 1`, ...rest };
+}
 
 export function time() {
   return z.string().check(z.regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/));
@@ -23,6 +50,7 @@ function verdictShape() {
     superseded: z.optional(z.strictObject({ count: count(), oldest: time() })),
     expired: z.optional(z.strictObject({ count: count(), oldest: time() })),
     next: z.nullable(time()),
+    /** The end of the range that contains the next slot. */
     nextUntil: z.optional(time()),
     runs: z.optional(z.array(z.string())),
     actor: z.optional(z.string()),
@@ -36,7 +64,7 @@ export function verdict() {
 }
 
 export function fieldDiff() {
-  return z.strictObject({ path: z.string(), before: z.optional(z.json()), after: z.optional(z.json()) });
+  return z.strictObject({ path: z.string(), before: z.optional(json()), after: z.optional(json()) });
 }
 
 export function place() {
@@ -59,8 +87,7 @@ export function objectKey() {
 
 export function diagnosticShape() {
   return {
-    // Not an enum, because later releases add codes.
-    code: z.string().check(z.regex(/^[A-Z][A-Za-z]+$/)),
+    code: openEnum<DiagnosticCode>(z.string().check(z.regex(/^[A-Z][A-Za-z]+$/))),
     severity: z.enum(SEVERITIES),
     what: z.string(),
     why: z.optional(z.string()),
@@ -74,3 +101,9 @@ export function diagnosticShape() {
 export function diagnostic() {
   return z.strictObject(diagnosticShape());
 }
+
+export type KeyDocument = DocumentOf<typeof objectKey>;
+export type DiagnosticDocument = DocumentOf<typeof diagnostic>;
+export type VerdictDocument = DocumentOf<typeof verdict>;
+/** `namespace` is omitted for cluster-scoped kinds. */
+export type ObjectDocument = DocumentOf<() => z.ZodMiniObject<ReturnType<typeof objectRef>, z.core.$strict>>;

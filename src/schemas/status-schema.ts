@@ -1,13 +1,12 @@
 import * as z from 'zod/mini';
-import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { count, objectRef, time } from './schema-parts.ts';
+import { type Diagnosis, HEALTH_STATES } from '#analysis/health/health.ts';
+import { count, type DocumentOf, objectRef, openEnum, published, time } from './schema-parts.ts';
 
-export function statusJsonSchema(): object {
+function statusSchema() {
   const schedule = z.strictObject({
     ...objectRef(),
     health: z.enum(HEALTH_STATES),
-    // Not an enum, because later releases add reasons.
-    reason: z.string(),
+    reason: openEnum<Diagnosis['reason']>(),
     message: z.string(),
     since: z.nullable(time()),
     cause: z.optional(z.string()),
@@ -28,18 +27,22 @@ export function statusJsonSchema(): object {
     ),
     warnings: z.optional(z.array(z.string())),
   });
-  const document = z.strictObject({
+  return z.strictObject({
     formatVersion: z.literal(1),
     now: time(),
     complete: z.boolean(),
     counts: z.record(z.enum(HEALTH_STATES), count()),
     schedules: z.array(schedule),
   });
-  const { $schema, ...schema } = z.toJSONSchema(document, { target: 'draft-2020-12' });
-  return {
-    $schema,
-    $id: 'https://minutehand.dev/schemas/status-v1.json',
-    title: 'Minutehand status, format 1',
-    ...schema,
-  };
 }
+
+export function statusJsonSchema(): object {
+  return published(statusSchema(), 'status');
+}
+
+/** Null means that a value is not recorded. */
+export type StatusDocument = DocumentOf<typeof statusSchema>;
+export type HealthDocument = Pick<
+  StatusDocument['schedules'][number],
+  'health' | 'reason' | 'message' | 'since' | 'cause' | 'logs'
+>;

@@ -22,7 +22,7 @@ const LAYERS = {
   '#store/*/': '#core/ #net/ #store/port.ts #store/in-lanes.ts node:',
   '#store/': '#core/',
   '#app/': '#core/ #analysis/ #api/ #source/ #admission/ #store/*.ts zod',
-  '#schemas/': '#core/ #analysis/ #render/log/ zod',
+  '#schemas/': '#core/ #analysis/ zod',
   '#cli/': '#app/ #render/ #analysis/ #core/ #api/ @stricli/core',
 };
 
@@ -46,6 +46,9 @@ const ORDER = {
   '#store/cluster/': 'http auth read write lease',
 };
 
+/** Any layer may import the types of the JSON documents, which are derived from their schemas. */
+const SCHEMA_TYPES = /^import type [^;]* from '#schemas\/[^']+';/gm;
+
 const prefixOf = (path: string, pattern: string) =>
   new RegExp(`^${pattern.replaceAll('.', '\\.').replace('*', '[^/]+')}`).exec(path)?.[0];
 const rowOf = (table: Record<string, string>, file: string) =>
@@ -64,9 +67,9 @@ function isAllowed(file: string, imported: string) {
 test('every import in src/ follows the rules', () => {
   const imports = globSync('**/*.ts', { cwd: 'src' }).flatMap((file) =>
     [
-      ...readFileSync(join('src', file), 'utf8').matchAll(
-        /(?:^(?:import|export|\}).* from |import\(\s*|^import )'([^']+)'/gm,
-      ),
+      ...readFileSync(join('src', file), 'utf8')
+        .replace(SCHEMA_TYPES, '')
+        .matchAll(/(?:^(?:import|export|\}).* from |import\(\s*|^import )'([^']+)'/gm),
     ].map(
       ([, path = '']) => [`#${file}`, path.startsWith('.') ? `#${join(dirname(file), path)}` : path] as const,
     ),

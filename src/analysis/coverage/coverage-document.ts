@@ -1,48 +1,13 @@
-import { type KeyDocument, toKeyDocument } from '#core/change/key-document.ts';
+import { toKeyDocument } from '#core/change/key-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
-import type { Unresolved } from '#core/model/unresolved.ts';
-import type { Place } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { type CoverageReport, type CoverageRow, type CoverageState, countCoverage } from './coverage.ts';
+import type { CoverageDocument, CoverageRowDocument } from '#schemas/coverage-schema.ts';
+import { type CoverageReport, type CoverageRow, countCoverage } from './coverage.ts';
 
-interface Located {
-  readonly target?: string;
-  readonly place?: Place;
-}
-
-export interface CoverageRowDocument extends KeyDocument, Located {
-  readonly volume?: string;
-  readonly claims: readonly string[];
-  readonly coverage: CoverageState;
-  readonly reason: string;
-  readonly message: string;
-  readonly backups: readonly (KeyDocument & {
-    readonly protects: 'yes' | 'no' | 'unknown';
-    readonly message?: string;
-    readonly longestGapSeconds: number | null;
-    readonly lastSuccess: string | null;
-  })[];
-  readonly longestGapSeconds: number | null;
-  readonly maxGapSeconds: number | null;
-  readonly lastSuccess: string | null;
-  readonly lastSuccessAgeSeconds: number | null;
-}
-
-/** The JSON output of `coverage`. */
-export interface CoverageDocument {
-  readonly formatVersion: 1;
-  readonly now: string;
-  readonly complete: boolean;
-  readonly counts: Readonly<Record<CoverageState, number>>;
-  readonly data: readonly CoverageRowDocument[];
-  readonly missingSources: readonly (Located & {
-    readonly schedule: KeyDocument;
-    readonly source: KeyDocument;
-  })[];
-  readonly unresolved: readonly (Omit<Unresolved, 'object'> & { readonly object?: KeyDocument })[];
-}
-
-function located({ target, place }: Pick<CoverageRow, 'target' | 'place'>): Located {
+function located({
+  target,
+  place,
+}: Pick<CoverageRow, 'target' | 'place'>): Pick<CoverageRowDocument, 'target' | 'place'> {
   return { ...(target !== undefined && { target }), ...(place && { place }) };
 }
 

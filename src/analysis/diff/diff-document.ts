@@ -1,125 +1,22 @@
-import type { CoverageChange } from '#analysis/coverage/changes.ts';
-import { type CoverageRowDocument, toRowDocument } from '#analysis/coverage/coverage-document.ts';
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
-import { type DiagnosticDocument, toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import type { FieldDiff } from '#core/change/field-diff.ts';
-import { type KeyDocument, toKeyDocument } from '#core/change/key-document.ts';
-import { toVerdictDocument, type VerdictDocument } from '#core/change/verdict-document.ts';
-import type { ObjectKey, Place } from '#core/object/object.ts';
+import { toRowDocument } from '#analysis/coverage/coverage-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
+import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import { toKeyDocument } from '#core/change/key-document.ts';
+import { toVerdictDocument } from '#core/change/verdict-document.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { FiresNowCause } from './catch-up.ts';
-import type {
-  Comparison,
-  ObjectChange,
-  ReferentComparison,
-  ScheduleComparison,
-  StatusBasis,
-  Totals,
-  Tripped,
-} from './diff.ts';
-import type { DayCount } from './firing-changes.ts';
+import type { ComparisonDocument, ScheduleComparisonDocument } from '#schemas/diff-schema.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
+import type { Comparison, ReferentComparison, ScheduleComparison, Tripped } from './diff.ts';
 import type { Firing } from './firings.ts';
 import type { Peak } from './peaks.ts';
-import type { UnresolvedChange } from './unresolved-changes.ts';
 
-export interface FiringDocument {
-  readonly slot: string;
-  /** The end of the slot's range. The exact time is known once the object has a uid. */
-  readonly until?: string;
-}
-
-interface PeakDocument {
-  readonly at: string;
-  readonly starts: number;
-}
-
-interface FiringsDocument {
-  readonly before: number;
-  readonly after: number;
-  readonly added: readonly FiringDocument[];
-  readonly removed: readonly FiringDocument[];
-  readonly moved: readonly { readonly from: FiringDocument; readonly to: FiringDocument }[];
-  readonly days: readonly DayCount[];
-}
-
-interface MergeDocument {
-  readonly firesNow?: {
-    readonly slot: string;
-    readonly lateSeconds: number;
-    readonly cause: FiresNowCause;
-    readonly runs: readonly KeyDocument[];
-  };
-  readonly noLongerFires?: string;
-  readonly cancels: readonly KeyDocument[];
-  readonly prunes: readonly KeyDocument[];
-  readonly holds?: string;
-  readonly releases?: string;
-}
-
-interface Told {
-  readonly target?: string;
-  readonly place?: Place;
-  readonly broken: readonly DiagnosticDocument[];
-  readonly mended: readonly DiagnosticDocument[];
-  readonly fields: readonly FieldDiff[];
-}
-
-export type ScheduleComparisonDocument = ObjectDocument &
-  Told & {
-    readonly change: ObjectChange;
-    readonly unknown?: ScheduleComparison['unknown'];
-    readonly undeployed?: ScheduleComparison['undeployed'];
-    readonly before?: VerdictDocument;
-    readonly after?: VerdictDocument;
-    readonly runsBefore: number;
-    readonly runsAfter: number;
-    readonly firings: FiringsDocument;
-    readonly merge: MergeDocument;
-    readonly clockChanges: readonly {
-      readonly at: string;
-      readonly before?: string;
-      readonly after?: string;
-    }[];
-    readonly neverFires: boolean;
-    readonly acknowledged: readonly string[];
-  };
-
-/** The JSON output of `diff`. */
-export interface ComparisonDocument {
-  readonly formatVersion: 1;
-  readonly now: string;
-  readonly until: string;
-  readonly basis: StatusBasis;
-  readonly base: string;
-  readonly head: string;
-  readonly totals: Totals;
-  readonly days: readonly DayCount[];
-  readonly peaks: readonly {
-    readonly lane?: KeyDocument;
-    readonly before: PeakDocument | null;
-    readonly after: PeakDocument | null;
-  }[];
-  readonly schedules: readonly ScheduleComparisonDocument[];
-  readonly referents: readonly (ObjectDocument &
-    Told & { readonly change: ReferentComparison['change']; readonly prunes: readonly KeyDocument[] })[];
-  readonly broken: readonly DiagnosticDocument[];
-  readonly unresolved: readonly (Omit<UnresolvedChange, 'object'> & { readonly object?: KeyDocument })[];
-  /** Present if the change leaves data without an adequate backup. */
-  readonly coverage?: readonly (CoverageRowDocument & Pick<CoverageChange, 'change'>)[];
-  /** Guards that the change trips. */
-  readonly tripped: readonly {
-    readonly guard: string;
-    readonly above?: number;
-    readonly schedules: readonly KeyDocument[];
-  }[];
-}
-
-function toFiring({ slot, until }: Firing): FiringDocument {
+function toFiring({ slot, until }: Firing): ScheduleComparisonDocument['firings']['added'][number] {
   return { slot: formatInstant(slot), ...(until === undefined ? {} : { until: formatInstant(until) }) };
 }
 
-function toPeak(peak: Peak | undefined): PeakDocument | null {
+function toPeak(peak: Peak | undefined): ComparisonDocument['peaks'][number]['before'] {
   return peak === undefined ? null : { at: formatInstant(peak.at), starts: peak.starts };
 }
 
@@ -134,7 +31,7 @@ function toMerge({
   prunes,
   holds,
   releases,
-}: ScheduleComparison['merge']): MergeDocument {
+}: ScheduleComparison['merge']): ScheduleComparisonDocument['merge'] {
   return {
     ...(firesNow === undefined
       ? {}
@@ -153,7 +50,16 @@ function toMerge({
   };
 }
 
-function told({ target, place, broken, mended, fields }: ScheduleComparison | ReferentComparison): Told {
+function editsOf({
+  target,
+  place,
+  broken,
+  mended,
+  fields,
+}: ScheduleComparison | ReferentComparison): Pick<
+  ScheduleComparisonDocument,
+  'target' | 'place' | 'broken' | 'mended' | 'fields'
+> {
   return {
     ...(target === undefined ? {} : { target }),
     ...(place === undefined ? {} : { place }),
@@ -202,7 +108,7 @@ function toSchedule(one: ScheduleComparison): ScheduleComparisonDocument {
     clockChanges: clockChanges.map(({ at, ...rest }) => ({ at: formatInstant(at), ...rest })),
     neverFires,
     acknowledged,
-    ...told(one),
+    ...editsOf(one),
   };
 }
 
@@ -225,7 +131,7 @@ export function toComparisonDocument(
       ...named(one.type, one.key),
       change: one.change,
       prunes: one.prunes.map(toKeyDocument),
-      ...told(one),
+      ...editsOf(one),
     })),
     broken: broken.map(toDiagnosticDocument),
     unresolved: comparison.unresolved.map(({ object, ...entry }) => ({

@@ -1,9 +1,10 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
-import { toVerdictDocument, type VerdictDocument } from '#core/change/verdict-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
+import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { type ForecastSlotDocument, toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
 import type {
   Absence,
   DueExplanation,

@@ -1,9 +1,10 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import type { OrderFact, OrderState } from '#core/kind/driver.ts';
 import { keyOf } from '#core/object/key.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
 /** The JSON output of `explain` for an order. */
 export interface OrderDocument extends ObjectDocument {

@@ -1,40 +1,12 @@
-import type { ObjectDocument } from '#core/change/change-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
-import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
+import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
-import type { Diagnosis, HealthState, ScheduleHealth } from './health.ts';
+import type { HealthDocument, StatusDocument } from '#schemas/status-schema.ts';
+import type { Diagnosis, ScheduleHealth } from './health.ts';
 import { countHealth } from './health.ts';
-
-export interface HealthDocument {
-  readonly health: HealthState;
-  readonly reason: Diagnosis['reason'];
-  readonly message: string;
-  readonly since: string | null;
-  readonly cause?: string;
-  readonly logs?: string;
-}
-
-/** The JSON output of `status`. Null means that a value is not recorded. */
-export interface StatusDocument {
-  readonly formatVersion: 1;
-  readonly now: string;
-  /** False if schedules may be missing because something could not be read. */
-  readonly complete: boolean;
-  readonly counts: Readonly<Record<HealthState, number>>;
-  readonly schedules: readonly (ObjectDocument &
-    HealthDocument & {
-      readonly lastSuccess: string | null;
-      readonly lastSuccessAgeSeconds: number | null;
-      readonly consecutiveFailures: number | null;
-      readonly activeRun: { readonly name: string | null; readonly since: string | null } | null;
-      readonly next: string | null;
-      readonly verification?: VerificationDocument;
-      readonly warnings?: readonly string[];
-    })[];
-}
 
 export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];

@@ -1,8 +1,9 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import { compareText } from '#core/object/key.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { RunEnd } from '#core/run/lifecycle.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { RunDuration } from './duration.ts';
 import { type JobsDocument, toJobsDocument } from './orders/order-document.ts';
 import type { ScheduleSimulation, Simulation } from './simulate.ts';

@@ -1,8 +1,10 @@
-import type { JsonObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import type { LogLineDocument } from '#schemas/log-line-schema.ts';
 import type { Lag } from './lag.ts';
 
-export function toLagDocument({ lastCompleted, missedMinutes, missed, secondsBack }: Lag): JsonObject {
+type LagDocument = NonNullable<Extract<LogLineDocument, { type: 'tick' }>['lag']>;
+
+export function toLagDocument({ lastCompleted, missedMinutes, missed, secondsBack }: Lag): LagDocument {
   return {
     ...(lastCompleted === undefined ? {} : { lastCompleted: formatInstant(lastCompleted) }),
     missedMinutes,

@@ -1,9 +1,10 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import type { VerdictCode } from '#core/model/verdict.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { RunPhase } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { formatLocal, type Zone } from '#core/time/zone.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { SlotBand, SlotCount, SlotMark } from './pieces.ts';
 import type { SlotCode } from './slots.ts';
 import type { MinuteStarts, Peak } from './starts.ts';

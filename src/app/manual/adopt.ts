@@ -8,7 +8,6 @@ import type { UseCaseResult } from '#app/result.ts';
 import { MinutehandError, notice } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
-import type { ObjectDocument } from '#core/change/change-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
@@ -23,6 +22,7 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { fieldOf } from '#core/text/field-of.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import { inLanes } from '#store/in-lanes.ts';
 
 export interface AdoptDocument extends ObjectDocument {

@@ -11,9 +11,7 @@ import type { UseCaseResult } from '#app/result.ts';
 import { MinutehandError, notice } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { withEvaluation } from '#app/tick/evaluate.ts';
-import type { ObjectDocument } from '#core/change/change-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
-import type { ChangeSetDocument } from '#core/change/document.ts';
 import { toDocument } from '#core/change/document.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
 import { decideAsResumed } from '#core/manual/as-resumed.ts';
@@ -22,6 +20,8 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
+import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
 export interface SuspendDocument extends ObjectDocument {
   readonly formatVersion: 1;

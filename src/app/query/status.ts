@@ -1,5 +1,5 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
-import type { HealthReport, StatusDocument } from '#analysis/health/status-document.ts';
+import type { HealthReport } from '#analysis/health/status-document.ts';
 import { toStatusDocument } from '#analysis/health/status-document.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import type { Loaded, Session, StoreRef } from '#app/load/session.ts';
@@ -13,6 +13,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
+import type { StatusDocument } from '#schemas/status-schema.ts';
 import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';

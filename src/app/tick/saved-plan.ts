@@ -3,7 +3,6 @@ import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { StatusOf } from '#core/change/applied-plan.ts';
 import { wasApplied } from '#core/change/applied-plan.ts';
-import type { ChangeSetDocument } from '#core/change/document.ts';
 import { toDocument } from '#core/change/document.ts';
 import type { SavedPlan } from '#core/change/saved-plan.ts';
 import { planDifferences, planOutline, readPlan } from '#core/change/saved-plan.ts';
@@ -14,6 +13,7 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { unreadable } from '#source/files/file-fault.ts';
 import type { Evaluation } from './evaluate.ts';
 

@@ -5,11 +5,12 @@ import type {
   AppliedSchedule,
   ApplyReport,
 } from '#core/change/applied.ts';
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
-import { type DiagnosticDocument, toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
+import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
-import { toVerdictDocument, type VerdictDocument } from '#core/change/verdict-document.ts';
+import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { apiVersionOf, EVENT } from '#core/object/resource.ts';
+import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
 
 export interface AppliedChangeDocument {
   readonly verb: AppliedChange['change']['verb'];

@@ -1,61 +1,11 @@
 import { type Mask, maskSecrets } from '#core/change/mask.ts';
-import type {
-  AnnotateChange,
-  Change,
-  ChangeReason,
-  DeleteChange,
-  OrderChange,
-  Precondition,
-} from '#core/model/change.ts';
+import type { Change, ChangeReason, OrderChange } from '#core/model/change.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { ChangeDocument } from '#schemas/change-set-schema.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import { type FieldDiff, fieldDiffs } from './field-diff.ts';
-
-/** An object reference. `namespace` is omitted for cluster-scoped kinds. */
-export interface ObjectDocument {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly namespace?: string;
-  readonly name: string;
-}
-
-interface Common {
-  readonly object: ObjectDocument;
-  readonly reason: ChangeReason;
-  readonly slot?: string;
-}
-
-/** The JSON form of a change, with likely secrets masked. */
-export type ChangeDocument =
-  | (Common & { readonly verb: 'create'; readonly body: Json })
-  | (Common & {
-      readonly verb: 'delete';
-      readonly precondition: Precondition;
-      /** Annotations written before the delete. */
-      readonly marks?: DeleteChange['marks'];
-    })
-  | (Common & {
-      readonly verb: 'annotate';
-      readonly precondition: Precondition;
-      readonly annotations: AnnotateChange['annotations'];
-    })
-  | (Common & {
-      readonly verb: 'apply';
-      readonly subresource: 'status';
-      /** Omitted if the target is the object that the preceding create made or found. */
-      readonly precondition?: Precondition;
-      readonly fields: Json;
-      /** Annotations included in the same write. */
-      readonly annotations?: AnnotateChange['annotations'];
-      readonly diff: readonly FieldDiff[];
-    })
-  | (Common & {
-      readonly verb: 'release';
-      readonly precondition: Precondition;
-      readonly finalizers: readonly string[];
-    })
-  | (Common & { readonly verb: 'event'; readonly body: Json });
 
 export function toObjectDocument(apiVersion: string, key: ObjectKey): ObjectDocument {
   const { kind, namespace, name } = key;
@@ -71,7 +21,7 @@ export function toBody(object: KubeObject, mask: Mask): Json {
 function common(
   change: { readonly key: ObjectKey; readonly reason: ChangeReason; readonly slot?: Instant },
   type: ResourceType,
-): Common {
+): Pick<ChangeDocument, 'object' | 'reason' | 'slot'> {
   const { key, reason, slot } = change;
   return {
     object: toObjectDocument(apiVersionOf(type), key),

@@ -1,23 +1,7 @@
 import { maskText, newMask } from '#core/change/mask.ts';
-import type { Diagnostic, DiagnosticCode, Severity } from '#core/model/diagnostic.ts';
-import type { FieldPath, Place } from '#core/object/object.ts';
-
-/** The JSON form of a diagnostic. The object has no version, because it may be unreadable. */
-export interface DiagnosticDocument {
-  readonly code: DiagnosticCode;
-  readonly severity: Severity;
-  readonly what: string;
-  readonly why?: string;
-  readonly fix?: string;
-  readonly object?: {
-    readonly group: string;
-    readonly kind: string;
-    readonly namespace?: string;
-    readonly name: string;
-  };
-  readonly path?: FieldPath;
-  readonly place?: Place;
-}
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
+import { toKeyDocument } from './key-document.ts';
 
 export function toDiagnosticDocument(diagnostic: Diagnostic): DiagnosticDocument {
   const { code, severity, what, why, fix, object, path, place } = diagnostic;
@@ -29,16 +13,7 @@ export function toDiagnosticDocument(diagnostic: Diagnostic): DiagnosticDocument
     what: text(what),
     ...(why === undefined ? {} : { why: text(why) }),
     ...(fix === undefined ? {} : { fix: text(fix) }),
-    ...(object === undefined
-      ? {}
-      : {
-          object: {
-            group: object.group,
-            kind: object.kind,
-            ...(object.namespace === '' ? {} : { namespace: object.namespace }),
-            name: object.name,
-          },
-        }),
+    ...(object === undefined ? {} : { object: toKeyDocument(object) }),
     ...(path === undefined ? {} : { path }),
     ...(place === undefined ? {} : { place }),
   };

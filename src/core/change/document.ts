@@ -1,53 +1,15 @@
-import {
-  type ChangeDocument,
-  type ObjectDocument,
-  toChangeDocument,
-  toObjectDocument,
-} from '#core/change/change-document.ts';
-import type {
-  ChangeSet,
-  Counts,
-  OrderChanges,
-  RetentionChanges,
-  ScheduleChanges,
-} from '#core/change/change-set.ts';
-import { type DiagnosticDocument, toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import { toChangeDocument, toObjectDocument } from '#core/change/change-document.ts';
+import type { ChangeSet, OrderChanges, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
+import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { newMask } from '#core/change/mask.ts';
-import { toVerdictDocument, type VerdictDocument } from '#core/change/verdict-document.ts';
+import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
-
-/** `uid` and `resourceVersion` are omitted if the object is not in a store yet. */
-export interface ScheduleDocument extends ObjectDocument {
-  readonly uid?: string;
-  readonly resourceVersion?: string;
-  readonly verdict: VerdictDocument;
-  readonly changes: readonly ChangeDocument[];
-}
-
-/** The deletes that a retention policy requires. */
-export type RetentionDocument = Omit<ScheduleDocument, 'verdict'>;
-
-/** An unfinished order. */
-export interface OrderChangesDocument extends RetentionDocument, Pick<OrderChanges, 'driver' | 'state'> {
-  readonly reason?: string;
-  readonly detail?: string;
-}
-
-/** The JSON form of a change set. */
-export interface ChangeSetDocument {
-  readonly formatVersion: 1;
-  readonly now: string;
-  readonly graceSeconds: number;
-  readonly schedules: readonly ScheduleDocument[];
-  /** Omitted if retention deletes nothing. */
-  readonly retention?: readonly RetentionDocument[];
-  /** Omitted if there are no orders. */
-  readonly works?: readonly OrderChangesDocument[];
-  /** `unchanged`: schedules without changes. */
-  readonly counts: Counts & { readonly unchanged: number };
-  readonly diagnostics: readonly DiagnosticDocument[];
-}
+import type {
+  ChangeSetDocument,
+  OrderChangesDocument,
+  ScheduleDocument,
+} from '#schemas/change-set-schema.ts';
 
 function toOwnerDocument({
   type,
@@ -55,7 +17,7 @@ function toOwnerDocument({
   uid,
   resourceVersion,
   changes,
-}: ScheduleChanges | RetentionChanges | OrderChanges): RetentionDocument {
+}: ScheduleChanges | RetentionChanges | OrderChanges): Omit<ScheduleDocument, 'verdict'> {
   // Each schedule has its own mask numbering, so that its output does not depend on other schedules.
   const mask = newMask();
   return {

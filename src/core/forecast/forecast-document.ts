@@ -1,7 +1,8 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { ForecastSlot, ScheduleForecast } from './forecast.ts';
 
 export interface ForecastSlotDocument {

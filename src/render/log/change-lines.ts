@@ -1,15 +1,16 @@
 import type { AppliedChange, ApplyReport } from '#core/change/applied.ts';
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { ChangeLine, Level, LogLine } from '#render/log/log-line.ts';
+import type { Level, LogLine } from '#render/log/log-line.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
 type Owner = Pick<
-  ChangeLine,
+  LogLine<'change'>,
   'schedule' | 'order' | 'policy' | 'verdict' | 'state' | 'reason' | 'slot' | 'lateSeconds'
 >;
 
@@ -44,7 +45,7 @@ function documentOf({ type, key }: { readonly type: ResourceType; readonly key: 
   return toObjectDocument(apiVersionOf(type), key);
 }
 
-function changeLine(applied: AppliedChange, owner: Owner): LogLine<ChangeLine> {
+function changeLine(applied: AppliedChange, owner: Owner): LogLine<'change'> {
   const { change, state, message } = applied;
   const type = change.verb === 'event' ? EVENT : change.type;
   const slot = 'slot' in change ? change.slot : undefined;
@@ -93,7 +94,7 @@ export function changeLines({
   schedules,
   retention,
   works,
-}: Pick<ApplyReport, 'schedules' | 'retention' | 'works'>): readonly LogLine<ChangeLine>[] {
+}: Pick<ApplyReport, 'schedules' | 'retention' | 'works'>): readonly LogLine<'change'>[] {
   return [
     ...schedules.flatMap(({ schedule, verdict, applied }) => {
       const owner = { schedule: documentOf(schedule) };

@@ -2,7 +2,7 @@ import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
-import type { DiagnosticLine, Level, LogLine, MessageLine } from '#render/log/log-line.ts';
+import type { Level, LogLine } from '#render/log/log-line.ts';
 
 function levelOf(severity: Severity): Level {
   switch (severity) {
@@ -15,7 +15,7 @@ function levelOf(severity: Severity): Level {
   }
 }
 
-export function diagnosticLine(diagnostic: Diagnostic): LogLine<DiagnosticLine> {
+export function diagnosticLine(diagnostic: Diagnostic): LogLine<'diagnostic'> {
   const { severity, object } = diagnostic;
   const document = toDiagnosticDocument(diagnostic);
   const subject = object === undefined ? '' : `${keyText(object)}: `;
@@ -25,7 +25,7 @@ export function diagnosticLine(diagnostic: Diagnostic): LogLine<DiagnosticLine> 
 const PREFIX = /^(error|warning|note): /;
 
 /** Wraps a plain message. Its first word determines the level. */
-export function messageLine(text: string): LogLine<MessageLine> {
+export function messageLine(text: string): LogLine<'message'> {
   const [prefix = '', severity] = PREFIX.exec(text) ?? [];
   const level = severity === 'error' || severity === 'warning' ? levelOf(severity) : 'info';
   return { level, msg: maskText(text.slice(prefix.length).trimEnd(), newMask()), type: 'message' };

@@ -13,7 +13,7 @@ import {
 import type { Verdict } from '#core/model/verdict.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { Level, LogLine, TickLine } from '#render/log/log-line.ts';
+import type { Level, LogLine } from '#render/log/log-line.ts';
 import { stateCountsText } from '#render/plan/order-counts-text.ts';
 import { verdictCounts } from '#render/plan/summary-text.ts';
 
@@ -49,7 +49,7 @@ function rowSums(table: Table<string, string>): Counts {
   return Object.fromEntries([...table].map(([row, counts]) => [row, sumOf(Object.fromEntries(counts))]));
 }
 
-type OutcomePart = Pick<TickLine, 'schedules' | 'orders' | 'changes'>;
+type OutcomePart = Pick<LogLine<'tick'>, 'schedules' | 'orders' | 'changes'>;
 
 function outcomePart(outcome: TickOutcome, verdicts: readonly Verdict[]): OutcomePart {
   const changes = changeTable(outcome);
@@ -67,14 +67,14 @@ function nonZero(entries: readonly (readonly [string, number])[]): Counts {
   return Object.fromEntries(entries.filter(([, count]) => count > 0));
 }
 
-function requestPart(requests: Requests): Required<Pick<TickLine, 'requests'>> {
+function requestPart(requests: Requests): Required<Pick<LogLine<'tick'>, 'requests'>> {
   const verbs = nonZero(REQUEST_VERBS.map((verb) => [verb, countRequests(requests, verb)]));
   const answers = nonZero(ANSWER_CLASSES.map((answer) => [answer, countAnswers(requests, answer)]));
   const throttled = countAnswers(requests, '429');
   return { requests: { total: sumOf(verbs), verbs, answers, retries: requests.retries, throttled } };
 }
 
-function lagPart(now: Instant | undefined, lag: Lag): Required<Pick<TickLine, 'lag'>> {
+function lagPart(now: Instant | undefined, lag: Lag): Required<Pick<LogLine<'tick'>, 'lag'>> {
   const { lastCompleted } = lag;
   const known = lastCompleted === undefined || now === undefined ? {} : { seconds: now - lastCompleted };
   return { lag: { ...toLagDocument(lag), ...known } };
@@ -111,7 +111,7 @@ function sentence(
 export function tickLine(
   record: TickRecord,
   { version, dryRun, told, cause }: TickLineOptions,
-): LogLine<TickLine> {
+): LogLine<'tick'> {
   const {
     exitCode,
     now,

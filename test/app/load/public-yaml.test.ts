@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import type { ScheduleDocument } from '#core/change/document.ts';
+import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import type { ScheduleDocument } from '#core/change/document.ts';
+import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -1,7 +1,8 @@
-import { type ObjectDocument, toObjectDocument } from '#core/change/change-document.ts';
+import { toObjectDocument } from '#core/change/change-document.ts';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { OrderAccount, PartCounts } from './diary.ts';
 import type { PartSpan } from './kept-spans.ts';
 import { orderTotals } from './order-totals.ts';
