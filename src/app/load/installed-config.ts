@@ -1,3 +1,4 @@
+import type { ChartPermissions } from '#analysis/health/scheduler.ts';
 import { type Config, parseConfig } from '#app/config/config.ts';
 import { readSettings } from '#app/config/settings.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -15,13 +16,6 @@ const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 const DEFAULT_NAME = 'minutehand/minutehand';
 const FILE = 'config.yaml';
-
-export interface ChartPermissions {
-  /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
-  readonly handover: readonly string[];
-  /** Empty if the ticks may create Jobs in every namespace. */
-  readonly workloadNamespaces: readonly string[];
-}
 
 type Lookup =
   | { readonly name: string; readonly text: string; readonly data: Json | undefined }
