@@ -4,7 +4,8 @@ import { type Replay, replayOn, replayScenario } from './support/replay.ts';
 import { loadScenario, scenarioNames } from './support/scenario.ts';
 import { SECRETS, withSecrets } from './support/secrets.ts';
 
-const NAMES = scenarioNames();
+/** Every eighth scenario. `npm run test:long` takes all of them. */
+const NAMES = scenarioNames().filter((_, index) => IS_LONG || index % 8 === 0);
 /** Those with pod templates, in which most secrets are; `npm run test:long` takes all of them. */
 const TEMPLATED = NAMES.filter((name) => IS_LONG || /^(?:cron-job|job-driver|public)\//.test(name));
 const JSON_PLAN = [['plan', '-o', 'json']];
@@ -45,8 +46,12 @@ describe('a capture of manifests gives the plan of these, places included', () =
     const [tick] = scenario.ticks;
     if (tick === undefined) throw new Error('a scenario has a tick');
     const now = new Date(tick.now * 1000).toISOString();
-    expectSame(
-      await replayOn(['-f', `test/system/scenarios/${name}/given.yaml`, '--now', now], {}, JSON_PLAN),
+    const replay = await replayOn(
+      ['-f', `test/fixtures/scenarios/${name}/given.yaml`, '--now', now],
+      {},
+      JSON_PLAN,
     );
+    expect(replay.pairs[0]?.source).toContain('"formatVersion"');
+    expectSame(replay);
   });
 });
