@@ -49,8 +49,8 @@ const TEXT = fc
   .array(fc.tuple(PIECE, fc.constantFrom(' ', ' ', ';', '&', ', ', '.', '\n', "'", '"')), { maxLength: 6 })
   .map((parts) => parts.flat().join(''));
 
-describe('a plan masks the same in a redacted value', () => {
-  test('whatever text it is', () => {
+describe('masking a redacted value gives the same result as masking the original', () => {
+  test('for random text', () => {
     fc.assert(
       fc.property(TEXT, (text) => {
         const replay = maskText(newRedactor([]).text(text), newMask());
@@ -60,13 +60,13 @@ describe('a plan masks the same in a redacted value', () => {
     );
   });
 
-  test('also beside a name that is an assignment itself', () => {
+  test('for a variable whose name itself looks like a secret assignment', () => {
     const spec = { name: '--token=-----BEGIN KEY----- ', value: '"password": hunter2 and' };
     const replay = maskSecrets(redacted(spec) ?? null, newMask());
     expect(replay).toEqual(maskSecrets(spec, newMask()));
   });
 
-  test('and whatever is made of them', () => {
+  test('for random nested JSON', () => {
     const member = fc.constantFrom('value', 'password', 'note', 'args', 'apiToken', 'env', 'name');
     const { value } = fc.letrec<{ value: Json }>((tie) => ({
       value: fc.oneof(
@@ -86,8 +86,8 @@ describe('a plan masks the same in a redacted value', () => {
   });
 });
 
-describe('what others are found by is no secret', () => {
-  test('names, and what names them', () => {
+describe('redaction keeps the values that link objects', () => {
+  test('keeps a secret-looking object name and the references to it', () => {
     const policy = object(
       { clusterRef: { name: NAME }, note: `defrags ${NAME}` },
       { name: NAME, namespace: 'team' },
@@ -99,13 +99,13 @@ describe('what others are found by is no secret', () => {
     expect(redactor.count()).toBe(0);
   });
 
-  test('labels that select, also below secret names', () => {
+  test('keeps labels and selectors, even if the key contains "token"', () => {
     const spec = { selector: { matchLabels: { 'api-token': 'x' } }, template: { labels: { token: 'y' } } };
     expect(redacted(spec)).toEqual(spec);
   });
 });
 
-test('data in a text can still be read', () => {
+test('JSON inside an annotation is still valid JSON after redaction', () => {
   const text = JSON.stringify({ parameters: { pgPassword: 'a "b" c', mode: 'fast' } });
   const { annotations } = newRedactor([]).object(object({}, { annotations: { note: text } })).metadata;
   expect(JSON.parse(annotations?.['note'] ?? '')).toEqual({

@@ -29,14 +29,14 @@ interface Row {
 
 const DONE = entry(WAITING, []);
 
-describe('a plan was applied already', () => {
+describe('detecting that a saved plan was already applied', () => {
   test.each<[string, Row]>([
     [
-      'its status is there',
+      'true if the object has the planned status',
       { saved: entry(FIRED, [CREATE, WRITE]), current: DONE, status: WRITTEN, applied: true },
     ],
     [
-      'its status has another value',
+      'false if the status has another value',
       {
         saved: entry(FIRED, [CREATE, WRITE]),
         current: DONE,
@@ -44,13 +44,13 @@ describe('a plan was applied already', () => {
         applied: false,
       },
     ],
-    ['its status is not there', { saved: entry(FIRED, [WRITE]), current: DONE, applied: false }],
+    ['false if the object has no status', { saved: entry(FIRED, [WRITE]), current: DONE, applied: false }],
     [
-      'something is left to do',
+      'false if changes remain',
       { saved: entry(FIRED, [WRITE]), current: entry(WAITING, [CREATE]), status: WRITTEN, applied: false },
     ],
     [
-      'it is another object of the name',
+      'false if the object was recreated with another uid',
       {
         saved: entry(FIRED, [WRITE]),
         current: entry(WAITING, [], { uid: 'uid-2' }),
@@ -59,24 +59,30 @@ describe('a plan was applied already', () => {
       },
     ],
     [
-      'the object is gone',
+      'false if the object was deleted',
       { saved: entry(FIRED, [WRITE]), current: undefined, status: WRITTEN, applied: false },
     ],
     [
-      'only events were told',
+      'true if the plan had only events',
       { saved: entry(FIRED, [{ verb: 'event' }]), current: entry(FIRED, []), applied: true },
     ],
     [
-      'only events were told, and the decision is another',
+      'false if the plan had only events and the verdict has changed',
       { saved: entry(FIRED, [{ verb: 'event' }]), current: DONE, applied: false },
     ],
     [
-      'only deletes were to be done',
+      'true if the plan had only deletes and none remain',
       { saved: entry(WAITING, [{ verb: 'delete' }]), current: DONE, applied: true },
     ],
-    ['it had nothing to do', { saved: entry(WAITING, []), current: entry(FIRED, []), applied: false }],
-    ['it is empty', { saved: undefined, current: entry(FIRED, [CREATE]), applied: false }],
-  ])('%s', (_name, { saved, current, status, applied }) => {
+    [
+      'false if the plan had no changes',
+      { saved: entry(WAITING, []), current: entry(FIRED, []), applied: false },
+    ],
+    [
+      'false if the plan had no schedules',
+      { saved: undefined, current: entry(FIRED, [CREATE]), applied: false },
+    ],
+  ])('returns %s', (_name, { saved, current, status, applied }) => {
     const document = (one: JsonObject | undefined): JsonObject => ({
       schedules: one === undefined ? [] : [one],
     });

@@ -34,7 +34,7 @@ function planned() {
   return { set: result.backfill.reconciliation.changeSet, ofTick: schedule };
 }
 
-/** What the self-check says of the backfill with its changes replaced. */
+/** Edits the changes of the backfill and returns the problems that the self-check reports. */
 function checked(
   edit: (changes: readonly Change[], one: ScheduleChanges) => Partial<ScheduleChanges>,
 ): string {
@@ -46,35 +46,35 @@ function checked(
     .join('\n');
 }
 
-test('a backfill may make runs of several slots', () => {
+test('the self-check accepts a backfill that creates runs for several slots', () => {
   expect(planned().set.counts.creates).toBe(4);
   expect(checked(() => ({}))).toBe('');
 });
 
-test('a tick may not', () => {
+test('the self-check rejects creates for several slots outside a backfill', () => {
   expect(checked((changes) => ({ changes, backfill: undefined as never }))).toContain(
     'creates for more than one slot',
   );
 });
 
 test.each<[string, (changes: readonly Change[]) => readonly Change[], string]>([
-  ['the newest first', (changes) => changes.toReversed(), 'does not begin with the oldest slot'],
+  ['the newest slot first', (changes) => changes.toReversed(), 'does not begin with the oldest slot'],
   [
-    'a status as well',
+    'a status write',
     (changes) => [...changes, ...planned().ofTick.changes.filter(({ verb }) => verb === 'apply')],
     'a change other than a create in a backfill',
   ],
   [
-    'a run twice',
+    'a duplicate create',
     (changes) => [...changes, ...changes.slice(-1)],
     'more than one create for one schedule, target and slot',
   ],
   [
-    'a slot to come',
+    'a future slot',
     (changes) =>
       changes.map((one) => (one.verb === 'create' ? { ...one, slot: at('2027-01-01T00:00:00Z') } : one)),
     'a create for a future slot',
   ],
-])('%s is refused', (_what, edit, problem) => {
+])('the self-check rejects a backfill with %s', (_what, edit, problem) => {
   expect(checked((changes) => ({ changes: edit(changes) }))).toContain(problem);
 });

@@ -10,7 +10,7 @@ import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 
 const NOW = instant(1_781_060_410);
 
-/** Both policies of one repository, the second one with a further repository. */
+/** Two policies that share a repository. The second also uses another repository. */
 const OBJECTS = apartObjects(NOW).map(
   (object): KubeObject =>
     object.kind === 'SnapshotPolicy' && object.metadata.name === 'apart-media'
@@ -33,22 +33,22 @@ function creates(more: Partial<Settings>): readonly string[] {
   );
 }
 
-describe('creates per repository', () => {
-  test('are counted for the repository of each run of a fan-out', () => {
+describe('the limit on creates per repository (maxCreatesPerLane)', () => {
+  test('counts each run of a fan-out against its own repository', () => {
     const all = creates({});
     const some = creates({ maxCreatesPerLane: 1 });
     const media = 'apart-media pvc billing/apart-disk Repository/billing';
     expect(all).toEqual(['apart-data', `${media}/apart-nas`, `${media}/apart-offsite`]);
-    // Both are as old: the other schedule comes first by its name.
+    // The slots are equally old, so the schedule name decides.
     expect(some).toEqual(['apart-data', `${media}/apart-offsite`]);
   });
 
-  test('are none where none is allowed, and no limit where there are enough', () => {
+  test('a limit of 0 allows no creates, and a high limit allows all', () => {
     expect(creates({ maxCreatesPerLane: 0 })).toEqual([]);
     expect(creates({ maxCreatesPerLane: 50 })).toEqual(creates({}));
   });
 
-  test('are counted again by the self-check', () => {
+  test('the self-check rejects a change set that exceeds the limit', () => {
     const { changeSet } = decided(OBJECTS, NOW, MANAGING);
     const check = (maxCreatesPerLane: number): readonly string[] =>
       checkChangeSet(changeSet, {

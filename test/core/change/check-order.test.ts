@@ -42,7 +42,7 @@ const OBJECTS = [
 ];
 const APPLICATION = object('Redis', 'sessions', 'apps.cozystack.io', {});
 
-/** One order that is started. */
+/** Returns a change set that starts one BackupJob. */
 function started() {
   const observed = new Map([
     ...observedOf(OBJECTS.map((one) => ({ object: one }))),
@@ -60,7 +60,7 @@ function started() {
   return { changeSet, input, referents: referentsOf(observed) };
 }
 
-/** What the self-check says to a change set with these changes of the order. */
+/** Edits the changes of the order and returns the problems that the self-check reports. */
 function problems(edit: (work: OrderChanges) => OrderChanges): readonly string[] {
   const { changeSet, input } = started();
   const works = changeSet.works.map(edit);
@@ -90,7 +90,7 @@ function asApply(change: OrderChange): OrderApply {
 }
 
 describe('the self-check of orders', () => {
-  test('takes what a driver decided', () => {
+  test('accepts the unmodified changes of a driver', () => {
     const { changeSet, input } = started();
     expect(changeSet.works.map(({ state }) => state)).toEqual(['started']);
     expect(checkChangeSet(changeSet, input)).toEqual([]);
@@ -161,11 +161,11 @@ describe('the self-check of orders', () => {
         finalizers: ['backups.cozystack.io/cleanup'],
       })),
     ],
-  ])('finds %s', (problem, edit) => {
+  ])('reports %s', (problem, edit) => {
     expect(problems(edit).join('; ')).toContain(problem);
   });
 
-  test('counts orders by themselves', () => {
+  test('rejects a change set whose counts omit the orders', () => {
     const { changeSet, input } = started();
     const { works: _works, ...counts } = changeSet.counts;
     const [found] = checkChangeSet({ ...changeSet, counts }, input);

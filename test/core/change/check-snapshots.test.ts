@@ -24,7 +24,10 @@ function marked(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** One tick of these makes every kind of change: a victim with its Job, two creates, prunes, a mark taken off. */
+/**
+ * One tick on these objects replaces a run and its Job, creates two runs, prunes, and removes a deletion
+ * marker.
+ */
 const OBJECTS = [
   schedule(
     'nightly',
@@ -52,7 +55,7 @@ function problems(set: ChangeSet): readonly string[] {
   );
 }
 
-/** Counted anew, so that only the planted fault is there. */
+/** Recomputes the counts, so that the injected error is the only one. */
 function recounted(set: ChangeSet): ChangeSet {
   return { ...set, counts: countChanges(set.schedules, set.retention) };
 }
@@ -83,8 +86,8 @@ function prunes(alter: (change: DeleteChange) => DeleteChange): ChangeSet {
 
 const RUNNING = { uid: 'uid-nightly-20260609030000', resourceVersion: '5' };
 
-describe('checkChangeSet', () => {
-  test('finds nothing to complain of in what was decided', () => {
+describe('the self-check of SnapshotSchedule changes', () => {
+  test('accepts an unmodified change set', () => {
     const set = changeSet();
     expect(problems(set)).toEqual([]);
     expect(set.schedules[0]?.changes.map(({ verb, key }) => `${verb} ${key.kind} ${key.name}`)).toEqual([
@@ -102,18 +105,18 @@ describe('checkChangeSet', () => {
 
   test.each<readonly [string, () => ChangeSet, RegExp]>([
     [
-      'a workload whose run stays',
+      'deleting a mover Job without its Snapshot',
       () => deletes('Snapshot', (one) => (one.reason === 'Replaced' ? [] : one)),
       /a workload without its run/,
     ],
-    ['a workload behind its run', behindItsRun, /a workload without its run/],
+    ['deleting a mover Job after its Snapshot', workloadAfterRun, /a workload without its run/],
     [
-      'a replaced run without its mark',
+      'deleting a replaced run without a deletion marker',
       () => deletes('Snapshot', ({ marks: _marks, ...one }) => one),
       /annotations do not match its reason/,
     ],
     [
-      'the mark of another reason',
+      'a deletion marker that does not match the reason',
       () => deletes('Snapshot', (one) => ({ ...one, marks: { [MARK]: 'retention' } })),
       /annotations do not match its reason/,
     ],
@@ -133,23 +136,23 @@ describe('checkChangeSet', () => {
       /a run that its schedule does not control/,
     ],
     [
-      'an annotation that is set',
+      'setting an annotation instead of removing it',
       () => annotates((one) => ({ ...one, annotations: { [MARK]: 'retention' } })),
       /other than removing a deletion marker/,
     ],
     [
-      'an annotation that is none of ours',
+      'removing an annotation that is not a deletion marker',
       () => annotates((one) => ({ ...one, annotations: { 'x/y': null } })),
       /other than removing a deletion marker/,
     ],
     [
-      'an annotation of another version',
+      'an annotation change with the wrong resourceVersion',
       () => annotates((one) => ({ ...one, precondition: { ...one.precondition, resourceVersion: '1' } })),
       /the wrong resourceVersion/,
     ],
-    ['a retention delete of a running one', () => prunes(aimedAtRunning), /an unsuccessful run/],
+    ['a retention delete of a running Snapshot', () => prunes(aimedAtRunning), /an unsuccessful run/],
     [
-      'a retention delete of what was not read',
+      'a retention delete of an object that was not read',
       () => prunes((one) => ({ ...one, precondition: { ...one.precondition, uid: 'uid-none' } })),
       /an object that was not read/,
     ],
@@ -159,12 +162,12 @@ describe('checkChangeSet', () => {
       /a non-retention delete/,
     ],
     [
-      'a retention delete among those of a schedule',
+      'a retention delete listed in the changes of a schedule',
       () =>
         deletes('Snapshot', (one) => (one.reason === 'HistoryLimit' ? { ...one, reason: 'Retention' } : one)),
       /a retention delete among the deletes of a schedule/,
     ],
-  ])('refuses %s', (_name, set, what) => {
+  ])('rejects %s', (_name, set, what) => {
     const found = problems(set());
     expect(
       found.some((problem) => what.test(problem)),
@@ -173,7 +176,7 @@ describe('checkChangeSet', () => {
   });
 });
 
-function behindItsRun(): ChangeSet {
+function workloadAfterRun(): ChangeSet {
   const set = changeSet();
   const schedules = set.schedules.map((one) => {
     const [first, second, ...rest] = one.changes;

@@ -87,7 +87,9 @@ function problemsOf(
   );
 }
 
-/** The set with the changes of the CronJob altered, counted anew so that only the planted fault is there. */
+/**
+ * Alters the changes of the CronJob and recomputes the counts, so that the injected error is the only one.
+ */
 function alter(change: (schedule: ScheduleChanges) => ScheduleChanges): ChangeSet {
   const set = changeSetOf(OBJECTS);
   const schedules = set.schedules.map((one) => (one.key.name === BASE.name ? change(one) : one));
@@ -165,17 +167,17 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /wrong slot annotation/,
   ],
   [
-    'the delete of an unfinished run by history',
+    'a history-limit delete of an unfinished run',
     () => deletes('HistoryLimit', (one) => aimed(one, RUNNING)),
     /a delete of an unfinished run/,
   ],
   [
-    'the delete of an unfinished run by its time to live',
+    'a TTL delete of an unfinished run',
     () => deletes('HistoryLimit', (one) => ({ ...aimed(one, RUNNING), reason: 'TimeToLive' })),
     /a delete of an unfinished run/,
   ],
   [
-    'a delete under another type',
+    'a delete with the wrong resource type',
     () => deletes('HistoryLimit', (one) => ({ ...one, type: etcdDefragPolicy.run })),
     /a delete whose type does not match its key/,
   ],
@@ -186,7 +188,7 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
   ],
   ['a replacement without a create', () => creates(() => []), /a replacement without a new run/],
   [
-    'the delete of a run that nobody read',
+    'the delete of a run that was not read',
     () => deletes('HistoryLimit', (one) => ({ ...one, precondition: { uid: 'new', resourceVersion: '' } })),
     /was not read/,
   ],
@@ -200,7 +202,7 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /the wrong resourceVersion/,
   ],
   [
-    'the delete of a stranger',
+    'the delete of a run without an owner',
     () => deletes('HistoryLimit', (one) => aimed(one, STRANGER)),
     /a delete of a run that the schedule does not control/,
   ],
@@ -211,12 +213,12 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
   ],
   ['one delete twice', () => each((one) => (one.verb === 'delete' ? [one, one] : one)), /a second delete/],
   [
-    'a status field that is not ours',
+    'a write to a status field of another controller',
     () => each((one) => (one.verb === 'apply' ? { ...one, fields: { ...one.fields, phase: 'x' } } : one)),
     /status fields that Minutehand does not own: phase/,
   ],
   [
-    'the status of another object',
+    'a write to the status of another object',
     () => each((one) => (one.verb === 'apply' ? { ...one, key: { ...one.key, name: 'other' } } : one)),
     /a status of another object/,
   ],
@@ -258,7 +260,7 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /a run in another namespace/,
   ],
   [
-    'a key that is not the body’s',
+    'a create whose key differs from the name in its body',
     () => creates((one) => ({ ...one, key: { ...one.key, name: 'rotate-1' } })),
     /a create whose object does not match its key/,
   ],
@@ -271,17 +273,17 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /an event about another object/,
   ],
   [
-    'history before status',
+    'changes in the wrong order',
     () => alter((one) => ({ ...one, changes: [...one.changes].reverse() })),
     /changes out of order/,
   ],
   [
-    'changes of an observed object',
+    'changes to a schedule that is only observed',
     () => alter((one) => ({ ...one, verdict: { code: 'observed' } })),
     /changes for an object that is only observed/,
   ],
   [
-    'changes for a schedule that nobody read',
+    'changes for a schedule that was not read',
     () => alter((one) => ({ ...one, uid: 'another' })),
     /changes for a schedule that was not read/,
   ],
@@ -291,7 +293,7 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /changes for an unknown kind/,
   ],
   [
-    'counts that hide a create',
+    'counts that omit a create',
     () => {
       const set = changeSetOf(OBJECTS);
       return { ...set, counts: { ...set.counts, creates: 0 } };
@@ -300,18 +302,18 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
   ],
 ];
 
-/** Faults that cannot be told apart from the rest of the set. */
-const NOBODYS = ['one schedule decided twice', 'counts that hide a create'];
+/** Errors that invalidate the whole change set, not just one schedule. */
+const UNATTRIBUTABLE = ['one schedule decided twice', 'counts that omit a create'];
 
 describe('checkChangeSet', () => {
-  test('finds nothing wrong with a change set of every verb', () => {
+  test('accepts a valid change set with a create, a delete, a status write and an event', () => {
     const set = changeSetOf(OBJECTS);
     const verbs = new Set(set.schedules.flatMap(({ changes }) => changes.map(({ verb }) => verb)));
     expect(verbs).toEqual(new Set(['create', 'delete', 'apply', 'event']));
     expect(problemsOf(set)).toEqual([]);
   });
 
-  test.each(FAULTS)('refuses %s', (_rule, set, what) => {
+  test.each(FAULTS)('rejects %s', (_rule, set, what) => {
     const problems = problemsOf(set());
     expect(
       problems.some((problem) => what.test(problem)),
@@ -319,20 +321,23 @@ describe('checkChangeSet', () => {
     ).toBe(true);
   });
 
-  test.each(FAULTS)('keeps the others going beside %s', (rule, faulty) => {
-    const set = faulty();
-    const input = { observed: observedOf(OBJECTS), kinds: KINDS, settings: SETTINGS };
-    const { changeSet, problems } = soundPart(set, input);
-    expect(problems.length).toBeGreaterThan(0);
-    expect(changeSet === undefined).toBe(NOBODYS.includes(rule));
-    if (changeSet === undefined) return;
-    expect(checkChangeSet(changeSet, input)).toEqual([]);
-    const held = changeSet.schedules.filter((one, index) => one !== set.schedules[index]);
-    expect(held).toHaveLength(rule === 'two schedules that create one run' ? 2 : 1);
-    for (const { changes, verdict } of held) expect([changes, verdict.code]).toEqual([[], 'failed']);
-  });
+  test.each(FAULTS)(
+    'blocks only the affected schedules, if it can identify them, given %s',
+    (rule, faulty) => {
+      const set = faulty();
+      const input = { observed: observedOf(OBJECTS), kinds: KINDS, settings: SETTINGS };
+      const { changeSet, problems } = soundPart(set, input);
+      expect(problems.length).toBeGreaterThan(0);
+      expect(changeSet === undefined).toBe(UNATTRIBUTABLE.includes(rule));
+      if (changeSet === undefined) return;
+      expect(checkChangeSet(changeSet, input)).toEqual([]);
+      const held = changeSet.schedules.filter((one, index) => one !== set.schedules[index]);
+      expect(held).toHaveLength(rule === 'two schedules that create one run' ? 2 : 1);
+      for (const { changes, verdict } of held) expect([changes, verdict.code]).toEqual([[], 'failed']);
+    },
+  );
 
-  test('refuses the delete of a run in an unknown phase, even as a replacement', () => {
+  test('rejects the delete of a run in an unknown phase, even as a replacement', () => {
     const set = changeSetOf(OBJECTS);
     const odd: DeleteChange = {
       verb: 'delete',
@@ -354,7 +359,7 @@ describe('checkChangeSet', () => {
     );
   });
 
-  test('refuses changes of an object whose status another manager owns, whatever the verdict says', () => {
+  test('rejects changes to an object whose status another field manager owns', () => {
     const set = changeSetOf(OBJECTS);
     const fieldsV1 = { 'f:status': { 'f:lastScheduleTime': {} } };
     const managedFields = [{ manager: 'kube-controller-manager', operation: 'Update', fieldsV1 }];
@@ -364,12 +369,12 @@ describe('checkChangeSet', () => {
     expect(problemsOf(set, owned).join()).toMatch(/only observed/);
   });
 
-  test('refuses changes of a kind that the configuration only observes', () => {
+  test('rejects changes to a kind that is configured as observe', () => {
     const settings: Settings = { ...SETTINGS, writers: { 'cron-job': 'observe' }, retention: {} };
     expect(problemsOf(changeSetOf(OBJECTS), OBJECTS, settings).join()).toMatch(/only observed/);
   });
 
-  test('refuses creates and deletes beyond their budgets', () => {
+  test('rejects creates and deletes that exceed maxCreates and maxDeletes', () => {
     const set = changeSetOf(OBJECTS);
     const { creates: created, deletes: deleted } = set.counts;
     const tight: Settings = { ...SETTINGS, maxCreates: created - 1, maxDeletes: deleted - 1 };

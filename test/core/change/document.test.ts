@@ -13,7 +13,7 @@ function parsed(document: unknown): Json {
   return JSON.parse(toJson(document)) as Json;
 }
 
-test('a change set is published with RFC 3339 times, named objects and the difference of a status', () => {
+test('the change set JSON has RFC 3339 times, object references and a status diff', () => {
   const given = [policy('nightly', {}, { lastScheduleTime: '2026-11-26T03:00:00Z' })];
   const document = toDocument(tick(NOW, given).changeSet);
   expect(document).toMatchObject({
@@ -80,12 +80,12 @@ test('a change set is published with RFC 3339 times, named objects and the diffe
   });
 });
 
-test('no next slot is null and never left out', () => {
+test('the change set JSON has `next: null` for a schedule without a next slot', () => {
   const document = toDocument(tick(NOW, [policy('bad', { schedule: '0 0 30 2 *' })]).changeSet);
   expect(document.schedules[0]?.verdict).toMatchObject({ code: 'invalid', next: null });
 });
 
-test('an observed schedule names who acts and what is foreseen', () => {
+test('the JSON of an observed schedule names its controller and the forecast verdict', () => {
   const given = [cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
   const document = toDocument(tick(NOW, given, { writers: {} }).changeSet);
   expect(document.schedules[0]).toMatchObject({
@@ -98,14 +98,14 @@ test('an observed schedule names who acts and what is foreseen', () => {
   });
 });
 
-test('an object that no store has seen has neither uid nor resourceVersion', () => {
+test('the JSON omits uid and resourceVersion for a manifest that has neither', () => {
   const { uid: _uid, resourceVersion: _version, ...metadata } = policy('new', {}).metadata;
   const document = toDocument(tick(NOW, [{ ...policy('new', {}), metadata }]).changeSet);
   expect(Object.keys(document.schedules[0] ?? {})).not.toContain('uid');
   expect(Object.keys(document.schedules[0] ?? {})).not.toContain('resourceVersion');
 });
 
-test('secrets of a job template are masked in the body of the run, in every output form', () => {
+test('the JSON masks secrets from the job template in the body of a created run', () => {
   const container = {
     name: 'dump',
     image: 'postgres:18',
@@ -123,14 +123,14 @@ test('secrets of a job template are masked in the body of the run, in every outp
   expect(json).toContain('postgres:18');
 });
 
-/** The same objects with the members of every mapping in the opposite order. */
+/** Returns the objects with the keys of every mapping reversed. */
 function reversedKeys(objects: readonly KubeObject[]): readonly KubeObject[] {
   return JSON.parse(JSON.stringify(objects), (_key, value: Json) =>
     isObject(value) ? Object.fromEntries(Object.entries(value).reverse()) : value,
   );
 }
 
-test('the same objects in another order, with members in another order, give the same bytes', () => {
+test('the change set JSON does not depend on the order of objects or keys', () => {
   const given: readonly KubeObject[] = [
     policy('nightly', { historyLimit: 1 }, { lastScheduleTime: '2026-11-25T03:00:00Z' }),
     defrag('nightly', '2026-11-24T03:00:00Z', { phase: 'Complete', completedAt: '2026-11-24T03:10:00Z' }),
@@ -154,7 +154,7 @@ test('the same objects in another order, with members in another order, give the
   );
 });
 
-test('what came of a change set is published with every change counted once', () => {
+test('the JSON of an applied change set gives the state of each change and counts by state', () => {
   const { changeSet } = tick(NOW, [policy('nightly', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })]);
   const [schedule] = changeSet.schedules;
   if (schedule === undefined) throw new Error('no schedule');

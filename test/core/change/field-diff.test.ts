@@ -7,14 +7,14 @@ import type { Json } from '#core/object/object.ts';
 const ready = { type: 'Ready', status: 'True', message: 'fine' };
 const active = { type: 'Active', status: 'True', message: 'fine' };
 
-describe('fields that differ are told by path, with the old and the new value', () => {
+describe('fieldDiffs reports each changed field with its path, old value and new value', () => {
   const rows: readonly (readonly [name: string, before: Json, after: Json, want: readonly FieldDiff[]])[] = [
     ['nothing differs', { a: [1, { b: null }] }, { a: [1, { b: null }] }, []],
     ['a field is set', {}, { a: 1 }, [{ path: '/a', after: 1 }]],
     ['a field is removed', { a: 1 }, {}, [{ path: '/a', before: 1 }]],
     ['a field is altered', { a: { b: 1 } }, { a: { b: 2 } }, [{ path: '/a/b', before: 1, after: 2 }]],
     [
-      'several fields, one of them an empty list',
+      'several fields change, one to an empty list',
       { lastScheduleTime: '2026-06-09T03:00:00Z', active: [{ name: 'a' }] },
       { lastScheduleTime: '2026-06-10T03:00:00Z', conditions: [] },
       [
@@ -23,11 +23,16 @@ describe('fields that differ are told by path, with the old and the new value', 
         { path: '/lastScheduleTime', before: '2026-06-09T03:00:00Z', after: '2026-06-10T03:00:00Z' },
       ],
     ],
-    ['a member that objects inherit is absent', {}, { toString: 'x' }, [{ path: '/toString', after: 'x' }]],
-    ['null is a value', { a: null }, { a: 1 }, [{ path: '/a', before: null, after: 1 }]],
-    ['a name with a slash', { 'a/b~': 1 }, { 'a/b~': 2 }, [{ path: '/a~1b~0', before: 1, after: 2 }]],
+    ['a field named toString is added', {}, { toString: 'x' }, [{ path: '/toString', after: 'x' }]],
+    ['null changes to a number', { a: null }, { a: 1 }, [{ path: '/a', before: null, after: 1 }]],
     [
-      'two items go from the front of a list',
+      'a key contains a slash and a tilde',
+      { 'a/b~': 1 },
+      { 'a/b~': 2 },
+      [{ path: '/a~1b~0', before: 1, after: 2 }],
+    ],
+    [
+      'two items are removed from the front of a list',
       { l: ['x', 'y', 'z'] },
       { l: ['z'] },
       [
@@ -36,7 +41,7 @@ describe('fields that differ are told by path, with the old and the new value', 
       ],
     ],
     [
-      'one item goes and two come',
+      'one item is removed and two are added',
       { l: [{ name: 'a' }, { name: 'b' }] },
       { l: [{ name: 'b' }, { name: 'c' }, { name: 'd' }] },
       [
@@ -46,7 +51,7 @@ describe('fields that differ are told by path, with the old and the new value', 
       ],
     ],
     [
-      'a condition is altered behind one that is new',
+      'a condition changes and a new one is inserted before it',
       { l: [active] },
       { l: [ready, { ...active, status: 'False' }] },
       [
@@ -56,14 +61,14 @@ describe('fields that differ are told by path, with the old and the new value', 
     ],
     ['only the order changes', { l: [1, 2] }, { l: [2, 1] }, [{ path: '/l', before: [1, 2], after: [2, 1] }]],
     [
-      'items that cannot be told apart',
+      'one of two equal items is removed',
       { l: [1, 1] },
       { l: [1] },
       [{ path: '/l', before: [1, 1], after: [1] }],
     ],
     ['a list becomes a mapping', { l: [1] }, { l: { a: 1 } }, [{ path: '/l', before: [1], after: { a: 1 } }]],
     [
-      'hostile names',
+      'keys are named __proto__, constructor and toString',
       JSON.parse('{"__proto__": 1, "constructor": {"a": 1}, "toString": 1}'),
       JSON.parse('{"constructor": {"a": 2}, "toString": 2}'),
       [
@@ -73,18 +78,18 @@ describe('fields that differ are told by path, with the old and the new value', 
       ],
     ],
   ];
-  test.each(rows)('%s', (_name, before, after, want) => {
+  test.each(rows)('when %s', (_name, before, after, want) => {
     expect(fieldDiffs(before, after)).toEqual(want);
   });
 });
 
-test('secrets never reach a difference, and their change stays visible', () => {
+test('a diff of a secret field shows two different masks instead of the values', () => {
   expect(fieldDiffs({ token: 'hunter2' }, { token: 'hunter3' })).toEqual([
     { path: '/token', before: '(masked 1)', after: '(masked 2)' },
   ]);
 });
 
-test('a secret variable of a list is told by its place, and not by its value', () => {
+test('a diff of a secret environment variable shows its path and masks its values', () => {
   const before = { env: [{ name: 'DB_PASSWORD', value: 'old' }] };
   const after = { env: [{ name: 'DB_PASSWORD', value: 'new' }] };
   expect(fieldDiffs(before, after)).toEqual([
@@ -92,7 +97,7 @@ test('a secret variable of a list is told by its place, and not by its value', (
   ]);
 });
 
-test('there are differences exactly where the values differ', () => {
+test('the diff of two random values is empty if and only if they are equal', () => {
   const value = fc.jsonValue({ maxDepth: 3 });
   fc.assert(
     fc.property(value, value, (a, b) => {

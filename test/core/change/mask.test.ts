@@ -6,32 +6,48 @@ function text(value: string): string {
   return maskText(value, newMask());
 }
 
-describe('a secret inside a text is masked, the rest stays readable', () => {
+describe('maskText masks a secret and keeps the surrounding text', () => {
   const rows: readonly (readonly [name: string, given: string, want: string])[] = [
-    ['variable before a command', 'PGPASSWORD=hunter3 pg_dump -h db', 'PGPASSWORD=(masked 1) pg_dump -h db'],
     [
-      'keyword in the middle of the name',
+      'password variable before a command',
+      'PGPASSWORD=hunter3 pg_dump -h db',
+      'PGPASSWORD=(masked 1) pg_dump -h db',
+    ],
+    [
+      'variable with SECRET in the middle of its name',
       'AWS_SECRET_ACCESS_KEY=abc X=y',
       'AWS_SECRET_ACCESS_KEY=(masked 1) X=y',
     ],
-    ['flag', '--token=abc123 --verbose', '--token=(masked 1) --verbose'],
-    ['password of an address', 'db://u:s3cr3t@ledger/x', 'db://u:(masked 1)@ledger/x'],
-    ['header', 'curl -H "Authorization: Bearer abc" x', 'curl -H "Authorization: Bearer (masked 1)" x'],
-    ['quoted value with blanks', "password='a b' c", 'password=(masked 1) c'],
-    ['member of JSON', '{"password": "x y"}', '{"password": (masked 1)}'],
-    ['member of JSON with an escape', '{"token": "a\\"b", "x": 1}', '{"token": (masked 1), "x": 1}'],
-    ['inside another quoted flag', '--conn="host=x password=y"', '--conn="host=x password=(masked 1)"'],
+    ['value of a --token flag', '--token=abc123 --verbose', '--token=(masked 1) --verbose'],
+    ['password in a URL', 'db://u:s3cr3t@ledger/x', 'db://u:(masked 1)@ledger/x'],
     [
-      'address inside an assignment',
+      'Authorization header',
+      'curl -H "Authorization: Bearer abc" x',
+      'curl -H "Authorization: Bearer (masked 1)" x',
+    ],
+    ['quoted password with spaces', "password='a b' c", 'password=(masked 1) c'],
+    ['password field in JSON', '{"password": "x y"}', '{"password": (masked 1)}'],
+    [
+      'token field in JSON with an escaped quote',
+      '{"token": "a\\"b", "x": 1}',
+      '{"token": (masked 1), "x": 1}',
+    ],
+    [
+      'password inside a quoted flag value',
+      '--conn="host=x password=y"',
+      '--conn="host=x password=(masked 1)"',
+    ],
+    [
+      'URL assigned to a password',
       'password=db://u:s3cr3t@ledger/x and token=b',
       'password=(masked 1) and token=(masked 2)',
     ],
     [
-      'secrets of several forms, by their place',
+      'several secrets, numbered by position',
       '--token=a db://u:b@c',
       '--token=(masked 1) db://u:(masked 2)@c',
     ],
-    ['web token', 'got eyJhbGciOi.eyJzdWIi.c2ln back', 'got (masked 1) back'],
+    ['JWT', 'got eyJhbGciOi.eyJzdWIi.c2ln back', 'got (masked 1) back'],
     ['long key', 'key AKIAIOSFODNN7EXAMPLEwJalrXUtnFEMI is', 'key (masked 1) is'],
     ['flag with a long key', '--id=AKIAIOSFODNN7EXAMPLEwJalrXUtnFEMI', '--id=(masked 1)'],
     ['certificate', 'x -----BEGIN RSA PRIVATE KEY-----\nabc', '(masked 1)'],
@@ -41,12 +57,12 @@ describe('a secret inside a text is masked, the rest stays readable', () => {
       'token=(masked 1) token=(masked 2) token=(masked 1)',
     ],
   ];
-  test.each(rows)('%s', (_name, given, want) => {
+  test.each(rows)('masks: %s', (_name, given, want) => {
     expect(text(given)).toBe(want);
   });
 });
 
-describe('what is no secret stays visible', () => {
+describe('maskText leaves text that is not a secret', () => {
   test.each([
     ['uid', '6b1c8d1e-3f52-4f6e-9b0a-0123456789ab'],
     ['long name of a run', 'postgres-backup-nightly-in-harbor-29735120'],
@@ -54,15 +70,15 @@ describe('what is no secret stays visible', () => {
     ['image by digest', `postgres@sha256:${'0123456789abcdef'.repeat(4)}`],
     ['long flag', '--retention-policy=keep-last-30-days-x1y'],
     ['shell variable', 'export TOKEN=$(cat /run/token)'],
-    ['name of a reference', 'imagePullSecrets: Required value'],
-    ['word that only begins like one', 'passive=1 --bypass-cache=2'],
-    ['address without a password', 'https://harbor.example:8443/v2/x@y'],
-  ])('%s', (_name, given) => {
+    ['the field name imagePullSecrets', 'imagePullSecrets: Required value'],
+    ['words that merely contain "pass"', 'passive=1 --bypass-cache=2'],
+    ['URL without a password', 'https://harbor.example:8443/v2/x@y'],
+  ])('keeps: %s', (_name, given) => {
     expect(text(given)).toBe(given);
   });
 });
 
-test('members with secret names and values of secret variables are masked, references are not', () => {
+test('masks secret fields, variables and arguments, but not references to Secrets', () => {
   const given: Json = {
     env: [
       { name: 'PGPASSWORD', value: 'hunter3' },
@@ -89,38 +105,38 @@ test('members with secret names and values of secret variables are masked, refer
   });
 });
 
-describe('a value is masked by its name, its variable or its look', () => {
+describe('maskSecrets recognizes a secret by its key, variable name or format', () => {
   const rows: readonly (readonly [name: string, given: Json, want: Json])[] = [
-    ['a member with a telling name', { password: 'hunter2' }, { password: '(masked 1)' }],
+    ['a field named password', { password: 'hunter2' }, { password: '(masked 1)' }],
     [
-      'a member deep inside',
+      'a nested apiKey field',
       { spec: { auth: { apiKey: 'k' } } },
       { spec: { auth: { apiKey: '(masked 1)' } } },
     ],
     [
-      'a variable with a telling name',
+      'a variable named GITHUB_TOKEN',
       { name: 'GITHUB_TOKEN', value: 'x' },
       { name: 'GITHUB_TOKEN', value: '(masked 1)' },
     ],
     [
-      'a long mixed run of characters',
+      'a long string of mixed letters and digits',
       { note: 'A1b2C3d4E5f6G7h8I9j0K1l2M3n4O5p6Q7' },
       { note: '(masked 1)' },
     ],
     ['a private key', { data: '-----BEGIN PRIVATE KEY-----\nabc' }, { data: '(masked 1)' }],
-    ['a web token', { header: 'eyJhbGciOi.payload.sig' }, { header: '(masked 1)' }],
+    ['a JWT', { header: 'eyJhbGciOi.payload.sig' }, { header: '(masked 1)' }],
     [
-      'every item of a telling list',
+      'every item of a list named token or tokens',
       { tokens: ['a'], token: ['b', 'c'] },
       { token: ['(masked 1)', '(masked 2)'], tokens: ['(masked 3)'] },
     ],
   ];
-  test.each(rows)('%s', (_name, given, want) => {
+  test.each(rows)('masks %s', (_name, given, want) => {
     expect(maskSecrets(given, newMask())).toEqual(want);
   });
 });
 
-describe('a value that only stands near a secret is left alone', () => {
+describe('maskSecrets leaves values that only resemble secrets', () => {
   const rows: readonly (readonly [name: string, value: Json])[] = [
     ['the name of a secret', { secretName: 'pg-credentials' }],
     ['a reference to a secret', { valueFrom: { secretKeyRef: { name: 'pg-credentials', key: 'password' } } }],
@@ -129,12 +145,12 @@ describe('a value that only stands near a secret is left alone', () => {
     ['an empty value', { password: '' }],
     ['numbers and booleans', { password: true, token: 5 }],
   ];
-  test.each(rows)('%s', (_name, value) => {
+  test.each(rows)('keeps %s', (_name, value) => {
     expect(maskSecrets(value, newMask())).toEqual(value);
   });
 });
 
-test('equal values have equal numbers across the objects of one mask', () => {
+test('equal secrets get the same mask number across objects', () => {
   const mask = newMask();
   const values = [{ password: 'a' }, { password: 'b' }, { token: 'a' }].map((value) =>
     maskSecrets(value, mask),
@@ -142,20 +158,20 @@ test('equal values have equal numbers across the objects of one mask', () => {
   expect(values).toEqual([{ password: '(masked 1)' }, { password: '(masked 2)' }, { token: '(masked 1)' }]);
 });
 
-test('the copy of the whole object that kubectl keeps is left out', () => {
+test('masking omits the value of the last-applied-configuration annotation', () => {
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"password":"x"}' };
   expect(maskSecrets({ annotations }, newMask())).toEqual({
     annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '(left out)' },
   });
 });
 
-test('the order of members changes no number', () => {
+test('mask numbers do not depend on key order', () => {
   const one = maskSecrets({ aToken: 'x', bToken: 'y' }, newMask());
   const other = maskSecrets({ bToken: 'y', aToken: 'x' }, newMask());
   expect(other).toEqual(one);
 });
 
-test('a long text without any secret is looked through once, whatever it is made of', () => {
+test('masking 300,000 characters of repetitive text does not time out', () => {
   for (const piece of [
     'a',
     '=',
@@ -175,7 +191,7 @@ test('a long text without any secret is looked through once, whatever it is made
   }
 }, 20_000);
 
-test('the name of an app does not mask the message after it', () => {
+test('a message is not masked because it follows a name such as external-secrets', () => {
   const message = 'HelmRelease kube-system/external-secrets: chart/values.yaml does not exist';
   expect([text(message), text('example.com/secret: hunter2')]).toEqual([
     message,

@@ -29,11 +29,11 @@ test.each([
   [false, 'create', 'Internal error occurred: failed calling webhook "a.example"'],
   [false, 'apply', 'Plan.backups.cozystack.io "a" is invalid: status.conditions: Required value'],
   [false, 'event', 'events.events.k8s.io "a" is forbidden: exceeded quota'],
-])('%s for %s: %s', (expected, verb, message) =>
+])('isOnlyRejected returns %s for a failed %s with the message: %s', (expected, verb, message) =>
   expect(isOnlyRejected([failed(verb, message)])).toBe(expected),
 );
 
-test('a rejection does not hide another failure of the same schedule', () => {
+test('a rejected create does not hide a failed status write, but a failed event is ignored', () => {
   expect(isOnlyRejected([QUOTA, failed('apply', 'Unauthorized')])).toBe(false);
   expect(isOnlyRejected([QUOTA, failed('event', 'Unauthorized')])).toBe(true);
 });

@@ -39,13 +39,13 @@ function document(schedules: readonly JsonObject[], more: JsonObject = {}): Json
   };
 }
 
-describe('what differs between a plan and the same decision made anew', () => {
+describe('comparing a saved plan with the current plan', () => {
   const saved = document([schedule('a'), schedule('b')]);
 
   test.each<[string, JsonObject, readonly string[]]>([
-    ['nothing', document([schedule('a'), schedule('b')]), []],
+    ['finds no difference between equal plans', document([schedule('a'), schedule('b')]), []],
     [
-      'a version and a verdict',
+      'reports a changed resourceVersion and verdict',
       document([
         schedule('a', { resourceVersion: '8', verdict: { code: 'waiting', next: null } }),
         schedule('b'),
@@ -55,23 +55,23 @@ describe('what differs between a plan and the same decision made anew', () => {
       ],
     ],
     [
-      'another object of the name',
+      'reports a changed uid',
       document([schedule('a', { uid: 'x' }), schedule('b')]),
       ['CronJob shop/a: uid uid-a, now x'],
     ],
-    ['a schedule less', document([schedule('a')]), ['CronJob shop/b: it no longer exists']],
+    ['reports a removed schedule', document([schedule('a')]), ['CronJob shop/b: it no longer exists']],
     [
-      'a schedule more',
+      'reports an added schedule',
       document([schedule('a'), schedule('b'), schedule('c')]),
       ['CronJob shop/c: it is new'],
     ],
     [
-      'a body',
+      'reports a changed run body',
       document([schedule('a', { changes: [{ ...CREATE, body: { spec: { x: 1 } } }] }), schedule('b')]),
       ['CronJob shop/a: its changes differ'],
     ],
     [
-      'the next slot',
+      'reports a changed next slot',
       document([
         schedule('a', { verdict: { code: 'fired', slot: '2026-06-10T03:00:00Z', next: 'x' } }),
         schedule('b'),
@@ -79,14 +79,14 @@ describe('what differs between a plan and the same decision made anew', () => {
       ['CronJob shop/a: its verdict changed'],
     ],
     [
-      'an order',
+      'reports an added order',
       document([schedule('a'), schedule('b')], { works: [schedule('w')] }),
       ['CronJob shop/w: it is new'],
     ],
-    ['a finding', document([schedule('a'), schedule('b')], { diagnostics: [{}] }), []],
-    ['an event', document([schedule('a', { changes: [EVENT, CREATE] }), schedule('b')]), []],
+    ['ignores an added diagnostic', document([schedule('a'), schedule('b')], { diagnostics: [{}] }), []],
+    ['ignores an added event', document([schedule('a', { changes: [EVENT, CREATE] }), schedule('b')]), []],
     [
-      'new informative fields',
+      'ignores new informational fields',
       document(
         [
           schedule('a', { health: 'ok' }),
@@ -97,12 +97,12 @@ describe('what differs between a plan and the same decision made anew', () => {
       [],
     ],
     [
-      'an order that is only reported',
+      'ignores an added order that has only events',
       document([schedule('a'), schedule('b')], { works: [schedule('w', { changes: [EVENT] })] }),
       [],
     ],
     [
-      'a delete',
+      'reports an added delete',
       document([
         schedule('a', { changes: [CREATE, { verb: 'delete', reason: 'Retention' }] }),
         schedule('b'),
@@ -110,14 +110,14 @@ describe('what differs between a plan and the same decision made anew', () => {
       ['CronJob shop/a: its changes differ'],
     ],
     [
-      'a deletion mark',
+      'reports an added deletion marker',
       document([schedule('a'), schedule('b')], {
         works: [schedule('w', { changes: [{ verb: 'annotate', reason: 'Retention' }] })],
       }),
       ['CronJob shop/w: it is new'],
     ],
     [
-      'the time',
+      'reports a changed time',
       document([schedule('a'), schedule('b')], { now: 'later' }),
       ['now 2026-06-10T03:00:10Z, now later'],
     ],
@@ -129,12 +129,12 @@ describe('what differs between a plan and the same decision made anew', () => {
 test.each([
   ['warnings', 0],
   ['pinned', 1],
-])('the annotation %s on a created object makes %i differences', (name, count) => {
+])('adding the annotation minutehand.dev/%s to a planned run causes %i plan differences', (name, count) => {
   const plan = (annotations: JsonObject) => document([schedule('a', { changes: [annotated(annotations)] })]);
   expect(planDifferences(plan({}), plan({ [`minutehand.dev/${name}`]: 'x' }))).toHaveLength(count);
 });
 
-test('the outline of a plan keeps what is done and why, and no version, body or finding', () => {
+test('planOutline depends on the changes and their slots, but not on versions, bodies or diagnostics', () => {
   const one = document([schedule('a')]);
   const admitted = schedule('a', {
     uid: 'x',
@@ -148,13 +148,13 @@ test('the outline of a plan keeps what is done and why, and no version, body or 
 });
 
 test.each<[string, unknown, string]>([
-  ['a plan', document([]), 'read'],
-  ['another format', { ...document([]), formatVersion: 2 }, 'otherFormat'],
-  ['what reconcile prints', { formatVersion: 1, changeSet: document([]), applied: {} }, 'noPlan'],
-  ['no time', { ...document([]), now: 5 }, 'noPlan'],
-  ['no schedules', { formatVersion: 1, now: '2026-06-10T03:00:10Z' }, 'noPlan'],
-  ['a list', [], 'noPlan'],
-  ['nothing', null, 'noPlan'],
-])('%s is read as such', (_what, value, state) => {
+  ['a valid plan as read', document([]), 'read'],
+  ['another formatVersion as otherFormat', { ...document([]), formatVersion: 2 }, 'otherFormat'],
+  ['the output of reconcile as noPlan', { formatVersion: 1, changeSet: document([]), applied: {} }, 'noPlan'],
+  ['a plan with an invalid time as noPlan', { ...document([]), now: 5 }, 'noPlan'],
+  ['a plan without schedules as noPlan', { formatVersion: 1, now: '2026-06-10T03:00:10Z' }, 'noPlan'],
+  ['a list as noPlan', [], 'noPlan'],
+  ['null as noPlan', null, 'noPlan'],
+])('readPlan classifies %s', (_what, value, state) => {
   expect(readPlan(value).state).toBe(state);
 });

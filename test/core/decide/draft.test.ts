@@ -40,42 +40,42 @@ function verdicts(schedules: readonly KubeObject[], runs: Listing): Readonly<Rec
   );
 }
 
-describe('runs that could not all be read', () => {
-  it('make the schedules of their namespace unreadable and no others', () => {
+describe('an incomplete list of runs', () => {
+  it('makes only the schedules in the affected namespace unreadable', () => {
     const incomplete = new Map([['team-b', 'x.json is no JSON']]);
     expect(
       verdicts([policy('team-a'), policy('team-b')], { state: 'read', objects: [], incomplete }),
     ).toEqual({ 'team-a/nightly': 'fired 3', 'team-b/nightly': 'unreadable 0' });
   });
 
-  it('make every schedule unreadable where the list itself broke off', () => {
+  it('makes every schedule unreadable if the whole list request failed', () => {
     expect(verdicts([policy('team-a')], { state: 'unreadable', reason: 'timeout' })).toEqual({
       'team-a/nightly': 'unreadable 0',
     });
   });
 });
 
-describe('what cannot be used is invalid, and nothing is written for it', () => {
+describe('a malformed schedule is invalid and gets no writes', () => {
   const none: Listing = { state: 'read', objects: [] };
 
-  it.each(['a/b', 'a%2fb', '.', '..', 'line\nbreak', ''])('a name such as %j', (name) => {
+  it.each(['a/b', 'a%2fb', '.', '..', 'line\nbreak', ''])('rejects the name %j', (name) => {
     expect(verdicts([policy('team-a', {}, name)], none)).toEqual({ [`team-a/${name}`]: 'invalid 0' });
   });
 
-  it.each([['x'], [[]], [0], [true]])('a status of %j', (status) => {
+  it.each([['x'], [[]], [0], [true]])('rejects a status of %j', (status) => {
     expect(verdicts([policy('team-a', { status })], none)).toEqual({ 'team-a/nightly': 'invalid 0' });
   });
 
-  it.each<[Json]>([[null], [{}]])('but a status of %j is none', (status) => {
+  it.each<[Json]>([[null], [{}]])('accepts a status of %j as empty', (status) => {
     expect(verdicts([policy('team-a', { status })], none)).toEqual({ 'team-a/nightly': 'fired 3' });
   });
 
-  it.each(['K_8 s!', 'Etcd', 'a..b'])('a cluster named %j', (name) => {
+  it.each(['K_8 s!', 'Etcd', 'a..b'])('rejects the cluster name %j', (name) => {
     const spec = { clusterRef: { name }, schedule: '0 3 * * *' };
     expect(verdicts([policy('team-a', { spec })], none)).toEqual({ 'team-a/nightly': 'invalid 0' });
   });
 
-  it('a quantity that is a fraction without quotes', () => {
+  it('rejects a quantity written as an unquoted fraction', () => {
     const spec = { clusterRef: { name: 'etcd' }, schedule: '0 3 * * *', rule: { freeSpaceAbove: 1.5 } };
     expect(verdicts([policy('team-a', { spec })], none)).toEqual({ 'team-a/nightly': 'invalid 0' });
   });

@@ -84,7 +84,7 @@ test.each([
     { state: 'failed', text: 'the pod was stopped: Evicted: low on disk' },
   ],
   [
-    'no node',
+    'an unschedulable pod',
     [pod({ conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] })],
     [],
     { state: 'waiting', text: 'the pod cannot be scheduled: Unschedulable' },
@@ -106,7 +106,7 @@ test.each([
     { state: 'failed', text: 'a deleted pod reported Failed: Failed to pull image' },
   ],
   [
-    'a container that runs again',
+    'a restarted container',
     [pod({ phase: 'Running', containerStatuses: [main({ running: {} }, { lastState: KILLED })] })],
     [],
     expect.objectContaining({ text: 'container main exited with 137 (OOMKilled) and was restarted' }),
@@ -120,15 +120,20 @@ test.each([
       text: expect.stringMatching(/proxy is still running.*OOMKilled/),
     }),
   ],
-  ['a quota that has freed up', [RUNNING], [QUOTA], undefined],
+  ['no problem after the quota has freed up', [RUNNING], [QUOTA], undefined],
   [
-    'a retry that is running',
+    'no problem while a retry is running',
     [pod({ phase: 'Failed', containerStatuses: [main(KILLED)] }), RUNNING],
     [],
     undefined,
   ],
-  ['a slow image pull', [CREATING], [], undefined],
-  ['the events of another Job', [], [warning('Job', 'dump-10', 'FailedCreate', 'exceeded quota')], undefined],
-])('the cause for %s', (_name, pods, events, cause) => {
+  ['no problem during a slow image pull', [CREATING], [], undefined],
+  [
+    'no problem from the events of another Job',
+    [],
+    [warning('Job', 'dump-10', 'FailedCreate', 'exceeded quota')],
+    undefined,
+  ],
+])('jobCause diagnoses %s', (_name, pods, events, cause) => {
   expect(jobCause('dump-1', pods, events)).toEqual(cause);
 });

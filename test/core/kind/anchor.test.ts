@@ -19,48 +19,93 @@ function object(created: Json | undefined, last: Json | undefined): KubeObject {
 function shown(created: Json | undefined, last: Json | undefined): string {
   if (NOW === undefined) return '';
   const { at, from, findings, unreadable } = anchorOf(object(created, last), NOW);
-  const told = findings.map(({ code, path }) => `${code} ${path.join('.')}`);
-  return [unreadable ? 'unreadable' : `${formatInstant(at)} from ${from}`, ...told].join(' · ');
+  const reported = findings.map(({ code, path }) => `${code} ${path.join('.')}`);
+  return [unreadable ? 'unreadable' : `${formatInstant(at)} from ${from}`, ...reported].join(' · ');
 }
 
 const CREATED = '2026-06-01T00:00:00Z';
 
-describe('what a schedule last settled', () => {
+describe('the anchor of a schedule', () => {
   test.each<readonly [string, Json | undefined, Json | undefined, string]>([
-    ['the last slot', CREATED, '2026-06-09T03:00:00Z', '2026-06-09T03:00:00Z from status'],
+    ['is lastScheduleTime', CREATED, '2026-06-09T03:00:00Z', '2026-06-09T03:00:00Z from status'],
     [
-      'the last slot, also before the creation',
+      'is lastScheduleTime, even if that precedes the creation',
       CREATED,
       '2026-05-01T03:00:00Z',
       '2026-05-01T03:00:00Z from status',
     ],
-    ['without a last slot the creation', CREATED, undefined, '2026-06-01T00:00:00Z from creation'],
-    ['null is absent', CREATED, null, '2026-06-01T00:00:00Z from creation'],
-    ['without both it is now, never the epoch', undefined, undefined, '2026-06-10T03:00:10Z from creation'],
-    ['a null creation is absent', null, undefined, '2026-06-10T03:00:10Z from creation'],
-    ['a creation in the future', '2026-06-11T00:00:00Z', undefined, '2026-06-11T00:00:00Z from creation'],
     [
-      'a last slot in the future is told',
+      'is the creation time without a lastScheduleTime',
+      CREATED,
+      undefined,
+      '2026-06-01T00:00:00Z from creation',
+    ],
+    ['is the creation time if lastScheduleTime is null', CREATED, null, '2026-06-01T00:00:00Z from creation'],
+    [
+      'is the current time if both timestamps are missing',
+      undefined,
+      undefined,
+      '2026-06-10T03:00:10Z from creation',
+    ],
+    [
+      'is the current time if creationTimestamp is null',
+      null,
+      undefined,
+      '2026-06-10T03:00:10Z from creation',
+    ],
+    [
+      'may be a creation time in the future',
+      '2026-06-11T00:00:00Z',
+      undefined,
+      '2026-06-11T00:00:00Z from creation',
+    ],
+    [
+      'is reported as AnchorInFuture if lastScheduleTime is in the future',
       CREATED,
       '2026-06-10T03:00:11Z',
       '2026-06-10T03:00:11Z from status · AnchorInFuture status.lastScheduleTime',
     ],
-    ['an offset', CREATED, '2026-06-09T05:00:00+02:00', '2026-06-09T03:00:00Z from status'],
-    ['a fraction is dropped', CREATED, '2026-06-09T03:00:00.999Z', '2026-06-09T03:00:00Z from status'],
-    ['small letters', CREATED, '2026-06-09t03:00:00z', '2026-06-09T03:00:00Z from status'],
-    ['a date alone', CREATED, '2026-06-09', 'unreadable · InvalidTimestamp status.lastScheduleTime'],
     [
-      'a day that does not exist',
+      'is converted to UTC from a timestamp with an offset',
+      CREATED,
+      '2026-06-09T05:00:00+02:00',
+      '2026-06-09T03:00:00Z from status',
+    ],
+    ['drops fractional seconds', CREATED, '2026-06-09T03:00:00.999Z', '2026-06-09T03:00:00Z from status'],
+    ['accepts a lowercase t and z', CREATED, '2026-06-09t03:00:00z', '2026-06-09T03:00:00Z from status'],
+    [
+      'is unreadable for a date without a time',
+      CREATED,
+      '2026-06-09',
+      'unreadable · InvalidTimestamp status.lastScheduleTime',
+    ],
+    [
+      'is unreadable for 30 February',
       CREATED,
       '2026-02-30T00:00:00Z',
       'unreadable · InvalidTimestamp status.lastScheduleTime',
     ],
-    ['no zone', CREATED, '2026-06-09T03:00:00', 'unreadable · InvalidTimestamp status.lastScheduleTime'],
-    ['an empty text', CREATED, '', 'unreadable · InvalidTimestamp status.lastScheduleTime'],
-    ['a number', CREATED, 1_781_060_400, 'unreadable · InvalidTimestamp status.lastScheduleTime'],
-    ['a mapping', CREATED, {}, 'unreadable · InvalidTimestamp status.lastScheduleTime'],
     [
-      'a creation that is no time',
+      'is unreadable for a timestamp without a zone',
+      CREATED,
+      '2026-06-09T03:00:00',
+      'unreadable · InvalidTimestamp status.lastScheduleTime',
+    ],
+    [
+      'is unreadable for an empty string',
+      CREATED,
+      '',
+      'unreadable · InvalidTimestamp status.lastScheduleTime',
+    ],
+    [
+      'is unreadable for a number',
+      CREATED,
+      1_781_060_400,
+      'unreadable · InvalidTimestamp status.lastScheduleTime',
+    ],
+    ['is unreadable for a mapping', CREATED, {}, 'unreadable · InvalidTimestamp status.lastScheduleTime'],
+    [
+      'is unreadable for an invalid creationTimestamp',
       'yesterday',
       undefined,
       'unreadable · InvalidTimestamp metadata.creationTimestamp',

@@ -52,13 +52,16 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
     [false, HANDOVER, 'invalid', ['error']],
     [true, { 'minutehand.dev/scheduler': 'Minutehand' }, 'invalid', ['error']],
     [true, { ...HANDOVER, 'minutehand.dev/suspend': 'yes' }, 'invalid', ['error']],
-  ])('suspend: %s with %j is %s', async (suspend, annotations, verdict, severities) => {
-    const { json } = await runOnObjects(['plan'], objects(suspend, annotations), { now, config });
-    expect(json.schedules[0].verdict.code).toBe(verdict);
-    expect(json.counts.creates).toBe(verdict === 'fired' ? 1 : 0);
-    const problems = json.diagnostics.filter(({ code }: { code: string }) => code === 'InvalidHandover');
-    expect(problems).toMatchObject(severities.map((severity) => ({ severity })));
-  });
+  ])(
+    'suspend: %s with the annotations %j gives the verdict %s',
+    async (suspend, annotations, verdict, severities) => {
+      const { json } = await runOnObjects(['plan'], objects(suspend, annotations), { now, config });
+      expect(json.schedules[0].verdict.code).toBe(verdict);
+      expect(json.counts.creates).toBe(verdict === 'fired' ? 1 : 0);
+      const problems = json.diagnostics.filter(({ code }: { code: string }) => code === 'InvalidHandover');
+      expect(problems).toMatchObject(severities.map((severity) => ({ severity })));
+    },
+  );
 
   test("leaves the operator's conditions alone", () => {
     const [schedule] = decided(objects(true, HANDOVER), at(now)).changeSet.schedules;
@@ -67,7 +70,7 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
     expect(fields).not.toContain('conditions');
   });
 
-  test('suspend does not complete a partial handover', async () => {
+  test('the suspend command fails if the handover annotation is set but spec.suspend is false', async () => {
     const { code, stderr } = await runOnObjects(['suspend', `${kind}/s`], objects(false, HANDOVER), { now });
     expect(code).not.toBe(0);
     expect(stderr).toContain('minutehand.dev/scheduler requires');
@@ -83,7 +86,7 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
   test.each([
     [HANDOVER, 'overdue'],
     [{ ...HANDOVER, ...PAUSE }, 'suspended'],
-  ])('explain and status see %j as %s', async (annotations, health) => {
+  ])('explain and status report a schedule with the annotations %j as %s', async (annotations, health) => {
     const run = (command: string) =>
       runOnObjects([command, `${kind}/s`], objects(true, annotations), { now: '2026-11-29T09:00:00Z' });
     expect((await run('explain')).json).toMatchObject({
@@ -96,7 +99,7 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
   test.each([
     [HANDOVER, 'Starts: 7 → 7'],
     [{ ...HANDOVER, ...PAUSE }, 'Starts: 7 → 0'],
-  ])('diff reports %j as "%s"', async (annotations, starts) => {
+  ])('diff reports adding the annotations %j as "%s"', async (annotations, starts) => {
     const { stdout } = await runOnObjects(['diff', '-o', 'text'], objects(true, annotations), {
       now,
       base: objects(false, {}),
@@ -108,19 +111,24 @@ describe.each(Object.entries(KINDS))('handover of a %s', (kind, make) => {
 test.each([
   ['0 3 * * *', 2],
   ['0 3 31 2 *', 1],
-])('Flux sees a handed-over SnapshotSchedule with %s at generation %i of 2', (cron, observedGeneration) => {
-  const schedule = {
-    ...KOPIUR,
-    kind: 'SnapshotSchedule',
-    metadata: { ...KOPIUR.metadata, generation: 2, annotations: HANDOVER },
-    spec: { policyRef: { name: 's' }, schedule: { cron, timezone: 'UTC', suspend: true } },
-    status: { observedGeneration: 1, nextSchedule: { at: '2026-11-30T03:00:00Z' } },
-  };
-  const [changes] = decided([schedule, SNAPSHOT_POLICY], at(now)).changeSet.schedules;
-  expect(changes?.changes.find((one) => one.verb === 'apply')?.fields).toMatchObject({ observedGeneration });
-});
+])(
+  'a handed-over SnapshotSchedule at generation 2 with the cron %s gets observedGeneration %i',
+  (cron, observedGeneration) => {
+    const schedule = {
+      ...KOPIUR,
+      kind: 'SnapshotSchedule',
+      metadata: { ...KOPIUR.metadata, generation: 2, annotations: HANDOVER },
+      spec: { policyRef: { name: 's' }, schedule: { cron, timezone: 'UTC', suspend: true } },
+      status: { observedGeneration: 1, nextSchedule: { at: '2026-11-30T03:00:00Z' } },
+    };
+    const [changes] = decided([schedule, SNAPSHOT_POLICY], at(now)).changeSet.schedules;
+    expect(changes?.changes.find((one) => one.verb === 'apply')?.fields).toMatchObject({
+      observedGeneration,
+    });
+  },
+);
 
-test('a short time to live is no risk after a handover', async () => {
+test('validate does not warn about a short TTL on a handed-over CronJob', async () => {
   const cronJob = cronJobNamed('s', {
     suspend: true,
     jobTemplate: { spec: { ...(TEMPLATE['spec'] as object), ttlSecondsAfterFinished: 30 } },
@@ -141,7 +149,7 @@ test('a handed-over CronJob can run a slot that a clock change skips', async () 
   expect(json.schedules[0].verdict).toMatchObject({ code: 'fired', slot: '2027-03-28T01:00:00Z' });
 });
 
-test('200 observed schedules are summarized', async () => {
+test('plan summarizes 200 observed schedules in a few lines and one note', async () => {
   const managedFields = [{ manager: 'operator', fieldsV1: { 'f:status': { 'f:lastScheduleTime': {} } } }];
   const policies = Array.from({ length: 200 }, (_, index) => {
     const one = policy(`p${index}`, {}, { lastScheduleTime: YESTERDAY });

@@ -24,30 +24,40 @@ function object(
   };
 }
 
-describe('an anchor that an annotation holds', () => {
+describe('an anchor stored in an annotation', () => {
   test.each<[string, string | undefined, Json | undefined, Json | undefined]>([
-    ['stands in for an absent status', LATER, undefined, { last: LATER }],
-    ['stands in for a status that is null', LATER, null, { last: LATER }],
-    ['stands beside other fields', LATER, { phase: 'Fine' }, { phase: 'Fine', last: LATER }],
-    ['counts where it is later', LATER, { last: EARLIER }, { last: LATER }],
-    ['does not count where it is earlier', EARLIER, { last: LATER }, { last: LATER }],
-    ['does not count where it says the same', '2026-06-10T03:00:00+00:00', { last: LATER }, { last: LATER }],
-    ['is not taken for absent where it is garbage', 'soon', undefined, { last: 'soon' }],
-    ['leaves garbage in the status', LATER, { last: 'soon' }, { last: 'soon' }],
-    ['leaves a status that is not an object', LATER, 'broken', 'broken'],
-    ['is none where there is no annotation', undefined, { last: EARLIER }, { last: EARLIER }],
+    ['is used if the status is missing', LATER, undefined, { last: LATER }],
+    ['is used if the status is null', LATER, null, { last: LATER }],
+    ['is merged with other status fields', LATER, { phase: 'Fine' }, { phase: 'Fine', last: LATER }],
+    ['is used if it is later than the anchor in the status', LATER, { last: EARLIER }, { last: LATER }],
+    ['is ignored if it is earlier than the anchor in the status', EARLIER, { last: LATER }, { last: LATER }],
+    [
+      'is ignored if it equals the anchor in the status',
+      '2026-06-10T03:00:00+00:00',
+      { last: LATER },
+      { last: LATER },
+    ],
+    ['is passed on, not ignored, if it is not a timestamp', 'soon', undefined, { last: 'soon' }],
+    ['does not replace an invalid timestamp in the status', LATER, { last: 'soon' }, { last: 'soon' }],
+    ['does not replace a status that is not an object', LATER, 'broken', 'broken'],
+    [
+      'leaves the status unchanged if the annotation is missing',
+      undefined,
+      { last: EARLIER },
+      { last: EARLIER },
+    ],
   ])('%s', (_how, annotation, status, wanted) => {
     expect(withHeldAnchor(RULES, object(annotation, status)).status).toEqual(wanted);
   });
 
-  test('is nothing to kinds without such an annotation', () => {
+  test('is ignored for kinds that do not declare such an annotation', () => {
     const given = object(LATER, { last: EARLIER });
     expect(withHeldAnchor({}, given)).toBe(given);
     expect(withoutHeldAnchor({}, given)).toBe(given);
     expect(anchorToHold({}, { last: LATER }, given)).toBeUndefined();
   });
 
-  test('is taken out again, unless somebody is on record for the field', () => {
+  test('is removed from the merged status, unless a field manager owns the field or the value differs', () => {
     const whole = withHeldAnchor(RULES, object(LATER, { phase: 'Fine' }));
     expect(withoutHeldAnchor(RULES, whole).status).toEqual({ phase: 'Fine' });
     const record = { manager: 'other', fieldsV1: { 'f:status': { 'f:last': {} } } };
@@ -58,12 +68,17 @@ describe('an anchor that an annotation holds', () => {
   });
 
   test.each<[string, Json, KubeObject, string | undefined]>([
-    ['has to be held where the status was left out', { last: LATER }, object(undefined, undefined), LATER],
-    ['has to be held where an older one stands', { last: LATER }, object(EARLIER, { last: EARLIER }), LATER],
-    ['is kept by the status', { last: LATER }, object(undefined, { last: LATER }), undefined],
-    ['is kept by the annotation', { last: LATER }, object(LATER, {}), undefined],
+    ['is written if the server dropped the status', { last: LATER }, object(undefined, undefined), LATER],
+    ['is written if the stored anchor is older', { last: LATER }, object(EARLIER, { last: EARLIER }), LATER],
+    [
+      'is not written if the status has the anchor',
+      { last: LATER },
+      object(undefined, { last: LATER }),
+      undefined,
+    ],
+    ['is not written again if it is up to date', { last: LATER }, object(LATER, {}), undefined],
     ['is never moved back', { last: EARLIER }, object(LATER, {}), undefined],
-    ['is nothing where no anchor was written', {}, object(undefined, {}), undefined],
+    ['is not written if the status write had no anchor', {}, object(undefined, {}), undefined],
   ])('%s', (_how, wanted, written, text) => {
     const fields = wanted as Readonly<Record<string, Json>>;
     const held = anchorToHold(RULES, fields, written);

@@ -33,24 +33,28 @@ function run({ name, owner = 'uid-1', mark, ...more }: Given): Run {
   return { object, phase: 'running', phaseText: 'Active', terminating: false, manual: false, slot, ...more };
 }
 
-describe('the slot that a run of ours stands for', () => {
+describe('provedSlot: the slot that an existing run proves has fired', () => {
   test.each<readonly [what: string, runs: readonly Run[], slot: number | undefined]>([
-    ['is none without runs', [], undefined],
-    ['is that of a run after the anchor', [run({})], SLOT],
-    ['is that of a finished run too', [run({ phase: 'succeeded' })], SLOT],
+    ['is undefined without runs', [], undefined],
+    ['is the slot of a run after the anchor', [run({})], SLOT],
+    ['is the slot of a finished run', [run({ phase: 'succeeded' })], SLOT],
     [
-      'is the newest of several',
+      'is the newest slot of several runs',
       [run({}), run({ slot: instant(SLOT + 120) }), run({ slot: instant(SLOT + 60) })],
       SLOT + 120,
     ],
-    ['is none for a run at the anchor', [run({ slot: ANCHOR })], undefined],
-    ['is none for a run before the anchor', [run({ slot: instant(ANCHOR - 60) })], undefined],
-    ['is none for a run by hand', [run({ manual: true })], undefined],
-    ['is none for a run that is deleted before its end', [run({ terminating: true })], undefined],
-    ['is that of a run that is deleted after its end', [run({ terminating: true, phase: 'failed' })], SLOT],
-    ['is none for a run that was made for another schedule', [run({ owner: 'uid-0' })], undefined],
-    ['is none for a run whose mark says another slot', [run({ mark: formatInstant(ANCHOR) })], undefined],
-    ['is none for a run whose name says another slot', [run({ name: 'nightly-1' })], undefined],
+    ['ignores a run at the anchor', [run({ slot: ANCHOR })], undefined],
+    ['ignores a run before the anchor', [run({ slot: instant(ANCHOR - 60) })], undefined],
+    ['ignores a manual run', [run({ manual: true })], undefined],
+    ['ignores an unfinished run that is being deleted', [run({ terminating: true })], undefined],
+    [
+      'is the slot of a finished run that is being deleted',
+      [run({ terminating: true, phase: 'failed' })],
+      SLOT,
+    ],
+    ['ignores a run of another schedule', [run({ owner: 'uid-0' })], undefined],
+    ['ignores a run whose annotation names another slot', [run({ mark: formatInstant(ANCHOR) })], undefined],
+    ['ignores a run whose name does not match its slot', [run({ name: 'nightly-1' })], undefined],
   ])('%s', (_what, runs, slot) => {
     expect(provedSlot(SCHEDULE, runs)).toBe(slot);
   });

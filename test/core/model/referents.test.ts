@@ -22,7 +22,7 @@ function given(listing: Listing | undefined): ReturnType<typeof referentsOf> {
   return referentsOf(new Map(listing === undefined ? [] : [[typeId(TYPE), listing]]));
 }
 
-describe('referents', () => {
+describe('looking up referenced objects', () => {
   const read = given({
     state: 'read',
     objects: [thing('one'), thing('two', 'b')].map((object) => ({ object })),
@@ -31,17 +31,17 @@ describe('referents', () => {
   });
 
   test.each([
-    ['one that exists', 'a', 'one', 'found'],
-    ['a namesake elsewhere', 'b', 'one', 'missing'],
-    ['one that nobody knows', 'a', 'other', 'missing'],
-    ['one of a namespace that is not all known', 'c', 'other', 'unreadable'],
-    ['one of which too little is known', 'a', 'odd', 'unreadable'],
-    ['a name such as __proto__', 'a', '__proto__', 'missing'],
+    ['finds an existing object', 'a', 'one', 'found'],
+    ['does not find an object of the same name in another namespace', 'b', 'one', 'missing'],
+    ['reports an unknown name as missing', 'a', 'other', 'missing'],
+    ['reports an object in an incompletely read namespace as unreadable', 'c', 'other', 'unreadable'],
+    ['reports an object whose state cannot be read as unreadable', 'a', 'odd', 'unreadable'],
+    ['reports the name __proto__ as missing', 'a', '__proto__', 'missing'],
   ])('%s', (_what, namespace, name, state) => {
     expect(read.find(TYPE, namespace, name).state).toBe(state);
   });
 
-  test('of a namespace come all, or why they are not known', () => {
+  test('inNamespace returns all objects of a namespace, or the reason why they are unreadable', () => {
     expect(read.inNamespace(TYPE, 'a')).toMatchObject({
       state: 'read',
       objects: [{ metadata: { name: 'one' } }],
@@ -50,18 +50,18 @@ describe('referents', () => {
     expect(read.inNamespace(TYPE, 'c')).toEqual({ state: 'unreadable', reason: 'a file is damaged' });
   });
 
-  test('of a list that broke off or is not served are unreadable, of one that nobody asked for missing', () => {
+  test('a failed or unserved list is unreadable, and a type that was not requested has no objects', () => {
     const broken = given({ state: 'unreadable', reason: 'timeout' });
     expect(broken.find(TYPE, 'a', 'one')).toEqual({ state: 'unreadable', reason: 'timeout' });
     expect(broken.inNamespace(TYPE, 'a')).toEqual({ state: 'unreadable', reason: 'timeout' });
     expect(given(undefined).find(TYPE, 'a', 'one')).toEqual({ state: 'missing' });
     expect(given(undefined).inNamespace(TYPE, 'a')).toEqual({ state: 'read', objects: [] });
-    // Its objects may be there in a version that is.
+    // The objects may exist in another API version.
     const reason = 'things are not served by the cluster';
     expect(given({ state: 'absent' }).inNamespace(TYPE, 'a')).toEqual({ state: 'unreadable', reason });
   });
 
-  test('of manifests alone are what the manifests hold', () => {
+  test('with only manifests, finds the objects in them and reports others as missing', () => {
     const referents = referentsOf(observedOf([{ object: thing('one') }]));
     expect(referents.find(TYPE, 'a', 'one').state).toBe('found');
     expect(referents.find(TYPE, 'a', 'two').state).toBe('missing');

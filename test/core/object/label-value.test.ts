@@ -2,23 +2,23 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { labelValue } from '#core/object/label-value.ts';
 
-describe('a name as a label value', () => {
+describe('converting a name to a label value', () => {
   test.each([
-    ['a name that fits stays', 'etcd', 'etcd'],
-    ['63 characters fit', 'a'.repeat(63), 'a'.repeat(63)],
+    ['keeps a short name', 'etcd', 'etcd'],
+    ['keeps a name of 63 characters', 'a'.repeat(63), 'a'.repeat(63)],
   ])('%s', (_name, given, wanted) => {
     expect(labelValue(given)).toBe(wanted);
   });
 
-  test('64 characters are cut to 63 with the hash of the whole', () => {
+  test('truncates 64 characters to 63, ending in a hash', () => {
     expect(labelValue('a'.repeat(64))).toMatch(/^a{54}-[0-9a-f]{8}$/);
   });
 
-  test('names that are equal where they are cut stay apart', () => {
+  test('gives different values to long names with the same first 63 characters', () => {
     expect(labelValue(`${'a'.repeat(63)}x`)).not.toBe(labelValue(`${'a'.repeat(63)}y`));
   });
 
-  test('every long name of the API gives a valid label value', () => {
+  test('gives a valid label value for random object names', () => {
     const part = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?$/);
     const name = fc.array(part, { minLength: 2, maxLength: 6 }).map((parts) => parts.join('.'));
     fc.assert(

@@ -7,8 +7,8 @@ import { withoutNulls } from '#core/object/nulls.ts';
 import { readTimeValue, spellTime } from '#core/object/time-field.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 
-describe('plain hash', () => {
-  it('gives the published values of FNV-1a', () => {
+describe('fnv1a32', () => {
+  it('matches a reference implementation of FNV-1a', () => {
     expect(['', 'a', 'foobar', 'größe', '日本', '😀'].map(fnv1a32)).toEqual(
       ['', 'a', 'foobar', 'größe', '日本', '😀'].map((text) => {
         const hash = [...Buffer.from(text, 'utf8')].reduce(
@@ -22,14 +22,14 @@ describe('plain hash', () => {
   });
 });
 
-describe('canonical form', () => {
-  it('does not depend on the order of members', () => {
+describe('canonical JSON and value equality', () => {
+  it('does not depend on key order', () => {
     expect(canonicalJson({ b: [{ y: 1, x: 2 }], a: null })).toBe(
       canonicalJson({ a: null, b: [{ x: 2, y: 1 }] }),
     );
   });
 
-  it('keeps members with the names of inherited ones', () => {
+  it('keeps keys named __proto__ and constructor', () => {
     expect(canonicalJson(JSON.parse('{"__proto__": 1, "constructor": 2}'))).toBe(
       '{"__proto__":1,"constructor":2}',
     );
@@ -58,18 +58,18 @@ describe('conditions', () => {
     lastTransitionTime: '2020-01-01T00:00:00Z',
   };
 
-  it('keep their transition time while the status stays', () => {
+  it('keep lastTransitionTime while the status is unchanged', () => {
     expect(withCondition({ conditions: [old] }, draft, now)).toEqual([
       { ...draft, lastTransitionTime: '2020-01-01T00:00:00Z' },
     ]);
   });
 
-  it('take now as transition time when the status flips', () => {
+  it('set lastTransitionTime to now when the status changes', () => {
     const flipped = withCondition({ conditions: [{ ...old, status: 'False' }] }, draft, now);
     expect(flipped).toEqual([{ ...draft, lastTransitionTime: '2026-05-28T20:26:40Z' }]);
   });
 
-  it('leave entries of others where they are', () => {
+  it('leave other conditions in their positions', () => {
     const others = [{ type: 'Z', status: 'True' }, old, 'odd'];
     expect(
       withCondition({ conditions: others }, draft, now).map((entry) =>
@@ -79,7 +79,7 @@ describe('conditions', () => {
   });
 });
 
-describe('keys', () => {
+describe('object keys', () => {
   it('sort by namespace, then name, whatever the kind', () => {
     const key = (namespace: string, name: string, kind: string) => ({ group: 'g', kind, namespace, name });
     const sorted = [key('b', 'a', 'A'), key('a', 'b', 'A'), key('a', 'a', 'Z'), key('a', 'a', 'B')]
@@ -89,16 +89,16 @@ describe('keys', () => {
   });
 });
 
-describe('nulls', () => {
-  it('count as absent at every depth, inside lists too', () => {
+describe('withoutNulls', () => {
+  it('removes null fields at every depth, including inside lists', () => {
     expect(withoutNulls({ a: null, b: { c: null, d: [{ e: null, f: 0 }, false] } })).toEqual({
       b: { d: [{ f: 0 }, false] },
     });
   });
 });
 
-describe('times that objects carry', () => {
-  it('keep their spelling while they mean the same instant', () => {
+describe('timestamps in objects', () => {
+  it('keep their original format while the instant is unchanged', () => {
     const field = readTimeValue('2026-06-10T05:00:00.5+02:00');
     expect(spellTime(parseInstant('2026-06-10T03:00:00Z'), field)).toBe('2026-06-10T05:00:00.5+02:00');
     expect(spellTime(parseInstant('2026-06-10T03:00:01Z'), field)).toBe('2026-06-10T03:00:01Z');
@@ -112,7 +112,7 @@ describe('times that objects carry', () => {
     [1_780_000_000, 'garbage'],
     ['2026-02-30T00:00:00Z', 'garbage'],
     [{}, 'garbage'],
-  ])('%j is %s', (value, state) => {
+  ])('readTimeValue classifies %j as %s', (value, state) => {
     expect(readTimeValue(value).state).toBe(state);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { placeholderIn } from '#core/object/placeholder.ts';
 
-describe('what another tool has yet to put in', () => {
+describe('detecting unsubstituted variables and templates', () => {
   test.each([
     [`\${CRON}`, `the variable \${CRON}`],
     [`0 \${HOUR:=3} * * *`, `the variable \${HOUR:=3}`],
@@ -12,7 +12,7 @@ describe('what another tool has yet to put in', () => {
     [`{{- include "x" . -}} \${Y}`, 'the template {{- include "x" . -}}'],
     ['{% if x %}a{% endif %}', 'the template {% if x %}'],
     ['{{ open', 'the template {{ open'],
-  ])('%j holds %s', (text, what) => {
+  ])('%j contains %s', (text, what) => {
     expect(placeholderIn(text)?.what).toBe(what);
   });
 
@@ -27,15 +27,15 @@ describe('what another tool has yet to put in', () => {
     '{a}',
     'H {x} * * *',
     '%}',
-  ])('%j is text as it stands', (text) => {
+  ])('%j contains no placeholder', (text) => {
     expect(placeholderIn(text)).toBeUndefined();
   });
 
-  test('is cut where it is long', () => {
+  test('truncates a long placeholder to 60 characters', () => {
     expect(placeholderIn(`\${A:=${'x'.repeat(5000)}}`)?.what).toHaveLength('the variable '.length + 60);
   });
 
-  test('names the tool that puts it in', () => {
+  test('the fix names the tool that substitutes the placeholder', () => {
     expect(placeholderIn(`\${A}`)?.fix).toContain('flux build kustomization');
     expect(placeholderIn('{{ a }}')?.fix).toContain('helm template');
   });

@@ -11,7 +11,7 @@ function object(spec?: KubeObject['spec']): KubeObject {
   };
 }
 
-test('a field is set at any depth, its neighbours stay, and the generation is the next one', () => {
+test('withSpecField sets a nested field, keeps the other fields and increments the generation', () => {
   const before = object({ a: 1, inner: { b: 2 } });
   expect(withSpecField(before, ['inner', 'suspend'], true)).toEqual({
     state: 'set',
@@ -24,7 +24,7 @@ test('a field is set at any depth, its neighbours stay, and the generation is th
   expect(before.spec).toEqual({ a: 1, inner: { b: 2 } });
 });
 
-test('the value that is there changes nothing; one of another type does', () => {
+test('withSpecField changes nothing for an equal value, but replaces a value of another type', () => {
   expect(withSpecField(object({ suspend: true }), ['suspend'], true)).toEqual({ state: 'unchanged' });
   expect(withSpecField(object({ suspend: 'true' }), ['suspend'], true)).toMatchObject({
     object: { spec: { suspend: true } },
@@ -32,11 +32,11 @@ test('the value that is there changes nothing; one of another type does', () => 
 });
 
 test.each<[string, KubeObject['spec'], readonly string[], string]>([
-  ['no spec', undefined, ['suspend'], '.spec'],
+  ['a missing spec', undefined, ['suspend'], '.spec'],
   ['a spec that is a list', [], ['suspend'], '.spec'],
-  ['no holder', {}, ['inner', 'suspend'], '.spec.inner'],
-  ['a holder that is a text', { inner: 'x' }, ['inner', 'suspend'], '.spec.inner'],
-  ['a holder that every object inherits', {}, ['constructor', 'suspend'], '.spec.constructor'],
-])('%s holds no field, and none is made up', (_what, spec, path, holder) => {
+  ['a missing parent field', {}, ['inner', 'suspend'], '.spec.inner'],
+  ['a parent field that is a string', { inner: 'x' }, ['inner', 'suspend'], '.spec.inner'],
+  ['a missing parent field named constructor', {}, ['constructor', 'suspend'], '.spec.constructor'],
+])('withSpecField returns noHolder for %s', (_what, spec, path, holder) => {
   expect(withSpecField(object(spec), path, true)).toEqual({ state: 'noHolder', holder });
 });

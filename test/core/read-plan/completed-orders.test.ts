@@ -20,13 +20,13 @@ function another(parts: Partial<Driver>): Driver {
   return { ...MANAGED_JOBS, id: 'another', orders: [BACKUP_JOB], ...parts };
 }
 
-describe('what the first step of reading does without', () => {
+describe('the filter that excludes completed orders from the first list request', () => {
   test.each<[what: string, type: ResourceType, wanted: FieldValue | undefined]>([
-    ['BackupJobs that succeeded', BACKUP_JOB, PHASE],
-    ['no RestoreJob: one that is over may wait for its finalizer', RESTORE_JOB, undefined],
-    ['no Backup, for the same reason', BACKUP, undefined],
-    ['no Job', JOB, undefined],
-    ['nothing of what is no order', backupPlan.resource, undefined],
+    ['excludes succeeded BackupJobs', BACKUP_JOB, PHASE],
+    ['does not apply to RestoreJobs, which may still have a finalizer', RESTORE_JOB, undefined],
+    ['does not apply to Backups, which may still have a finalizer', BACKUP, undefined],
+    ['does not apply to Jobs', JOB, undefined],
+    ['does not apply to Plans', backupPlan.resource, undefined],
   ])('%s', (_what, type, wanted) => {
     expect(completedFilter(type, { kinds: KINDS, drivers: DRIVERS })).toEqual(wanted);
   });
@@ -35,23 +35,23 @@ describe('what the first step of reading does without', () => {
   test.each<[who: string, readers: Partial<Readers>]>([
     ['another driver needs all of them', { drivers: [JOB_DRIVER, another({})] }],
     [
-      'another driver means others by it',
+      'another driver defines completion differently',
       { drivers: [JOB_DRIVER, another({ spent: [{ type: BACKUP_JOB, field }] })] },
     ],
     ['a driver looks them up', { drivers: [JOB_DRIVER, another({ orders: [], types: [BACKUP_JOB] })] }],
     [
-      'schedules point to them',
+      'schedules reference them',
       {
         kinds: KINDS.map((kind) =>
           kind === FIRST ? { ...kind, referents: [{ resource: BACKUP_JOB, namespaceOf: () => '' }] } : kind,
         ) as Readers['kinds'],
       },
     ],
-  ])('nothing of a type where %s', (_who, readers) => {
+  ])('does not apply to BackupJobs if %s', (_who, readers) => {
     expect(completedFilter(BACKUP_JOB, { kinds: KINDS, drivers: DRIVERS, ...readers })).toBeUndefined();
   });
 
-  test('nothing that its driver does not show as an order', () => {
+  test('is declared by each driver only for its own order types', () => {
     for (const { orders, spent } of DRIVERS)
       for (const { type } of spent) expect(orders.map(typeId)).toContain(typeId(type));
   });

@@ -10,7 +10,7 @@ import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 const NOW = instant(1_781_060_410);
 const MINUTE = 1_781_060_400;
 
-/** What a retention of one Snapshot wants gone, where one process decides about these schedules only. */
+/** Returns the runs that keepLatest: 1 prunes. `isOwn` selects the schedules of this shard. */
 function pruned(isOwn: (schedule: KubeObject) => boolean, recorded: number): readonly string[] {
   const objects = apartObjects(NOW).map((object): KubeObject => {
     if (object.metadata.name !== 'apart-named') return object;
@@ -37,17 +37,17 @@ function pruned(isOwn: (schedule: KubeObject) => boolean, recorded: number): rea
 const NONE = (): boolean => false;
 const ALL = (): boolean => true;
 
-describe('runs that a retention wants gone', () => {
-  test('go with the schedule of another shard whose status tells of them', () => {
+describe('pruning runs by retention across shards', () => {
+  test('any shard prunes a run that the status of its schedule has recorded', () => {
     expect(pruned(NONE, MINUTE - 540)).toEqual(['10 minutes ago']);
     expect(pruned(ALL, MINUTE - 540)).toEqual(['10 minutes ago']);
   });
 
-  test('stay while only they tell of their slot and of its end', () => {
+  test('another shard keeps a run that the status of its schedule has not recorded', () => {
     expect(pruned(NONE, MINUTE - 660)).toEqual([]);
   });
 
-  test('go in a process that writes that status itself, before it deletes', () => {
+  test('the shard that owns the schedule prunes an unrecorded run, since it writes the status first', () => {
     expect(pruned(ALL, MINUTE - 660)).toEqual(['10 minutes ago']);
   });
 });

@@ -33,15 +33,19 @@ function leftBy(listing: Listing): readonly string[] {
   return [...DEFERRED].filter((namespace) => isDeferred(after, namespace));
 }
 
-describe('namespaces of which nothing was asked stay apart', () => {
+describe('after listing one of several deferred namespaces', () => {
   test.each<[string, Listing, readonly string[]]>([
     [
-      'from one that was read',
+      'the others stay deferred if the list succeeds',
       { state: 'read', objects: [], scope: { namespaces: new Set(['blue']), reason: 'x' } },
       ['green', 'pink'],
     ],
-    ['from one that could not be read', { state: 'unreadable', reason: 'forbidden' }, ['green', 'pink']],
-    ['unless the type is not served at all', { state: 'absent' }, []],
+    [
+      'the others stay deferred if the list fails',
+      { state: 'unreadable', reason: 'forbidden' },
+      ['green', 'pink'],
+    ],
+    ['none stays deferred if the type is not served', { state: 'absent' }, []],
   ])('%s', (_what, listing, left) => {
     expect(leftBy(listing)).toEqual(left);
   });
@@ -58,7 +62,7 @@ function object(kind: string, where: string, phase?: string): SourcedObject {
   };
 }
 
-/** BackupJobs that are not over, in a cluster with a Plan in each of these namespaces. */
+/** A listing of only the unfinished BackupJobs, with a Plan in each namespace of `plans`. */
 function partial(open: readonly string[], plans: readonly string[], more: Partial<Listing> = {}): Observed {
   const orders = open.map((where) => object('BackupJob', where, 'Running'));
   const scope = { namespaces: new Set<string>(), reason: NOT_IN_THIS_TICK, without: WITHOUT };
@@ -90,8 +94,8 @@ function knownOf(observed: Observed): Known | string {
   };
 }
 
-describe('orders of which the spent ones were left out', () => {
-  test('are known of no namespace, and put off where a Plan may need them as runs', () => {
+describe('a BackupJob list that excludes completed jobs', () => {
+  test('is incomplete in every namespace, and deferred in those with a Plan', () => {
     expect(knownOf(partial(['blue/b', 'pink/p'], ['blue', 'green']))).toEqual({
       names: ['blue/b', 'pink/p'],
       whole: [],
@@ -99,7 +103,7 @@ describe('orders of which the spent ones were left out', () => {
     });
   });
 
-  test('are read where they are needed, as orders, and only once', () => {
+  test('is followed by one full list of each namespace where a Plan needs its runs', () => {
     const before = partial(['blue/b'], ['blue', 'green']);
     const needed = { namespaces: new Map([[backupPlan, new Set(['blue'])]]) };
     const isOfOrders = ({ type }: { readonly type: typeof BACKUP_JOB }) => type === BACKUP_JOB;
@@ -121,7 +125,7 @@ describe('orders of which the spent ones were left out', () => {
   const scope = { namespaces: new Set(['blue']), reason: 'x' };
   test.each<[what: string, listing: Listing, known: Known | string]>([
     [
-      'with those that are over, and what is elsewhere stays',
+      'includes its completed jobs and keeps the other namespaces',
       {
         state: 'read',
         objects: [object('BackupJob', 'blue/a', 'Succeeded'), object('BackupJob', 'blue/b')],
@@ -130,36 +134,32 @@ describe('orders of which the spent ones were left out', () => {
       { names: ['blue/a', 'blue/b', 'green/g', 'pink/p'], whole: ['blue'], deferred: ['green'] },
     ],
     [
-      'and one that ended, or went, since is as the later list has it',
+      'drops a job that the new list no longer has',
       { state: 'read', objects: [], scope },
       { names: ['green/g', 'pink/p'], whole: ['blue'], deferred: ['green'] },
     ],
     [
-      'but not where the list broke off',
+      'stays incomplete if that list was incomplete',
       { state: 'read', objects: [], scope, incomplete: new Map([['blue', 'forbidden']]) },
       { names: ['green/g', 'pink/p'], whole: [], deferred: ['green'] },
     ],
-    [
-      'or nothing is known, where it could not be read',
-      { state: 'unreadable', reason: 'gone' },
-      'unreadable',
-    ],
-    ['or nothing is there, where the type is gone', { state: 'absent' }, 'absent'],
-  ])('are known of a namespace that was read %s', (_what, listing, known) => {
+    ['becomes unreadable if that list failed', { state: 'unreadable', reason: 'gone' }, 'unreadable'],
+    ['becomes absent if the type is no longer served', { state: 'absent' }, 'absent'],
+  ])('after a full list of one namespace, %s', (_what, listing, known) => {
     const before = partial(['blue/b', 'green/g', 'pink/p'], ['blue', 'green']);
     expect(knownOf(withWanted(before, { type: BACKUP_JOB, namespaces: new Set(['blue']) }, listing))).toEqual(
       known,
     );
   });
 
-  test('of a list of all nothing is missing any more', () => {
+  test('is complete after a full list of all namespaces', () => {
     const before = partial(['blue/b'], ['blue', 'green']);
     const all: Listing = { state: 'read', objects: [object('BackupJob', 'blue/a', 'Succeeded')] };
     const after = withWanted(before, { type: BACKUP_JOB, namespaces: 'all' }, all);
     expect(knownOf(after)).toEqual({ names: ['blue/a'], whole: NAMESPACES, deferred: [] });
   });
 
-  test('what could not be read of other namespaces is not forgotten', () => {
+  test('keeps the read error of one namespace when another is listed in full', () => {
     const incomplete = new Map([['green', 'forbidden']]);
     const before = partial(['blue/b'], ['blue'], { incomplete });
     const after = withWanted(

@@ -7,13 +7,13 @@ function named(namespace: string, name: string) {
 
 const MANY = 10_000;
 const NAMES = [
-  ['counted', (index: number) => named('team-a', `nightly-${index}`)],
-  ['even', (index: number) => named('team-a', `nightly-${index * 2}`)],
-  ['one in each namespace', (index: number) => named(`team-${index}`, 'nightly')],
+  ['numbered consecutively', (index: number) => named('team-a', `nightly-${index}`)],
+  ['numbered with even numbers', (index: number) => named('team-a', `nightly-${index * 2}`)],
+  ['equal, in numbered namespaces', (index: number) => named(`team-${index}`, 'nightly')],
 ] as const;
 
 describe('shards', () => {
-  test.each(NAMES)('get as many objects each, whose names are %s', (_, nameOf) => {
+  test.each(NAMES)('get equal shares, within 10 percent, of objects whose names are %s', (_, nameOf) => {
     for (const count of [2, 3, 8]) {
       const sizes = new Array<number>(count).fill(0);
       for (let index = 0; index < MANY; index += 1) {
@@ -29,14 +29,14 @@ describe('shards', () => {
     }
   });
 
-  test('are the same in every version: two of them may tick side by side', () => {
+  test('assign fixed indexes to known names, so that different versions agree', () => {
     const shards = ['a', 'b', 'nightly', 'weekly', 'ümlaut'].map((name) =>
       shardIndex(named('team-a', name), 100),
     );
     expect(shards).toEqual([85, 26, 61, 58, 25]);
   });
 
-  test('leave no object to nobody, and none to two', () => {
+  test('assign every object to exactly one shard', () => {
     const owners = Array.from({ length: 100 }, (_, index) =>
       [0, 1, 2].filter((shard) => isOfShard(named('team-a', `n${index}`), { index: shard, count: 3 })),
     );
@@ -44,7 +44,7 @@ describe('shards', () => {
     expect(isOfShard(named('team-a', 'n'), undefined)).toBe(true);
   });
 
-  test('carry orders out where their schedule is', () => {
+  test('assign an order to the shard of the schedule that controls it', () => {
     const controller = {
       apiVersion: 'batch/v1',
       kind: 'CronJob',
@@ -63,7 +63,7 @@ describe('shards', () => {
     }
   });
 
-  test('tell a namespace from a name', () => {
+  test('hash namespace and name separately: a/b differs from a-b', () => {
     expect(shardIndex(named('a', 'b'), 100)).not.toBe(shardIndex(named('', 'a-b'), 100));
   });
 });

@@ -11,7 +11,7 @@ import { CLUSTER_REPOSITORY } from '#kinds/snapshot-schedule/resources.ts';
 
 const WHY = 'objects that depend on an incomplete list are skipped';
 
-function told(
+function reported(
   unread: readonly (readonly [ResourceType, Omit<Listing & { state: 'unreadable' }, 'state'>])[],
   kinds: readonly ScheduleKind[] = KINDS,
 ): readonly (readonly (string | undefined)[])[] {
@@ -28,10 +28,10 @@ function told(
 const CUT: ListFault = { reason: 'reset', server: 'the server x cannot be reached: reset', fix: 'look' };
 const DENIED: ListFault = { reason: 'they are closed', fix: 'open them', denied: true };
 
-describe('lists that could not be read', () => {
-  test('are told by their reasons, sorted', () => {
+describe('diagnostics for lists that could not be read', () => {
+  test('group the types by reason, in sorted order', () => {
     expect(
-      told([
+      reported([
         [POLICY, { reason: 'it broke off' }],
         [JOB, { reason: 'it expired' }],
         [DEFRAG, { reason: 'it broke off' }],
@@ -42,7 +42,7 @@ describe('lists that could not be read', () => {
     ]);
   });
 
-  test('of runs that are not served are told where there are schedules', () => {
+  test('report an unserved run type only if schedules of that kind exist', () => {
     const policy = { apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdDefragPolicy' };
     const object = { ...policy, metadata: { name: 'nightly', namespace: 'vaults' } };
     const diagnosticsForObject = (objects: readonly { readonly object: typeof object }[]) =>
@@ -65,21 +65,21 @@ describe('lists that could not be read', () => {
     expect(diagnosticsForObject([])).toEqual([]);
   });
 
-  test('are told as the fault of the server where no other could be read', () => {
+  test('report one server error if every list failed for that reason', () => {
     const reset = (type: ResourceType) => [type, { reason: 'reset', fault: CUT }] as const;
     const all = typesOf(KINDS);
-    expect(told(all.map(reset))).toEqual([[CUT.server, undefined, CUT.fix]]);
-    expect(told([reset(JOB), reset(POLICY)])).toEqual([
+    expect(reported(all.map(reset))).toEqual([[CUT.server, undefined, CUT.fix]]);
+    expect(reported([reset(JOB), reset(POLICY)])).toEqual([
       ['etcddefragpolicies, jobs could not be read: reset', WHY, CUT.fix],
     ]);
-    expect(told([...all.map(reset), [JOB, { reason: 'it expired' }]])).toHaveLength(2);
+    expect(reported([...all.map(reset), [JOB, { reason: 'it expired' }]])).toHaveLength(2);
   });
 
-  test('for want of rights name the settings that do without them, if any schedules would be left', () => {
+  test('suggest turning off the affected kinds after an RBAC denial, unless no kind would remain', () => {
     const denied = (type: ResourceType) =>
       [type, { reason: `${type.plural} is forbidden`, fault: DENIED }] as const;
     const fixes = (types: readonly ResourceType[], kinds?: readonly ScheduleKind[]) =>
-      told(types.map(denied), kinds).map(([, , fix]) => fix);
+      reported(types.map(denied), kinds).map(([, , fix]) => fix);
     expect(fixes([CLUSTER_REPOSITORY])).toEqual([
       'open them; if you do not use SnapshotSchedules, set `snapshotSchedule: off` in the configuration',
     ]);

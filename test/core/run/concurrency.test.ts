@@ -27,23 +27,28 @@ function shown(gate: Gate): string {
     : `held by ${names(gate.by)}: ${gate.reason}`;
 }
 
-describe('a due slot beside the runs that exist', () => {
+describe('the concurrency policy for a due slot', () => {
   test.each<readonly [string, ConcurrencyPolicy, readonly Run[], string]>([
-    ['Allow does not look', 'Allow', [running, unknown], 'open,  go'],
-    ['Forbid without runs', 'Forbid', [], 'open,  go'],
-    ['Forbid beside finished runs', 'Forbid', finished, 'open,  go'],
-    ['Forbid beside unfinished runs', 'Forbid', [running, pending], 'held by running,pending: RunActive'],
-    ['Forbid beside a run under deletion', 'Forbid', [leaving], 'held by leaving: RunActive'],
-    ['Forbid beside a run of an unknown phase', 'Forbid', [unknown], 'held by odd: UnknownPhase'],
-    ['Forbid beside a manual run', 'Forbid', [byHand], 'open,  go'],
-    ['Forbid beside the run of the slot itself', 'Forbid', [ofTheSlot], 'open,  go'],
-    ['Replace without runs', 'Replace', [], 'open,  go'],
-    ['Replace takes unfinished runs', 'Replace', [running, pending, ...finished], 'open, running,pending go'],
-    ['Replace does not delete twice', 'Replace', [running, leaving], 'open, running go'],
+    ['Allow starts despite active runs', 'Allow', [running, unknown], 'open,  go'],
+    ['Forbid starts if there are no runs', 'Forbid', [], 'open,  go'],
+    ['Forbid ignores finished runs', 'Forbid', finished, 'open,  go'],
+    ['Forbid is held by unfinished runs', 'Forbid', [running, pending], 'held by running,pending: RunActive'],
+    ['Forbid is held by a terminating run', 'Forbid', [leaving], 'held by leaving: RunActive'],
+    ['Forbid is held by a run in an unknown phase', 'Forbid', [unknown], 'held by odd: UnknownPhase'],
+    ['Forbid ignores a manual run', 'Forbid', [byHand], 'open,  go'],
+    ['Forbid ignores the run of the same slot', 'Forbid', [ofTheSlot], 'open,  go'],
+    ['Replace starts if there are no runs', 'Replace', [], 'open,  go'],
+    [
+      'Replace deletes unfinished runs',
+      'Replace',
+      [running, pending, ...finished],
+      'open, running,pending go',
+    ],
+    ['Replace does not delete a terminating run again', 'Replace', [running, leaving], 'open, running go'],
     ['Replace leaves manual runs', 'Replace', [byHand, running], 'open, running go'],
     ['Replace leaves the run of the slot itself', 'Replace', [ofTheSlot], 'open,  go'],
     [
-      'Replace never deletes an unknown phase, nor anything beside it',
+      'Replace deletes nothing and is held if a run has an unknown phase',
       'Replace',
       [running, unknown],
       'held by odd: UnknownPhase',
@@ -53,13 +58,13 @@ describe('a due slot beside the runs that exist', () => {
     expect(shown(decideGate({ policy, runs, others: [], slot: SLOT, ...rules }))).toBe(wanted);
   });
 
-  test('runs count as active unless they are finished or made by hand', () => {
+  test('runs count as active unless they are finished or manual', () => {
     const all = [...finished, running, pending, leaving, byHand, unknown];
     expect(activeRuns(all)).toEqual([running, pending, leaving, unknown]);
   });
 });
 
-describe('a run that a person asks for', () => {
+describe('the concurrency policy for a manual run', () => {
   const runs = [...finished, running, leaving, byHand, unknown];
 
   test.each<readonly [ConcurrencyPolicy, 'hold' | 'ignored', string]>([
@@ -67,12 +72,12 @@ describe('a run that a person asks for', () => {
     ['Forbid', 'hold', 'running,leaving,by-hand,odd,other'],
     ['Forbid', 'ignored', 'running,by-hand,odd,other'],
     ['Replace', 'hold', 'running,leaving,by-hand,odd,other'],
-  ])('under %s, runs under deletion %s: waits for %s', (policy, terminatingRuns, wanted) => {
+  ])('with %s and terminatingRuns: %s, waits for the runs [%s]', (policy, terminatingRuns, wanted) => {
     const held = gateManualRun({ policy, runs, others: [runOf('other')], terminatingRuns });
     expect(held.map(({ object }) => object.metadata.name).join()).toBe(wanted);
   });
 
-  test('waits for nobody where all have finished', () => {
+  test('does not wait if all runs have finished', () => {
     expect(gateManualRun({ policy: 'Forbid', runs: finished, others: [], terminatingRuns: 'hold' })).toEqual(
       [],
     );

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { type GfsBucket, type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 
-/** Items that are named after their end. */
+/** Returns items whose id is their end time. */
 function ended(...times: readonly string[]): readonly GfsItem[] {
   return times.map((id) => {
     const text = id.length === 10 ? `${id}T00:00:00Z` : id;
@@ -21,62 +21,62 @@ function tied(...ids: readonly string[]): readonly GfsItem[] {
   return ids.map((id) => ({ id, endedAt: instant(1_772_331_420) }));
 }
 
-describe('grandfather, father and son', () => {
+describe('grandfather-father-son retention', () => {
   test.each<readonly [string, GfsRule, readonly GfsItem[], Record<string, string>]>([
-    ['no items', { keepLatest: 3 }, [], {}],
-    ['no bucket keeps nothing', {}, ended('2026-03-01', '2026-03-02'), {}],
-    ['zero keeps nothing', { keepLatest: 0, keepDaily: 0 }, ended('2026-03-01'), {}],
+    ['keeps nothing of an empty list', { keepLatest: 3 }, [], {}],
+    ['an empty rule keeps nothing', {}, ended('2026-03-01', '2026-03-02'), {}],
+    ['limits of zero keep nothing', { keepLatest: 0, keepDaily: 0 }, ended('2026-03-01'), {}],
     [
-      'the newest ones, whatever their order',
+      'keepLatest keeps the newest items, regardless of input order',
       { keepLatest: 2 },
       ended('2026-03-02', '2026-03-04', '2026-03-01', '2026-03-03'),
       { '2026-03-04': 'latest', '2026-03-03': 'latest' },
     ],
     [
-      'more places than items',
+      'limits above the number of items keep all items',
       { keepLatest: 9, keepAnnual: 4_294_967_295 },
       ended('2026-03-01', '2026-03-02'),
       { '2026-03-02': 'latest annual', '2026-03-01': 'latest' },
     ],
     [
-      'of equal ends the first by id',
+      'the id breaks a tie between equal end times',
       { keepLatest: 1, keepDaily: 1 },
       tied('c', 'b', 'a'),
       { a: 'latest daily' },
     ],
-    ['equal ends are one period', { keepHourly: 3 }, tied('b', 'a', 'c'), { a: 'hourly' }],
+    ['items with equal end times count as one hour', { keepHourly: 3 }, tied('b', 'a', 'c'), { a: 'hourly' }],
     [
-      'equal ends are several of the latest',
+      'items with equal end times count separately for keepLatest',
       { keepLatest: 2 },
       tied('b', 'c', 'a'),
       { a: 'latest', b: 'latest' },
     ],
     [
-      'an hour ends with its last second',
+      'keepHourly puts 02:59:59 and 03:00:00 in different hours',
       { keepHourly: 2 },
       ended('2026-03-01T02:00:00Z', '2026-03-01T02:59:59Z', '2026-03-01T03:00:00Z'),
       { '2026-03-01T03:00:00Z': 'hourly', '2026-03-01T02:59:59Z': 'hourly' },
     ],
     [
-      'the same hour of two days is two hours',
+      'the same hour on two days counts as two hours',
       { keepHourly: 2 },
       ended('2026-03-01T02:10:00Z', '2026-03-02T02:10:00Z'),
       { '2026-03-02T02:10:00Z': 'hourly', '2026-03-01T02:10:00Z': 'hourly' },
     ],
     [
-      'a day ends with its last second in UTC',
+      'keepDaily splits days at midnight UTC',
       { keepDaily: 2 },
       ended('2026-02-28T00:00:00Z', '2026-02-28T23:59:59Z', '2026-03-01T00:00:00Z'),
       { '2026-03-01T00:00:00Z': 'daily', '2026-02-28T23:59:59Z': 'daily' },
     ],
     [
-      'days without an item take no place',
+      'days without an item do not count towards keepDaily',
       { keepDaily: 2 },
       ended('2026-01-05', '2026-02-10', '2026-03-20'),
       { '2026-03-20': 'daily', '2026-02-10': 'daily' },
     ],
     [
-      'a week reaches over new year, from Monday to Sunday',
+      'a week runs from Monday to Sunday, even across the new year',
       { keepWeekly: 3 },
       ended('2026-12-27', '2026-12-28', '2026-12-31', '2027-01-01', '2027-01-03', '2027-01-04'),
       { '2027-01-04': 'weekly', '2027-01-03': 'weekly', '2026-12-27': 'weekly' },
@@ -94,7 +94,7 @@ describe('grandfather, father and son', () => {
       { '2025-01-01': 'weekly', '2024-12-29': 'weekly' },
     ],
     [
-      'weeks go on before 1970',
+      'keepWeekly works before 1970',
       { keepWeekly: 9 },
       ended('1969-12-28', '1969-12-29', '1970-01-01', '1970-01-04', '1970-01-05'),
       { '1970-01-05': 'weekly', '1970-01-04': 'weekly', '1969-12-28': 'weekly' },
@@ -106,25 +106,25 @@ describe('grandfather, father and son', () => {
       { '2025-03-31': 'monthly', '2025-02-28': 'monthly', '2024-02-29': 'monthly' },
     ],
     [
-      'a year ends with its last second',
+      'keepAnnual splits years at midnight on 31 December',
       { keepAnnual: 2 },
       ended('2025-12-31T00:00:00Z', '2025-12-31T23:59:59Z', '2026-01-01T00:00:00Z'),
       { '2026-01-01T00:00:00Z': 'annual', '2025-12-31T23:59:59Z': 'annual' },
     ],
     [
-      'one item may be kept by all',
+      'one item can satisfy every bucket',
       { keepLatest: 1, keepHourly: 1, keepDaily: 1, keepWeekly: 1, keepMonthly: 1, keepAnnual: 1 },
       ended('2026-03-01', '2026-02-28'),
       { '2026-03-01': 'latest hourly daily weekly monthly annual' },
     ],
     [
-      'many dailies do not push out the year before',
+      'daily items do not displace the annual item of an earlier year',
       { keepDaily: 2, keepAnnual: 2 },
       ended('2024-12-31', '2026-05-01', '2026-05-02', '2026-05-03', '2026-05-04'),
       { '2026-05-04': 'daily annual', '2026-05-03': 'daily', '2024-12-31': 'annual' },
     ],
     [
-      'the first and the last year',
+      'handles the years 0001 and 9999',
       { keepAnnual: 2, keepMonthly: 1 },
       ended('0001-01-01', '9999-12-31'),
       { '9999-12-31': 'monthly annual', '0001-01-01': 'annual' },
@@ -134,30 +134,30 @@ describe('grandfather, father and son', () => {
     expect(shown(rule, items.toReversed())).toEqual(wanted);
   });
 
-  test('what is kept comes newest first', () => {
+  test('returns the kept items newest first', () => {
     const items = ended('2024-12-31', '2026-05-01', '2026-05-02', '2026-05-03');
     const kept = keptByGfs({ keepAnnual: 2, keepLatest: 2 }, items);
     expect([...kept.keys()]).toEqual(['2026-05-03', '2026-05-02', '2024-12-31']);
   });
 });
 
-describe('a rule that keeps nothing', () => {
+describe('keepsNothing', () => {
   test.each<readonly [string, GfsRule, boolean]>([
-    ['no bucket', {}, true],
-    ['only zeros', { keepLatest: 0, keepAnnual: 0 }, true],
-    ['latest', { keepLatest: 1 }, false],
-    ['hourly', { keepHourly: 1 }, false],
-    ['daily', { keepDaily: 1, keepLatest: 0 }, false],
-    ['weekly', { keepWeekly: 1 }, false],
-    ['monthly', { keepMonthly: 1 }, false],
-    ['annual', { keepAnnual: 1 }, false],
-  ])('%s', (_name, rule, wanted) => {
+    ['true for an empty rule', {}, true],
+    ['true if all limits are zero', { keepLatest: 0, keepAnnual: 0 }, true],
+    ['false with keepLatest', { keepLatest: 1 }, false],
+    ['false with keepHourly', { keepHourly: 1 }, false],
+    ['false with keepDaily', { keepDaily: 1, keepLatest: 0 }, false],
+    ['false with keepWeekly', { keepWeekly: 1 }, false],
+    ['false with keepMonthly', { keepMonthly: 1 }, false],
+    ['false with keepAnnual', { keepAnnual: 1 }, false],
+  ])('is %s', (_name, rule, wanted) => {
     expect(keepsNothing(rule)).toBe(wanted);
     expect(keptByGfs(rule, ended('2026-03-01')).size === 0).toBe(wanted);
   });
 });
 
-/** How luxon writes the period of each bucket. */
+/** The luxon format that identifies the period of each bucket. */
 const PERIODS: readonly (readonly [GfsBucket, keyof GfsRule, string])[] = [
   ['hourly', 'keepHourly', 'yyyy-MM-dd HH'],
   ['daily', 'keepDaily', 'yyyy-MM-dd'],
@@ -174,7 +174,7 @@ function written(endedAt: Instant, format: string): string {
   return DateTime.fromSeconds(endedAt, { zone: 'utc' }).toFormat(format);
 }
 
-/** Item by item from the definition: the newest of its period, in one of the newest periods. */
+/** Reference implementation: keeps an item if it is the newest of one of the newest periods. */
 function expected(rule: GfsRule, items: readonly GfsItem[]): Record<string, string> {
   const kept: [string, string][] = [];
   for (const item of items) {
@@ -192,7 +192,7 @@ function expected(rule: GfsRule, items: readonly GfsItem[]): Record<string, stri
   return Object.fromEntries(kept);
 }
 
-test('agrees with the definition, period by period as luxon writes them', () => {
+test('GFS retention matches a luxon-based reference implementation on random input', () => {
   const place = fc.integer({ min: 0, max: 6 });
   const rules = fc.record(
     {

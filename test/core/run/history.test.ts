@@ -15,7 +15,7 @@ function names(runs: readonly Run[]): readonly string[] {
 
 const keepOne: readonly HistoryPool[] = [{ phases: ['succeeded', 'failed'], limit: 1 }];
 
-/** Every order of a few runs. */
+/** Returns all permutations. */
 function orders<T>(items: readonly T[]): readonly T[][] {
   if (items.length <= 1) return [[...items]];
   return items.flatMap((item, index) =>
@@ -23,23 +23,27 @@ function orders<T>(items: readonly T[]): readonly T[][] {
   );
 }
 
-describe('finished runs beyond a limit', () => {
+describe('pruning finished runs beyond the history limit', () => {
   test.each<readonly [string, readonly Run[], readonly string[]]>([
-    ['the oldest go first', [done('a', 30), done('b', 10), done('c', 20)], ['b', 'c']],
-    ['equal ages go by name', [done('b', 10), done('c', 10), done('a', 10)], ['a', 'b']],
-    ['runs without an age are the youngest', [done('a'), done('b', 10), done('c', 20)], ['b', 'c']],
-    ['runs without an age go by name among themselves', [done('c'), done('a'), done('b')], ['a', 'b']],
-    ['both phases share the pool', [done('a', 10), done('b', 20, { phase: 'failed' })], ['a']],
+    ['deletes the oldest first', [done('a', 30), done('b', 10), done('c', 20)], ['b', 'c']],
+    ['breaks ties by name', [done('b', 10), done('c', 10), done('a', 10)], ['a', 'b']],
+    ['treats runs without a timestamp as the newest', [done('a'), done('b', 10), done('c', 20)], ['b', 'c']],
+    ['sorts runs without a timestamp by name', [done('c'), done('a'), done('b')], ['a', 'b']],
+    [
+      'counts succeeded and failed runs against a shared limit',
+      [done('a', 10), done('b', 20, { phase: 'failed' })],
+      ['a'],
+    ],
     ['runs under deletion do not count', [done('a', 10, { terminating: true }), done('b', 20)], []],
-    ['strays do not count', [done('a', 10, { stray: true }), done('b', 20)], []],
+    ['runs marked as stray do not count', [done('a', 10, { stray: true }), done('b', 20)], []],
     ['unfinished runs do not count', [runOf('a', { historyTime: instant(1) }), done('b', 20)], []],
     ['unknown phases do not count', [done('a', 10, { phase: 'unknown' }), done('b', 20)], []],
     ['manual runs count', [done('a', 10, { manual: true }), done('b', 20)], ['a']],
-  ])('%s, in whatever order they are read', (_name, runs, wanted) => {
+  ])('%s, in any input order', (_name, runs, wanted) => {
     for (const order of orders(runs)) expect(names(surplusRuns(keepOne, order))).toEqual(wanted);
   });
 
-  test('pools are trimmed one after the other, each by its own limit', () => {
+  test('applies separate limits to succeeded and failed runs', () => {
     const pools: readonly HistoryPool[] = [
       { phases: ['succeeded'], limit: 0 },
       { phases: ['failed'], limit: 1 },
@@ -48,16 +52,16 @@ describe('finished runs beyond a limit', () => {
     expect(names(surplusRuns(pools, [...failed, done('a', 9)]))).toEqual(['a', 'x']);
   });
 
-  test('without pools nothing goes', () => {
+  test('deletes nothing without a history limit', () => {
     expect(surplusRuns([], [done('a', 1), done('b', 2)])).toEqual([]);
   });
 });
 
-describe('runs that have outlived themselves', () => {
+describe('deleting runs after their TTL', () => {
   test.each([
-    ['a second before the end', 99, []],
-    ['exactly at the end', 100, ['a']],
-    ['later', 101, ['a']],
+    ['keeps a run one second before it expires', 99, []],
+    ['deletes a run at the second it expires', 100, ['a']],
+    ['deletes a run after it expires', 101, ['a']],
   ])('%s', (_name, now, wanted) => {
     const runs = [done('a', 1, { removeAt: instant(100) }), done('b', 1)];
     expect(names(outlivedRuns(runs, instant(now)))).toEqual(wanted);

@@ -1,6 +1,6 @@
 import type { Run } from '#core/run/phase.ts';
 
-/** A running run of that name, with whatever differs. */
+/** Returns a running run with this name and the given overrides. */
 export function runOf(name: string, more: Partial<Run> = {}): Run {
   return {
     object: {

@@ -5,7 +5,7 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import { openZone, type Zone } from '#core/time/zone.ts';
 import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
 
-/** Steps of a search: looks at the fields, and questions to the runtime about offsets. */
+/** Counts the reads of cron fields and the UTC offset lookups during a search. */
 interface Steps {
   fields: number;
   offsets: number;
@@ -68,8 +68,8 @@ function everyQuestion(timing: Timing, now: Instant): void {
   enumerateSlots(timing, now, instant(now + 1e12), 2);
 }
 
-describe('no expression, zone or instant makes a search long', () => {
-  it.each(ZONES)('in %s, from year 1 to year 9999, under both rules', (zone) => {
+describe('the slot search has a bounded cost', () => {
+  it.each(ZONES)('stays within its step limits in %s, from year 1 to 9999, under both DST rules', (zone) => {
     for (const expression of EXPRESSIONS) {
       for (const now of INSTANTS) {
         for (const dst of ['clean', 'safe'] as const) {
@@ -91,13 +91,13 @@ describe('no expression, zone or instant makes a search long', () => {
     }
   });
 
-  it('does not look at the calendar at all for what never fires', () => {
+  it('takes no steps for an expression that never fires', () => {
     const steps = { fields: 0, offsets: 0 };
     everyQuestion(counted(compiled('0 0 30 2 *', { zone: 'Pacific/Apia' }), steps), at('2026-01-01T00:00Z'));
     expect(steps).toEqual({ fields: 0, offsets: 0 });
   });
 
-  it('counts two thousand years of minutes by whole days', () => {
+  it('counts the slots of 2,000 years in fewer than 400,000 steps', () => {
     const steps = { fields: 0, offsets: 0 };
     const timing = counted(compiled('*/7 3-9 * * 1-5'), steps);
     const count = countBetween(timing, at('0001-01-01T00:00Z'), at('2001-01-01T00:00Z'));
@@ -114,7 +114,7 @@ describe('no expression, zone or instant makes a search long', () => {
     expect(steps.offsets).toBeLessThan(1000);
   });
 
-  it('ends at the first and the last instant that can be written', () => {
+  it('finds no slot before year 1 or after year 9999', () => {
     expect(firstAfter(compiled('0 0 1 1 *'), at('9999-06-01T00:00Z'))).toBeUndefined();
     expect(latestAtOrBefore(compiled('0 0 1 6 *'), at('0001-03-01T00:00Z'))).toBeUndefined();
     expect(shown(firstAfter(compiled('59 23 31 12 *'), at('9999-06-01T00:00Z')))).toBe(
@@ -128,7 +128,7 @@ describe('no expression, zone or instant makes a search long', () => {
     ).toBeUndefined();
   });
 
-  it('looks no further than nine years, or than `after`', () => {
+  it('finds a slot eight years ahead, and stops a backward search at the `after` bound', () => {
     expect(firstAfter(compiled('0 0 29 2 *'), at('2096-02-29T00:00Z'))).toBe(at('2104-02-29T00:00Z'));
     expect(
       latestAtOrBefore(compiled('0 0 1 1 *'), at('2026-12-01T00:00Z'), at('2026-01-01T00:00Z')),

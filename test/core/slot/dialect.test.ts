@@ -11,7 +11,7 @@ const AFTER = at('2026-05-01T00:00Z');
 
 type Answer = string | 'refused';
 
-/** One grammar case: the first slot after 2026-05-01, or that it is refused. */
+/** The first slot after 2026-05-01 in each dialect, or 'refused' if the dialect rejects the expression. */
 interface Row {
   readonly name: string;
   readonly expression: string;
@@ -116,7 +116,7 @@ const rows: readonly Row[] = [
 const dialects: readonly DialectName[] = ['kubernetes', 'defrag', 'plan', 'kopiur'];
 
 describe.each(dialects)('dialect %s', (dialect) => {
-  it.each(rows)('reads $name: $expression', ({ expression, answers }) => {
+  it.each(rows)('gives the expected next slot or error for $name: $expression', ({ expression, answers }) => {
     const result = compileTiming({
       expression,
       dialect: DIALECTS[dialect],
@@ -129,7 +129,7 @@ describe.each(dialects)('dialect %s', (dialect) => {
   });
 
   it.each(['0 0 30 2 *', ', * * * *', '0 0 31 2,4,6,9,11 *'])(
-    'compiles %s, and knows that it never fires',
+    'compiles %s and detects that it never fires',
     (expression) => {
       const timing = compiled(expression, { dialect });
       expect(neverFires(timing)).toBe(true);
@@ -137,13 +137,13 @@ describe.each(dialects)('dialect %s', (dialect) => {
     },
   );
 
-  it('has the rule of its column for clock changes', () => {
+  it('uses its default DST rule unless one is given', () => {
     expect(compiled('30 2 * * *', { dialect }).dst).toBe(dialect === 'kopiur' ? 'safe' : 'clean');
     expect(compiled('30 2 * * *', { dialect, dst: 'safe' }).dst).toBe('safe');
     expect(compiled('30 2 * * *', { dialect, dst: 'clean' }).dst).toBe('clean');
   });
 
-  it('refuses zones by name before it looks at the fields', () => {
+  it('reports an unknown time zone before an invalid cron field', () => {
     expect(problemOf('0 0 * * 9', { dialect, zone: 'europe/berlin' })).toMatchObject({
       code: 'UnknownTimeZone',
       field: 'zone',
@@ -154,7 +154,7 @@ describe.each(dialects)('dialect %s', (dialect) => {
 });
 
 describe('dialect kubernetes', () => {
-  it('refuses a prefix in the words of the API server, and uses a stored one as it stands', () => {
+  it('rejects a CRON_TZ prefix with the message of the API server, unless it is already stored', () => {
     const expression = 'CRON_TZ=Europe/Berlin 0 3 * * *';
     expect(problemOf(expression).what).toBe(
       'cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
@@ -165,7 +165,7 @@ describe('dialect kubernetes', () => {
     expect(compiled('0 3 * * *', { allowStoredPrefix: true }).storedPrefix).toBe(false);
   });
 
-  it('counts @every from its anchor, which is no slot itself', () => {
+  it('counts @every from the anchor, which is not itself a slot', () => {
     const timing = compiled('@every 1h30m', { every: at('2026-05-01T00:10Z') });
     expect(shown(firstAfter(timing, at('2020-01-01T00:00Z')))).toBe('2026-05-01T01:40:00Z');
     expect(shown(firstAfter(timing, at('2026-05-01T01:40Z')))).toBe('2026-05-01T03:10:00Z');
@@ -173,16 +173,16 @@ describe('dialect kubernetes', () => {
 });
 
 describe('dialect kopiur', () => {
-  it('tells that L and # need their parser when none was handed in', () => {
+  it('reports L as unsupported if the extended parser is not supplied', () => {
     expect(problemOf('0 6 L * *', { dialect: 'kopiur' }).code).toBe('UnsupportedSchedule');
   });
 
-  it('keeps the expression as written beside the one that counts', () => {
+  it('keeps both the original expression and the one with H resolved', () => {
     const timing = compiled('H  H * * *', { dialect: 'kopiur', seed: UID });
     expect([timing.expression, timing.resolved]).toEqual(['H  H * * *', '35 16 * * *']);
   });
 
-  it('waits forty years for a fifth Monday in February', () => {
+  it('finds a fifth Monday in February forty years ahead', () => {
     const timing = compiled('0 6 * 2 1#5', { dialect: 'kopiur', extend: parseExtendedDays });
     expect(shown(firstAfter(timing, at('2072-03-01T00:00Z')))).toBe('2112-02-29T06:00:00Z');
   });

@@ -3,7 +3,7 @@ import { dstNotes } from '#core/slot/notes.ts';
 import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
 
-describe('the safe rule', () => {
+describe('the safe DST rule', () => {
   it.each([
     [
       'Europe/Berlin',
@@ -47,13 +47,13 @@ describe('the safe rule', () => {
       '2026-11-01T04:30Z',
       ['2026-11-01T05:15', '2026-11-01T06:15', '2026-11-01T07:15', '2026-11-01T08:15'],
     ],
-  ])('%s %s after %s', (zone, expression, after, wanted) => {
+  ])('gives the expected slots in %s for %s after %s', (zone, expression, after, wanted) => {
     const timing = compiled(expression, { dialect: 'kopiur', zone });
     const slots = enumerateSlots(timing, at(after), at('2026-12-31T00:00Z'), wanted.length);
     expect(slots.map(shown)).toEqual(wanted.map((text) => `${text}:00Z`));
   });
 
-  it('moves a missing time only if the date of the day that misses it matches', () => {
+  it('moves a skipped local time only if the expression matches the day of the change', () => {
     const zone = 'Europe/Berlin';
     const sunday = compiled('30 2 * * 0', { dialect: 'kopiur', zone });
     const monday = compiled('30 2 * * 1', { dialect: 'kopiur', zone });
@@ -61,7 +61,7 @@ describe('the safe rule', () => {
     expect(shown(firstAfter(monday, at('2026-03-28T12:00Z')))).toBe('2026-03-30T00:30:00Z');
   });
 
-  it('runs what the skipped day of Apia had at the first instant after it, once', () => {
+  it('moves a slot on the day that Apia skipped to the first instant after it, once', () => {
     const timing = compiled('0 0 * * *', { dialect: 'kopiur', zone: 'Pacific/Apia' });
     const slots = enumerateSlots(timing, at('2011-12-28T12:00Z'), at('2012-01-01T12:00Z'), 10);
     expect(slots.map(shown)).toEqual([
@@ -80,7 +80,7 @@ describe('the safe rule', () => {
 describe('notes on clock changes', () => {
   const year = [at('2026-01-01T00:00Z'), at('2026-12-31T00:00Z')] as const;
 
-  it('names what the clean rule skips and doubles', () => {
+  it('report the skipped and doubled times under the clean rule', () => {
     expect(dstNotes(compiled('30 2 * * *', { zone: 'Europe/Berlin' }), ...year)).toEqual([
       {
         effect: 'skipped',
@@ -101,7 +101,7 @@ describe('notes on clock changes', () => {
     ]);
   });
 
-  it('names what the safe rule moves and suppresses', () => {
+  it('report the moved and suppressed times under the safe rule', () => {
     const notes = dstNotes(compiled('30 2 * * *', { zone: 'Europe/Berlin', dst: 'safe' }), ...year);
     expect(notes.map((note) => [note.effect, note.instants.map(shown)])).toEqual([
       ['moved', ['2026-03-29T01:00:00Z']],
@@ -109,7 +109,7 @@ describe('notes on clock changes', () => {
     ]);
   });
 
-  it('counts the local times that a change concerns', () => {
+  it('count the local times that a change affects', () => {
     const notes = dstNotes(compiled('*/10 * * * *', { zone: 'Australia/Lord_Howe' }), ...year);
     expect(notes.map((note) => [note.effect, note.wall, note.count])).toEqual([
       ['doubled', '2026-04-05T01:30', 3],
@@ -117,7 +117,7 @@ describe('notes on clock changes', () => {
     ]);
   });
 
-  it('has none for other times, for periods and for zones without changes', () => {
+  it('are empty for unaffected times, @every and zones without DST', () => {
     expect(dstNotes(compiled('0 12 * * *', { zone: 'Europe/Berlin' }), ...year)).toEqual([]);
     expect(dstNotes(compiled('@every 1h', { zone: 'Europe/Berlin' }), ...year)).toEqual([]);
     expect(dstNotes(compiled('30 2 * * *', { zone: 'Asia/Tokyo' }), ...year)).toEqual([]);

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { enumerateSlots, firstAfter } from '#core/slot/search.ts';
 import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
 
-/* Clock changes that robfig/cron gets wrong. Each case names its answer and expects the correct one. */
+/** robfig/cron gets these clock changes wrong. Each case expects the correct slot. */
 
 it.each([
   [
-    'a change of half an hour keeps the rest of the day',
+    'a 30-minute clock change does not skip the rest of the day',
     '0 3 * * *',
     'Australia/Lord_Howe',
     '2026-10-03T12:00Z',
@@ -27,28 +27,28 @@ it.each([
     '2026-09-27T13:00:00Z',
   ],
   [
-    'a month step does not fall into a midnight gap',
+    'a midnight gap on the first of the month does not skip the month',
     '0 9 1 10 *',
     'America/Asuncion',
     '2017-08-15T02:00Z',
     '2017-10-01T12:00:00Z',
   ],
   [
-    'the first pass of an ambiguous hour comes first',
+    'the first occurrence of a repeated hour fires first',
     '16 3 * * *',
     'Pacific/Chatham',
     '2027-04-03T12:00Z',
     '2027-04-03T13:31:00Z',
   ],
   [
-    'the second pass of an ambiguous hour comes next',
+    'the second occurrence of a repeated hour fires next',
     '16 3 * * *',
     'Pacific/Chatham',
     '2027-04-03T13:31Z',
     '2027-04-03T14:31:00Z',
   ],
   [
-    'a day that never was ends no search',
+    'the search continues past a day that the zone skipped',
     '0 0 30 12 *',
     'Pacific/Apia',
     '2011-12-28T00:00Z',
@@ -58,7 +58,7 @@ it.each([
   expect(shown(firstAfter(compiled(expression, { zone }), at(after)))).toBe(next);
 });
 
-it('fires in both passes of the repeated hour and never in the past', () => {
+it('a schedule in Pacific/Chatham fires in both occurrences of the repeated hour, in order', () => {
   const timing = compiled('*/20 3 * * *', { zone: 'Pacific/Chatham' });
   const slots = enumerateSlots(timing, at('2027-04-03T12:00Z'), at('2027-04-04T00:00Z'), 20);
   expect(slots.map(shown)).toEqual([

@@ -51,7 +51,7 @@ function wanted(text: string): number[] {
   });
 }
 
-describe('grammar-cases.json', () => {
+describe('the cron grammar cases in grammar-cases.json', () => {
   it('has all 139 rows', () => {
     expect(rows).toHaveLength(139);
     expect(plain.length + prefixed.length + rows.filter((row) => row.kubernetes === 'reject').length).toBe(
@@ -59,40 +59,46 @@ describe('grammar-cases.json', () => {
     );
   });
 
-  it.each(rows.filter((row) => row.kubernetes === 'reject'))('refuses $expr ($group)', (row) => {
-    const problem = problemOf(row.expr, { allowStoredPrefix: true });
-    expect(problem.what).not.toBe('');
-    expect(problem.why).not.toBe('');
-    expect(problem.fix ?? '').not.toBe('');
-  });
+  it.each(rows.filter((row) => row.kubernetes === 'reject'))(
+    'rejects $expr with a reason and a fix ($group)',
+    (row) => {
+      const problem = problemOf(row.expr, { allowStoredPrefix: true });
+      expect(problem.what).not.toBe('');
+      expect(problem.why).not.toBe('');
+      expect(problem.fix ?? '').not.toBe('');
+    },
+  );
 
-  it.each(plain.filter((row) => !row.kubernetes.startsWith('every')))('reads $expr as $kubernetes', (row) => {
-    const timing = compiled(row.expr);
-    const [sets = '', ending = ''] = row.kubernetes.split(' \u2014 ');
-    const parts = sets.split('; ').filter((part) => !part.startsWith('d OR w'));
-    const found = spread(timing.fields);
-    for (const [name, full] of Object.entries(FULL)) {
-      const part = parts.find((text) => text.startsWith(`${name} `))?.slice(2);
-      if (part?.endsWith(',\u2026')) expect(found[name]?.join()).toMatch(/^0,2,3,4,6,8,9,10,12,14,15,16/);
-      else expect({ [name]: found[name] }).toEqual({ [name]: part === undefined ? full : wanted(part) });
-    }
-    expect(timing.fields.either).toBe(sets.includes('d OR w'));
-    if (sets.includes('every day')) expect(timing.fields.everyDay).toBe(true);
-    expect(neverFires(timing)).toBe(ending === 'never fires');
-  });
+  it.each(plain.filter((row) => !row.kubernetes.startsWith('every')))(
+    'parses $expr as $kubernetes',
+    (row) => {
+      const timing = compiled(row.expr);
+      const [sets = '', ending = ''] = row.kubernetes.split(' \u2014 ');
+      const parts = sets.split('; ').filter((part) => !part.startsWith('d OR w'));
+      const found = spread(timing.fields);
+      for (const [name, full] of Object.entries(FULL)) {
+        const part = parts.find((text) => text.startsWith(`${name} `))?.slice(2);
+        if (part?.endsWith(',\u2026')) expect(found[name]?.join()).toMatch(/^0,2,3,4,6,8,9,10,12,14,15,16/);
+        else expect({ [name]: found[name] }).toEqual({ [name]: part === undefined ? full : wanted(part) });
+      }
+      expect(timing.fields.either).toBe(sets.includes('d OR w'));
+      if (sets.includes('every day')) expect(timing.fields.everyDay).toBe(true);
+      expect(neverFires(timing)).toBe(ending === 'never fires');
+    },
+  );
 
-  it.each(plain.filter((row) => row.kubernetes === 'every minute'))('reads $expr as every minute', (row) => {
+  it.each(plain.filter((row) => row.kubernetes === 'every minute'))('parses $expr as every minute', (row) => {
     expect(spread(compiled(row.expr).fields)).toEqual(FULL);
   });
 
   it.each(plain.filter((row) => / s from the last run$/.test(row.kubernetes)))(
-    'reads $expr as $kubernetes',
+    'parses $expr as $kubernetes',
     (row) => {
       expect(`every ${compiled(row.expr).period} s from the last run`).toBe(row.kubernetes);
     },
   );
 
-  it.each(prefixed)("a zone prefix is the dialect's business: $expr", (row) => {
+  it.each(prefixed)('accepts or rejects the zone prefix in $expr according to the dialect', (row) => {
     const accepted = row.kubernetes.startsWith('library accepts');
     const result = (dialect: 'kubernetes' | 'defrag' | 'plan' | 'kopiur', allowStoredPrefix = false) =>
       compileTiming({ expression: row.expr, dialect: DIALECTS[dialect], zone: 'UTC', allowStoredPrefix }).ok;

@@ -20,29 +20,29 @@ function owed(pin: Pin, now: string, timing = HOURLY): readonly unknown[] {
   return [shown(owing.first), shown(owing.latest(upTo)), owing.count(upTo, 1000), shown(owing.next(upTo))];
 }
 
-describe('what is owed from a pin on', () => {
+describe('due slots of a schedule with a pinned slot', () => {
   it.each([
-    ['begins with the pin', pinned('2026-03-01T04:00Z'), '2026-03-01T04:00Z', ['04:00', '04:00', 1, '05:00']],
+    ['start with the pin', pinned('2026-03-01T04:00Z'), '2026-03-01T04:00Z', ['04:00', '04:00', 1, '05:00']],
     [
-      'goes on by the expression',
+      'follow the expression after the pin',
       pinned('2026-03-01T04:00Z'),
       '2026-03-01T06:20Z',
       ['04:00', '06:00', 3, '07:00'],
     ],
     [
-      'is nothing before the pin',
+      'are empty before the pin',
       pinned('2026-03-01T04:00Z'),
       '2026-03-01T03:59Z',
       ['04:00', null, 0, '04:00'],
     ],
     [
-      'is the pin alone where its expression was not recorded',
+      'consist of only the pin if its expression was not recorded',
       pinned('2026-03-01T04:00Z', true),
       '2026-03-01T06:20Z',
       ['04:00', '04:00', 1, '07:00'],
     ],
     [
-      'begins with a pin that the expression does not name',
+      'start with the pin even if it does not match the expression',
       pinned('2026-03-01T04:13Z'),
       '2026-03-01T06:20Z',
       ['04:13', '06:00', 3, '07:00'],
@@ -52,7 +52,7 @@ describe('what is owed from a pin on', () => {
     expect(owed(pin, now)).toEqual(full);
   });
 
-  it('never runs the base slot of a pin without jitter a second time', () => {
+  it('do not repeat a pinned slot at its jittered time', () => {
     const pin = pinned('2026-03-01T02:00Z');
     expect(owed(pin, '2026-03-01T02:30Z', NIGHTLY)).toEqual([
       '2026-03-01T02:00:00Z',
@@ -62,7 +62,7 @@ describe('what is owed from a pin on', () => {
     ]);
   });
 
-  it('takes a proved slot behind the pin for settled', () => {
+  it('start after the anchor if the anchor is later than the pin', () => {
     const owing = dueWindowOf(HOURLY, { anchor: at('2026-03-01T05:00Z'), pin: pinned('2026-03-01T04:00Z') });
     expect([shown(owing.first), shown(owing.latest(at('2026-03-01T06:30Z')))]).toEqual([
       '2026-03-01T06:00:00Z',
@@ -71,8 +71,8 @@ describe('what is owed from a pin on', () => {
   });
 });
 
-describe('base slots that are settled', () => {
-  it('have no slot, wherever jitter puts it', () => {
+describe('basesAfter', () => {
+  it('skips an earlier base slot even if jitter moves it past the bound', () => {
     const bounded = { ...NIGHTLY, basesAfter: at('2026-03-01T02:10Z') };
     expect(shown(firstAfter(NIGHTLY, at('2026-03-01T02:10Z')))).toBe('2026-03-01T02:17:54Z');
     expect(shown(firstAfter(bounded, at('2026-03-01T02:10Z')))).toBe('2026-03-02T02:04:55Z');
@@ -97,7 +97,7 @@ function decided(pin: string, now: string, deadlineSeconds: number | undefined):
 describe('a backlog with a deadline', () => {
   it.each([
     [
-      'hourly, down from 03:10 to 06:20',
+      'after three hours of downtime, the latest slot is due and two have expired',
       '2026-03-01T04:00Z',
       '2026-03-01T06:20Z',
       1800,
@@ -110,30 +110,36 @@ describe('a backlog with a deadline', () => {
       undefined,
       'due 06:00 of 3',
     ],
-    ['nothing has expired yet', '2026-03-01T04:00Z', '2026-03-01T04:30Z', 1800, 'due 04:00 of 1'],
     [
-      'a second later it has',
+      'a slot exactly at its deadline is still due',
+      '2026-03-01T04:00Z',
+      '2026-03-01T04:30Z',
+      1800,
+      'due 04:00 of 1',
+    ],
+    [
+      'a slot one second past its deadline has expired',
       '2026-03-01T04:00Z',
       '2026-03-01T04:30:01Z',
       1800,
       'expired 04:00 of 1, 1 expired up to 04:00, then 05:00',
     ],
     [
-      'all have',
+      'all slots have expired if the latest is past its deadline',
       '2026-03-01T04:00Z',
       '2026-03-01T06:50Z',
       1800,
       'expired 06:00 of 3, 3 expired up to 06:00, then 07:00',
     ],
     [
-      'a deadline below the grace counts as the grace',
+      'a deadline below the grace period is raised to the grace period',
       '2026-03-01T04:00Z',
       '2026-03-01T04:01:30Z',
       0,
       'due 04:00 of 1',
     ],
     [
-      'a negative one is over at once',
+      'a negative deadline expires the slot immediately',
       '2026-03-01T04:00Z',
       '2026-03-01T04:00Z',
       -5,
@@ -146,8 +152,8 @@ describe('a backlog with a deadline', () => {
 
 describe('a pin in the future', () => {
   it.each([
-    ['is waited for', '2026-03-01T04:00Z', undefined],
-    ['that leaves out slots is told', '2026-03-01T07:00Z', '2026-03-01T04:00:00Z'],
+    ['becomes the next slot', '2026-03-01T04:00Z', undefined],
+    ['is reported if it skips earlier slots', '2026-03-01T07:00Z', '2026-03-01T04:00:00Z'],
   ])('%s', (_name, pin, overlooked) => {
     const debt = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
     const slots = decideSlot(HOURLY, debt, at('2026-03-01T03:30Z'), { ...RULE, deadlineSeconds: undefined });
@@ -156,7 +162,7 @@ describe('a pin in the future', () => {
     ).toEqual([pin.replace('Z', ':00Z'), overlooked]);
   });
 
-  it('of a wide window is not taken for one that leaves out slots', () => {
+  it('is not reported as skipping slots when the jitter window exceeds the period', () => {
     const timing = compiled('*/15 * * * *', { seed: SEED, jitterSeconds: 7200, dialect: 'kopiur' });
     const start = at('2026-03-01T00:00Z');
     const pin = firstAfter({ ...timing, basesAfter: start }, start);

@@ -8,12 +8,12 @@ import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import { at, compiled, problemOf, shown } from '#test/core/slot/support/compiled.ts';
 import type { DialectName } from './support/compiled.ts';
 
-/* What became of public bug reports, at the level of the engine; ids are those of the case file. */
+/** Regression cases from public bug reports about other cron schedulers. */
 
 const dialects: readonly DialectName[] = ['kubernetes', 'defrag', 'plan', 'kopiur'];
 
-describe('pub-002: a date that never comes', () => {
-  it.each(dialects)('is a value of its own in dialect %s, never a date', (dialect) => {
+describe('a schedule for 30 February', () => {
+  it.each(dialects)('has no slots in dialect %s', (dialect) => {
     const timing = compiled('0 0 30 2 *', { dialect });
     const now = at('2026-06-10T03:00:10Z');
     expect(neverFires(timing)).toBe(true);
@@ -24,10 +24,10 @@ describe('pub-002: a date that never comes', () => {
   });
 });
 
-describe('pub-003: 02:00 in Berlin on the last Sunday of October', () => {
+describe('02:00 in Berlin on the last Sunday of October', () => {
   const window = [at('2026-10-24T12:00Z'), at('2026-10-26T12:00Z')] as const;
 
-  it('has two slots as in the cluster, with a note that names both', () => {
+  it('has two slots, as in Kubernetes, and a note that names both', () => {
     const timing = compiled('0 2 * * *', { zone: 'Europe/Berlin' });
     const slots = enumerateSlots(timing, ...window, 10);
     expect(slots.map(shown)).toEqual([
@@ -49,9 +49,9 @@ describe('pub-003: 02:00 in Berlin on the last Sunday of October', () => {
   });
 });
 
-describe('pub-042: zone names', () => {
+describe('time zone names', () => {
   it.each(['europe/berlin', 'Europe/Berln', 'Local', 'UTC+2', '+02:00', ' Europe/Berlin', 'US/Pacific-New'])(
-    'refuses %j',
+    'rejects %j',
     (zone) => {
       expect(problemOf('0 3 * * *', { zone })).toMatchObject({ code: 'UnknownTimeZone', text: zone });
     },
@@ -61,12 +61,12 @@ describe('pub-042: zone names', () => {
     expect(compiled('0 3 * * *', { zone }).zone.name).toBe(zone);
   });
 
-  it('suggests the right name', () => {
+  it('suggests Europe/Berlin for Europe/Berln', () => {
     expect(zoneNameProblem('Europe/Berln')?.fix).toBe('did you mean Europe/Berlin?');
   });
 });
 
-describe('pub-045: leap days', () => {
+describe('leap days and month ends', () => {
   it.each([
     ['0 * * * 1-5', '2028-02-29T11:00Z', ['2028-02-29T12:00:00Z']],
     ['0 0 29 2 *', '2026-03-01T00:00Z', ['2028-02-29T00:00:00Z']],
@@ -81,7 +81,7 @@ describe('pub-045: leap days', () => {
       ['2026-02-02', '2026-02-09', '2026-02-16', '2026-02-23', '2027-02-01'].map((day) => `${day}T00:00:00Z`),
     ],
     ['0 0 29 2 *', '2096-03-01T00:00Z', ['2104-02-29T00:00:00Z']],
-  ])('%s after %s', (expression, after, wanted) => {
+  ])('finds the next slots of %s after %s', (expression, after, wanted) => {
     const timing = compiled(expression);
     const found: (string | null)[] = [];
     let slot = firstAfter(timing, at(after));
@@ -93,9 +93,9 @@ describe('pub-045: leap days', () => {
   });
 });
 
-describe('pub-101: Sunday as 7', () => {
+describe('Sunday in the weekday field', () => {
   it.each(['0 6 * * 7', '0 6 * * 6,7'])(
-    '%s is refused by the Kubernetes grammar with the way out',
+    'the Kubernetes grammar rejects %s and suggests 0 or sun',
     (expression) => {
       for (const dialect of ['kubernetes', 'defrag', 'plan'] as const) {
         const problem = problemOf(expression, { dialect });
@@ -110,26 +110,26 @@ describe('pub-101: Sunday as 7', () => {
     ['@weekly', 'kubernetes', '2026-05-03T00:00:00Z'],
     ['0 0 * * 1', 'kubernetes', '2026-05-04T00:00:00Z'],
     ['0 0 * * sun', 'kubernetes', '2026-05-03T00:00:00Z'],
-  ] as const)('%s in dialect %s is next on %s', (expression, dialect, next) => {
+  ] as const)('%s in dialect %s next fires at %s', (expression, dialect, next) => {
     expect(shown(firstAfter(compiled(expression, { dialect }), at('2026-05-01T00:00Z')))).toBe(next);
   });
 });
 
-describe('pub-102: the border of the dialects', () => {
+describe('syntax limits of the cron dialects', () => {
   it.each(['0 0 6 * * *', '@reboot', '0 6 L * *', '5-1 * * * *', '*/0 * * * *'])(
-    '%s is no CronJob schedule',
+    'a CronJob rejects %s',
     (expression) => {
       expect(compileTiming({ expression, dialect: DIALECTS.kubernetes, zone: 'UTC' }).ok).toBe(false);
     },
   );
 
-  it('question marks and runs of blanks are fine', () => {
+  it('a CronJob accepts question marks and repeated spaces', () => {
     const after = at('2026-05-01T00:00Z');
     expect(shown(firstAfter(compiled('?/5 ? * * ?'), after))).toBe('2026-05-01T00:05:00Z');
     expect(compiled('0  2  *  *  *').fields).toEqual(compiled('0 2 * * *').fields);
   });
 
-  it('a SnapshotSchedule knows the last day and no seconds', () => {
+  it('a SnapshotSchedule accepts L and rejects a seconds field', () => {
     const input = { dialect: 'kopiur', extend: parseExtendedDays } as const;
     expect(shown(firstAfter(compiled('0 6 L * *', input), at('2026-05-01T00:00Z')))).toBe(
       '2026-05-31T06:00:00Z',

@@ -18,13 +18,13 @@ function ranged(expression: string, jitterSeconds = 0): ReturnType<typeof rangeO
   return rangeOf(input, compiled(expression, { ...input, dialect: 'kopiur' }));
 }
 
-describe('the range of slots that follow from a uid', () => {
+describe('the range of possible slots when H and jitter depend on an unknown uid', () => {
   it.each([
     ['H 2 * * *', 1800, '2026-06-11T02:00:00Z', '2026-06-11T02:59:00Z', 1799],
     ['0 2 * * *', 600, '2026-06-11T02:00:00Z', '2026-06-11T02:00:00Z', 599],
     ['H H * * *', 0, '2026-06-11T00:00:00Z', '2026-06-10T23:59:00Z', 0],
     ['0 6 H * *', 0, '2026-07-01T06:00:00Z', '2026-06-28T06:00:00Z', 0],
-  ])('%s with %d s of jitter', (expression, jitter, first, last, reach) => {
+  ])('has the expected bounds for %s with %d s of jitter', (expression, jitter, first, last, reach) => {
     const range = ranged(expression, jitter);
     if (range === undefined) throw new Error('no range');
     const now = at('2026-06-10T03:00Z');
@@ -35,12 +35,12 @@ describe('the range of slots that follow from a uid', () => {
     ]);
   });
 
-  it('is none where neither H nor jitter plays a part', () => {
+  it('is undefined without H or jitter', () => {
     expect(ranged('0 2 * * *')).toBeUndefined();
     expect(ranged('0 0 * * THU')).toBeUndefined();
   });
 
-  it('holds every slot, whatever the uid', () => {
+  it('contains every slot for random uids', () => {
     const field = (low: number, high: number): fc.Arbitrary<string> =>
       fc.oneof(fc.constant('H'), fc.integer({ min: low, max: high }).map(String), fc.constant('*'));
     const expressions = fc

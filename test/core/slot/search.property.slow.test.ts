@@ -17,8 +17,8 @@ function changesOf(zone: string): readonly number[] {
   return transitionsBetween(openZone(zone), instant(0), END_OF_2050).map((change) => change.at);
 }
 
-describe('the search against brute force', () => {
-  it('finds every slot and no other within 36 hours around each clock change of forty zones', () => {
+describe('the slot search compared with brute force', () => {
+  it('finds the same slots in the 36 hours around each clock change of forty zones', () => {
     let changes = 0;
     fc.assert(
       fc.property(zones, fc.array(expressions, { minLength: 3, maxLength: 3 }), (zone, drawn) => {
@@ -42,11 +42,11 @@ describe('the search against brute force', () => {
     expect(changes).toBeGreaterThan(1000);
   });
 
-  it('finds what the safe rule says around each clock change of forty zones', () => {
+  it('finds the same slots under the safe rule around each clock change of random zones', () => {
     fc.assert(
       fc.property(zones, fc.array(fixedTimes, { minLength: 3, maxLength: 3 }), (zone, drawn) => {
         for (const [index, change] of changesOf(zone).entries()) {
-          // The hour of the change itself, so that most rows meet the gap or the repeat.
+          // Use the time of the change, so that most cases hit the skipped or repeated hour.
           const local = new Date((change + (index % 3) * 1200) * 1000);
           const day = drawn[index % drawn.length]?.split(' ').slice(2).join(' ') ?? '* * *';
           const times = [drawn[index % drawn.length] ?? '', `${local.getUTCMinutes()} ${index % 4} ${day}`];
@@ -66,7 +66,7 @@ describe('the search against brute force', () => {
     );
   });
 
-  it('finds every slot and no other in a year', () => {
+  it('finds the same slots over a whole year', () => {
     fc.assert(
       fc.property(zones, expressions, fc.integer({ min: 1970, max: 2050 }), (zone, expression, year) => {
         const from = instant(Date.UTC(year, 0, 1) / 1000);
@@ -81,7 +81,7 @@ describe('the search against brute force', () => {
   });
 });
 
-describe('forwards, backwards and counting', () => {
+describe('forward search, backward search and counting', () => {
   const rule = fc.constantFrom('clean' as const, 'safe' as const);
   const window = fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 200_000 }));
 
@@ -105,7 +105,7 @@ describe('forwards, backwards and counting', () => {
     );
   });
 
-  it('do not depend on what was asked of the zone before', () => {
+  it('give the same result with an empty and a filled zone cache', () => {
     const rare = fc.tuple(fixedTimes, fc.integer({ min: 1, max: 28 }), fc.integer({ min: 1, max: 12 }));
     const mixed = fc.oneof(
       expressions,
@@ -140,7 +140,7 @@ describe('forwards, backwards and counting', () => {
     );
   });
 
-  it('agree with the enumeration, jitter or not', () => {
+  it('agree with enumerateSlots, with and without jitter', () => {
     fc.assert(
       fc.property(expressions, zones, instants, window, (expression, zone, now, jitterSeconds) => {
         const timing = compiled(expression, { zone, jitterSeconds, seed: 'uid' });
@@ -159,8 +159,11 @@ describe('forwards, backwards and counting', () => {
   });
 });
 
-describe('cron-parser as a second oracle', () => {
-  /** What the library reads as the Kubernetes grammar does: no names, no lists with blanks or repeats, no weekday steps. */
+describe('the slot search compared with cron-parser', () => {
+  /**
+   * Expressions that cron-parser and Kubernetes read alike: no names, empty or repeated list items, or
+   * weekday steps.
+   */
   const readable = fc
     .tuple(
       fc.constantFrom('*', '0', '*/15', '7', '10-40', '59', '0,30'),
@@ -171,7 +174,7 @@ describe('cron-parser as a second oracle', () => {
     )
     .map((fields) => fields.join(' '));
 
-  it('names the same next slot when it is fed with the local clock inside each segment', () => {
+  it('finds the same next slot for random expressions and zones', () => {
     fc.assert(
       fc.property(readable, zones, instants, (expression, zone, now) => {
         const ours = firstAfter(compiled(expression, { zone }), instant(now));
@@ -187,7 +190,7 @@ describe('cron-parser as a second oracle', () => {
   });
 });
 
-/** The local clock inside one segment is a clock in UTC that never changes. */
+/** Runs cron-parser in UTC on each interval between clock changes, where the offset is constant. */
 function nextBySegments(expression: string, zone: string, now: number): number | undefined {
   let from = now;
   let offset = oracleOffset(zone, now);
@@ -198,7 +201,8 @@ function nextBySegments(expression: string, zone: string, now: number): number |
     const slot =
       CronExpressionParser.parse(expression, { currentDate, tz: 'UTC' }).next().getTime() / 1000 - offset;
     if (slot < (change?.at ?? Number.POSITIVE_INFINITY)) return slot;
-    // One second before the change, told by the new clock: its first instant is then strictly after.
+    // Continue one second before the change, with the new offset, so that the search includes the change
+    // itself.
     from = (change?.at ?? 0) - 1;
     offset = change?.after ?? 0;
   }

@@ -5,17 +5,17 @@ import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
 
 const rows = slotCases();
 
-it('has all 251 rows of the case file', () => {
+it('slot-cases.json has 251 rows', () => {
   expect(rows).toHaveLength(251);
 });
 
-it.each(rows)('$expr in $zone after $after: next is $next ($note)', (row) => {
+it.each(rows)('$expr in $zone after $after: the next slot is $next ($note)', (row) => {
   const timing = compiled(row.expr, { zone: row.zone, every: at(row.after) });
   expect(shown(firstAfter(timing, at(row.after)))).toBe(row.next);
 });
 
 it.each(rows.filter((row) => row.prev !== undefined))(
-  '$expr in $zone at $after: latest is $prev ($note)',
+  '$expr in $zone at $after: the latest slot is $prev ($note)',
   (row) => {
     const timing = compiled(row.expr, { zone: row.zone });
     expect(shown(latestAtOrBefore(timing, at(row.after)))).toBe(row.prev);
@@ -23,7 +23,7 @@ it.each(rows.filter((row) => row.prev !== undefined))(
 );
 
 it.each(rows.filter((row) => row.robfig !== undefined))(
-  "$expr in $zone: Go's own answer is not ours",
+  '$expr in $zone does not reproduce the wrong slot of robfig/cron',
   (row) => {
     const timing = compiled(row.expr, { zone: row.zone });
     const ours = {

@@ -9,7 +9,7 @@ const A = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
 const F = 'f2b9c1d4-8e7a-4c63-a5d0-1b2c3d4e5f60';
 const ZERO = '00000000-0000-0000-0000-000000000000';
 
-/** FNV-1a as its description has it, with big integers. */
+/** A reference implementation of 64-bit FNV-1a with BigInt. */
 function fnv(bytes: Iterable<number>): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
@@ -23,7 +23,7 @@ function oracleOffset(seed: string, base: number, window: number): number {
 }
 
 describe('jitter', () => {
-  it('starts from an oracle that gives the known plain hashes', () => {
+  it('the reference FNV-1a implementation gives known hashes', () => {
     expect(fnv(new TextEncoder().encode('postgres-data')) & 0xffffffffn).toBe(0x5a5d7a49n);
     expect(fnv(new TextEncoder().encode('/pvc/data-a'))).toBe(0x87e3ae7d6b672648n);
   });
@@ -42,11 +42,11 @@ describe('jitter', () => {
     ['7d9c1b52-0c1e-4f7a-9a55-2f6f0e4b8c12', 1781143200, 1800, 1696],
     [A, 1772330400, 1, 0],
     [A, 1772330400, 0, 0],
-  ])('of seed %s at %d in %d seconds is %d', (seed, base, window, offset) => {
+  ])('the offset for seed %s at %d in a window of %d s is %d', (seed, base, window, offset) => {
     expect(jitterOffset(seed, base, window)).toBe(offset);
   });
 
-  it('equals the big-integer oracle for any seed, slot and window, and stays inside the window', () => {
+  it('the offset matches the reference implementation and stays within the window for random input', () => {
     const seeds = fc.oneof(fc.uuid(), fc.string({ unit: 'grapheme' }), fc.string({ unit: 'binary' }));
     const bases = fc.integer({ min: -62_135_596_800, max: 253_402_300_799 });
     const windows = fc.oneof(
@@ -87,7 +87,7 @@ describe('jitter', () => {
     );
   });
 
-  it('leads back from a slot to its base slot and offset', () => {
+  it('baseSlotOf recovers the base slot and offset of a jittered slot', () => {
     fc.assert(
       fc.property(
         fc.uuid(),
@@ -110,7 +110,7 @@ describe('jitter', () => {
     );
   });
 
-  it('says that an instant between slots has no base slot', () => {
+  it('baseSlotOf returns undefined for a time that is not a slot', () => {
     expect(baseSlotOf(compiled('0 3 * * *'), at('2026-03-01T03:01Z'))).toBeUndefined();
     expect(
       baseSlotOf(compiled('0 3 * * *', { jitterSeconds: 600, seed: A }), at('2026-03-01T12:00Z')),
@@ -118,7 +118,7 @@ describe('jitter', () => {
   });
 });
 
-describe('H', () => {
+describe('H in a cron expression', () => {
   it.each([
     ['H 2 * * *', '7d9c1b52-0c1e-4f7a-9a55-2f6f0e4b8c11', '6 2 * * *'],
     ['H H H * *', '7d9c1b52-0c1e-4f7a-9a55-2f6f0e4b8c11', '6 21 17 * *'],
@@ -144,7 +144,7 @@ describe('H', () => {
     ['H/15 h H(0-29) H,1 *', A, 'H/15 h H(0-29) H,1 *'],
     ['H H * *', A, 'H H * *'],
     ['H 0 H * * *', A, 'H 0 H * * *'],
-  ])('in %j with seed %s is %j', (expression, seed, wanted) => {
+  ])('%j with seed %s resolves to %j', (expression, seed, wanted) => {
     expect(substituteH(expression, seed)).toBe(wanted);
   });
 
@@ -178,7 +178,7 @@ describe('H', () => {
       '2026-03-08T10:00:00Z',
     ],
   ])(
-    '%s in %s with a window of %d s after %s: base slot %s plus %d',
+    '%s in %s with %d s of jitter after %s has the base slot %s and offset %d',
     (expression, zone, window, after, base, offset, slot) => {
       const timing = compiled(expression, { dialect: 'kopiur', zone, seed: A, jitterSeconds: window });
       const slots = enumerateSlots(timing, at(after), instant(at(base) + window), 100);

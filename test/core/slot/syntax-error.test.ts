@@ -6,7 +6,7 @@ import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import type { DialectName } from './support/compiled.ts';
 import { compiled, problemOf } from './support/compiled.ts';
 
-describe('a refusal', () => {
+describe('an invalid cron expression', () => {
   it.each([
     ['0 6 * * 7', 'kubernetes', 'day of week', '7', 'use `0` or `sun`'],
     ['0 6 * * 1-7', 'plan', 'day of week', '1-7', 'use `1-6,0`'],
@@ -36,7 +36,7 @@ describe('a refusal', () => {
     ['0 6 LW * *', 'kopiur', 'day of month', 'LW', 'use days or weekdays'],
     ['0 0 * * 8', 'kopiur', 'day of week', '8', 'use a value from 0 to 7'],
   ] as const)(
-    'of %s in dialect %s names the field %s, the characters %s and the way out',
+    '%s in dialect %s is rejected with the field %s, the text %s and a fix',
     (expression, dialect, field, text, fix) => {
       const problem = problemOf(expression, { dialect, extend: parseExtendedDays });
       expect(problem).toMatchObject({ code: 'InvalidSchedule', field, text, fix });
@@ -81,15 +81,15 @@ describe('a refusal', () => {
       'remove the prefix and set schedule.timezone',
     ],
     ['TZ=UTC', 'plan', 'the zone prefix `TZ=UTC` has no schedule after it', 'use `TZ=UTC 0 3 * * *`'],
-  ] as const)('of %j in dialect %s: %s', (expression, dialect, what, fix) => {
+  ] as const)('%j in dialect %s is rejected with: %s', (expression, dialect, what, fix) => {
     expect(problemOf(expression, { dialect })).toMatchObject({ what, fix });
   });
 
-  it('names H as what a SnapshotSchedule has', () => {
+  it('with H in a CronJob is rejected with a hint that SnapshotSchedule supports H', () => {
     expect(problemOf('H 2 * * *').why).toContain('SnapshotSchedule');
   });
 
-  it('meets an expression of more than a thousand characters unread', () => {
+  it('is rejected by its length if it has more than 1,000 characters', () => {
     const problem = problemOf(`${'0,'.repeat(500)}0 0 * * *`);
     expect(problem).toMatchObject({ code: 'InvalidSchedule', what: 'the schedule has 1009 characters' });
     expect(
@@ -97,7 +97,7 @@ describe('a refusal', () => {
     ).toBe(true);
   });
 
-  it('meets a jitter window that spans more than a million slots', () => {
+  it('is rejected if its jitter window spans more than a million slots', () => {
     const year = 365 * 86_400;
     expect(problemOf('* * * * *', { jitterSeconds: 3 * year })).toMatchObject({
       code: 'UnsupportedSchedule',
@@ -108,7 +108,7 @@ describe('a refusal', () => {
   const letters = fc.string({ unit: fc.constantFrom(...'0123456789*?/-,#LWHhTZ=@ \tmonjan~+') });
   const dialects = fc.constantFrom<DialectName>('kubernetes', 'defrag', 'plan', 'kopiur');
 
-  it('always has a reason and a way out, and names the characters of a field', () => {
+  it('always gets a reason and a fix, for random input', () => {
     fc.assert(
       fc.property(
         letters,
@@ -134,9 +134,9 @@ describe('a refusal', () => {
   });
 });
 
-describe('two restricted day fields', () => {
+describe('the note on restricting both day of month and day of week', () => {
   it.each(['0 9 1-7 * 1', '0 0 13 * 5', '0 0 1-31 * 1', '0 0 */2 * 1'])(
-    '%s gets a note that either is enough',
+    '%s gets a note that it fires when either field matches',
     (expression) => {
       const [note] = compiled(expression).notes;
       expect(note?.code).toBe('EitherDayField');
@@ -144,7 +144,10 @@ describe('two restricted day fields', () => {
     },
   );
 
-  it.each(['0 9 * * 1', '0 9 1 * *', '0 9 */1 * 1', '@weekly', '0 9 ? * 1'])('%s gets none', (expression) => {
-    expect(compiled(expression).notes).toEqual([]);
-  });
+  it.each(['0 9 * * 1', '0 9 1 * *', '0 9 */1 * 1', '@weekly', '0 9 ? * 1'])(
+    '%s gets no note',
+    (expression) => {
+      expect(compiled(expression).notes).toEqual([]);
+    },
+  );
 });

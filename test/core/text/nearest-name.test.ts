@@ -3,7 +3,7 @@ import { nearestName } from '#core/text/nearest-name.ts';
 
 const KNOWN = ['timeZone', 'schedule', 'suspend', 'startingDeadlineSeconds', 'jobTemplate'];
 
-describe('the name that was probably meant', () => {
+describe('suggesting a name for a typo', () => {
   test.each([
     ['timezone', 'timeZone'],
     ['shedule', 'schedule'],
@@ -15,11 +15,11 @@ describe('the name that was probably meant', () => {
     ['', undefined],
     ['x'.repeat(10_000), undefined],
     ['__proto__', undefined],
-  ])('of %j is %j', (name, wanted) => {
+  ])('the suggestion for %j is %j', (name, wanted) => {
     expect(nearestName(name, KNOWN)).toBe(wanted);
   });
 
-  test('does not depend on the order for names of different distance', () => {
+  test('picks the closest name regardless of the order of candidates', () => {
     expect(nearestName('suspent', ['suspended', 'suspend'])).toBe('suspend');
     expect(nearestName('suspent', ['suspend', 'suspended'])).toBe('suspend');
   });

@@ -4,7 +4,7 @@ import { firstDayOf, monthOfDay, weekdayOf } from '#core/time/civil.ts';
 const FIRST_DAY = -719_162;
 const LAST_DAY = 2_932_896;
 
-it('agrees with the platform on month, first day and weekday of every day of four hundred years and of the ends', () => {
+it('month, first day and weekday match Date over 400 years and near the years 1 and 9999', () => {
   const ranges = [
     [FIRST_DAY, FIRST_DAY + 800],
     [-1000, 146_097],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatDuration, parseDuration, parseGoDuration } from '#core/time/duration.ts';
 
-describe('a duration of a manifest', () => {
+describe('a duration in a manifest', () => {
   it.each([
     ['30m', 1800],
     ['1h30m', 5400],
@@ -34,7 +34,7 @@ describe('a duration of a manifest', () => {
     '9223372037',
     '99999999999h',
     '1h30',
-  ])('%j is refused', (text) => {
+  ])('%j is rejected', (text) => {
     expect(parseDuration(text)).toBeUndefined();
   });
 
@@ -47,7 +47,7 @@ describe('a duration of a manifest', () => {
     [86_400, '24h'],
     [-90, '-1m30s'],
     [0.4, '0s'],
-  ])('%d seconds are written %s', (seconds, text) => {
+  ])('%d seconds is formatted as %s', (seconds, text) => {
     expect(formatDuration(seconds)).toBe(text);
   });
 });
@@ -89,7 +89,7 @@ describe('the period of @every', () => {
     '--1h',
     '1h-30m',
     '1_0s',
-  ])('%j is refused', (text) => {
+  ])('%j is rejected', (text) => {
     expect(parseGoDuration(text)).toBeUndefined();
   });
 });

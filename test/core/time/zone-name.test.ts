@@ -14,7 +14,7 @@ describe('a zone name', () => {
     'GB-Eire',
     'Etc/GMT+12',
     'EST5EDT',
-  ])('%s is fine', (name) => {
+  ])('%s is accepted', (name) => {
     expect(zoneNameProblem(name)).toBeUndefined();
   });
 
@@ -38,7 +38,7 @@ describe('a zone name', () => {
     ['localtime', 'name the zone, such as Europe/Berlin'],
     ['system', 'name the zone, such as Europe/Berlin'],
     ['', 'remove it or use UTC'],
-  ])('%j is refused, and the fix is: %s', (name, fix) => {
+  ])('%j is rejected with the fix: %s', (name, fix) => {
     expect(zoneNameProblem(name)?.fix).toBe(fix);
   });
 
@@ -52,17 +52,17 @@ describe('a zone name', () => {
     '../Europe/Berlin',
     'x'.repeat(5000),
     '__proto__',
-  ])('%j is refused', (name) => {
+  ])('%j is rejected', (name) => {
     expect(zoneNameProblem(name)?.what).toMatch(/^unknown time zone/);
   });
 
-  it('stays as written: a link is not replaced by what it points to', () => {
+  it('keeps an alias such as Asia/Calcutta instead of resolving it', () => {
     expect(openZone('Asia/Calcutta').name).toBe('Asia/Calcutta');
   });
 });
 
-describe('the list of names', () => {
-  it('has everything that the runtime lists, and nothing that it cannot open', () => {
+describe('the built-in list of zone names', () => {
+  it('includes every zone of the runtime, and only zones that the runtime can open', () => {
     expect(Intl.supportedValuesOf('timeZone').filter((name) => !isZoneName(name))).toEqual([]);
     expect(zoneNames().filter((name) => zoneNameProblem(name) !== undefined)).toEqual([]);
     expect(zoneNames()).toHaveLength(597);

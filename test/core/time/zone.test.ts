@@ -12,7 +12,7 @@ function at(text: string) {
 }
 
 describe('zone data of the runtime', () => {
-  it('are not older than tzdata 2026c: Alberta stays on -06 and Morocco returns to +00 in 2026', () => {
+  it('are tzdata 2026c or newer: Alberta stays on -06 and Morocco returns to +00 in 2026', () => {
     const december = at('2026-12-01T00:00:00Z');
     expect(offsetAt(openZone('America/Edmonton'), december)).toBe(-6 * 3600);
     expect(offsetAt(openZone('Africa/Casablanca'), december)).toBe(0);
@@ -21,7 +21,7 @@ describe('zone data of the runtime', () => {
   });
 });
 
-describe('an offset', () => {
+describe('the UTC offset', () => {
   it.each([
     ['Europe/Berlin', '2026-03-29T00:59:59Z', 3600],
     ['Europe/Berlin', '2026-03-29T01:00:00Z', 7200],
@@ -33,11 +33,11 @@ describe('an offset', () => {
     ['Etc/GMT-3', '9999-12-31T23:59:59Z', 10_800],
     ['Europe/Amsterdam', '0001-01-01T00:00:00Z', oracleOffset('Europe/Amsterdam', -5_000_000_000)],
     ['Asia/Kathmandu', '9999-12-31T00:00:00Z', 20_700],
-  ])('in %s at %s is %d', (zone, text, offset) => {
+  ])('in %s at %s is %d seconds', (zone, text, offset) => {
     expect(offsetAt(openZone(zone), at(text))).toBe(offset);
   });
 
-  it('is the same whatever was asked before, and in whatever order', () => {
+  it('does not depend on the order of earlier lookups', () => {
     const asked = [
       '2026-07-01',
       '1950-01-01',
@@ -65,7 +65,7 @@ describe('an offset', () => {
     }
   });
 
-  it('comes from a table once the neighbourhood is known', () => {
+  it('is cached for nearby times after the first lookup', () => {
     let calls = 0;
     const known = openZone('Europe/Paris');
     const offset = (seconds: number) => {
@@ -79,7 +79,7 @@ describe('an offset', () => {
     for (let day = -30; day < 30; day++) offsetAt(zone, instant(summer + day * 86_400));
     expect(calls).toBe(first);
     expect(first).toBeLessThan(20);
-    // Two years, day by day: each six days are asked for once, and each of the four changes costs a few more.
+    // Over two years, there is one lookup per six days and a few more for each of the four changes.
     for (let day = -365; day < 365; day++) offsetAt(zone, instant(summer + day * 86_400));
     expect(calls).toBeLessThan(365 / 3 + 4 * 12 + 30);
     const walked = calls;
@@ -90,7 +90,7 @@ describe('an offset', () => {
 });
 
 describe('the clock changes between two instants', () => {
-  it('are found in order, the later end included and the earlier not', () => {
+  it('are returned in order, excluding the start and including the end', () => {
     const zone = openZone('Europe/Berlin');
     const [spring, autumn] = [at('2026-03-29T01:00:00Z'), at('2026-10-25T01:00:00Z')];
     expect(transitionsBetween(zone, at('2026-01-01T00:00:00Z'), autumn)).toEqual([
@@ -100,7 +100,7 @@ describe('the clock changes between two instants', () => {
     expect(transitionsBetween(zone, spring, instant(autumn - 1))).toEqual([]);
   });
 
-  it('have the offsets of the runtime on both sides, over eighty years', () => {
+  it('have the offsets that Intl gives before and after each change, from 1970 to 2050', () => {
     for (const name of [
       'Africa/Casablanca',
       'America/St_Johns',
@@ -119,7 +119,7 @@ describe('the clock changes between two instants', () => {
     }
   });
 
-  it('are all found: no month of eighty years ends with another offset than the table says', () => {
+  it('are complete: the offset matches Intl in every month from 1970 to 2050', () => {
     for (const name of [
       'Africa/El_Aaiun',
       'Asia/Hebron',
@@ -134,7 +134,7 @@ describe('the clock changes between two instants', () => {
     }
   });
 
-  it('are none in a zone without', () => {
+  it('are empty for UTC', () => {
     expect(transitionsBetween(openZone('UTC'), instant(0), at('9999-12-31T00:00:00Z'))).toEqual([]);
   });
 });
@@ -147,20 +147,20 @@ describe('a local time', () => {
     ['Europe/London', '2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'],
     ['Europe/London', '2026-07-01T00:00:00Z', '2026-07-01T01:00:00+01:00'],
     ['Africa/Monrovia', '1971-01-01T00:00:00Z', '1970-12-31T23:15:30-00:44'],
-  ])('in %s at %s is written %s', (zone, text, local) => {
+  ])('in %s at %s is formatted as %s', (zone, text, local) => {
     expect(formatLocal(openZone(zone), at(text))).toBe(local);
   });
 });
 
-describe('zones whose name says their offset', () => {
+describe('fixed-offset zones', () => {
   const named = zoneNames().filter((name) => /^(?:Etc\/|GMT|UTC|UCT|Greenwich|Universal|Zulu)/.test(name));
 
-  it.each(named)('%s lies where the runtime has it', (name) => {
+  it.each(named)('%s has the offset that the runtime reports', (name) => {
     const now = at('2026-06-10T03:00:00Z');
     expect(offsetAt(openZone(name), now) / 60 + 0).toBe(IANAZone.create(name).offset(now * 1000) + 0);
   });
 
-  it('are some', () => {
+  it('more than 40 zone names have a fixed offset', () => {
     expect(named.length).toBeGreaterThan(40);
   });
 });

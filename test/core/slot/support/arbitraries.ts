@@ -39,7 +39,7 @@ function field(min: number, max: number, open: number, names: readonly string[] 
   );
 }
 
-/** Expressions of the Kubernetes grammar, dense ones and rare ones. */
+/** Expressions in the Kubernetes grammar, both frequent and rare. */
 export const expressions: fc.Arbitrary<string> = fc
   .tuple(
     field(0, 59, 2),
@@ -50,7 +50,7 @@ export const expressions: fc.Arbitrary<string> = fc
   )
   .map((fields) => fields.join(' '));
 
-/** Expressions with one plain minute and hour: those that the safe rule changes. */
+/** Expressions with a single minute and hour. The safe DST rule affects only these. */
 export const fixedTimes: fc.Arbitrary<string> = fc
   .tuple(
     fc.integer({ min: 0, max: 59 }),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** One row of slot-cases.json: instants as text, null for never. */
+/** One row of slot-cases.json. `null` means that there is no slot. */
 export interface SlotCase {
   readonly expr: string;
   readonly zone: string;
@@ -11,7 +11,7 @@ export interface SlotCase {
   readonly robfig?: { readonly next: string | null; readonly prev: string | null };
 }
 
-/** One row of grammar-cases.json: `reject` or what the fields hold, in words. */
+/** One row of grammar-cases.json. `kubernetes` is `reject` or a description of the parsed fields. */
 export interface GrammarCase {
   readonly group: string;
   readonly expr: string;

@@ -5,14 +5,14 @@ import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts
 export type DialectName = keyof typeof DIALECTS;
 export type Options = Partial<Omit<TimingInput, 'dialect'>> & { readonly dialect?: DialectName };
 
-/** A timing that must compile; dialect kubernetes in UTC unless told otherwise. */
+/** Compiles an expression or throws. Defaults to the kubernetes dialect in UTC. */
 export function compiled(expression: string, { dialect = 'kubernetes', ...input }: Options = {}): Timing {
   const result = compileTiming({ expression, dialect: DIALECTS[dialect], zone: 'UTC', ...input });
   if (!result.ok) throw new Error(`${expression}: ${JSON.stringify(result.problem)}`);
   return result.timing;
 }
 
-/** Why an expression does not compile. */
+/** Returns the problem with an expression, or throws if it compiles. */
 export function problemOf(
   expression: string,
   { dialect = 'kubernetes', ...input }: Options = {},
@@ -22,7 +22,7 @@ export function problemOf(
   return result.problem;
 }
 
-/** An instant that a test spells out. */
+/** Parses a timestamp whose seconds are optional. */
 export function at(text: string): Instant {
   const parsed = parseInstant(text.length === 17 ? text.replace('Z', ':00Z') : text);
   if (parsed === undefined) throw new Error(`no instant: ${text}`);

@@ -1,6 +1,6 @@
-/*
- * The brute force that the engine is measured against: it shares no line with it. Fields are sets of numbers, civil
- * time comes from Intl, and every minute is looked at.
+/**
+ * A brute-force reference for the slot engine that shares no code with it. It stores fields as sets of
+ * numbers, gets local time from Intl and checks every minute.
  */
 
 interface OracleFields {
@@ -49,7 +49,7 @@ function oracleField(field: string, index: number): { values: Set<number>; star:
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** Seconds east of UTC by Intl. */
+/** Returns the UTC offset in seconds, according to Intl. */
 export function oracleOffset(zone: string, at: number): number {
   let format = formats.get(zone);
   if (format === undefined) {
@@ -89,7 +89,7 @@ function oracleMatches(fields: OracleFields, local: number): boolean {
   return fields.either ? day || weekday : day && weekday;
 }
 
-/** Every instant of [from, end) whose civil time is a whole minute, with that civil time; hours without a change are taken whole. */
+/** Yields every instant in [from, end) whose local time is a whole minute, with that local time. */
 function* civilMinutes(
   zone: string,
   from: number,
@@ -118,7 +118,7 @@ export function bruteForce(expression: string, zone: string, from: number, end: 
 
 const plainTime = /^\d+ \d+ /;
 
-/** The safe rule by its words: a fixed time that is missing runs when the gap ends, one that comes twice runs once. */
+/** The safe rule: a skipped fixed time fires when the gap ends, and a repeated one fires once. */
 export function bruteForceSafe(expression: string, zone: string, from: number, end: number): number[] {
   if (!plainTime.test(expression)) return bruteForce(expression, zone, from, end);
   const fields = oracleFields(expression);
