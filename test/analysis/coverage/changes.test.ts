@@ -51,9 +51,9 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ['the gap grows over the limit', [LIMITED, volsync()], [LIMITED, WEEKLY], 'gap'],
   ['a limit is added below the gap', [claim(), WEEKLY], [LIMITED, WEEKLY], 'gap'],
   ['the gap grows further', [LIMITED, WEEKLY], [LIMITED, volsync({}, '@monthly')], 'gap'],
-  ['new data', [cronJob()], [cronJob(), claim()], 'new'],
+  ['unprotected data is added', [cronJob()], [cronJob(), claim()], 'new'],
   ['an exemption is removed', [claim(backupBy('exempt'))], [claim()], 'new'],
-  ['new data with a backup', [cronJob()], BACKED_UP, undefined],
+  ['data is added with a backup', [cronJob()], BACKED_UP, undefined],
   ['the gap shrinks', [LIMITED, volsync({}, '@monthly')], [LIMITED, WEEKLY], undefined],
   ['the gap grows without a limit', BACKED_UP, [claim(), WEEKLY], 'longer'],
   ['the gap grows a little', BACKED_UP, [claim(), volsync({}, 'CRON_TZ=Europe/Berlin 0 3 * * *')], undefined],
@@ -73,7 +73,7 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ],
   ['a source was already missing', [volsync()], [WEEKLY], undefined],
   ['a claim is renamed and its backup removed', BACKED_UP, [claim({ name: 'data-v2' })], 'lost'],
-  ['another app takes the place of one', BACKED_UP, [claim({ name: 'other' })], 'new'],
+  ['a claim is replaced by an unrelated claim', BACKED_UP, [claim({ name: 'other' })], 'new'],
   [
     'a claim is renamed with its source',
     BACKED_UP,
@@ -110,9 +110,9 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ['another operator is removed', [...BACKED_UP, operator('velero', {})], BACKED_UP, undefined],
   ['another tool takes over', BACKED_UP, [claim(), ...kopiur()], undefined],
   ['the app is removed', [...BACKED_UP, cronJob()], [cronJob()], undefined],
-  ['it becomes exempt', BACKED_UP, [claim(backupBy('exempt'))], undefined],
-  ['it was already unprotected', [claim(), volsync({ paused: true })], [claim()], undefined],
-])('%s', async (_, base, head, change) => {
+  ['the claim becomes exempt', BACKED_UP, [claim(backupBy('exempt'))], undefined],
+  ['the claim was already unprotected', [claim(), volsync({ paused: true })], [claim()], undefined],
+])('diff --fail-on unprotected gives the expected coverage change when %s', async (_, base, head, change) => {
   const { code, json } = await runOnObjects(GUARD, head, { now, base });
   expect(json.coverage).toEqual(change && [expect.objectContaining({ change })]);
   expect(code).toBe([undefined, 'new', 'longer'].includes(change) ? 0 : 3);
@@ -120,7 +120,7 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   expect(matchesSchema.errors).toBeNull();
 });
 
-test('a flag acknowledges the loss', async () => {
+test('--acknowledge unprotected lets diff pass when a claim loses its backup', async () => {
   const { code, stderr } = await runOnObjects(
     [...GUARD, '--acknowledge', 'unprotected=shop/data'],
     [claim()],
@@ -136,12 +136,12 @@ test.each([
     /## Check failed: .*1 volume or database loses its backup[\s\S]*\*\*Unprotected\*\* `PVC shop\/data`/,
   ],
   ['sarif', /"ruleId": ?"Unprotected"/],
-])('%s shows the loss', async (format, pattern) => {
+])('diff -o %s reports a claim that loses its backup', async (format, pattern) => {
   const { stdout } = await runOnObjects([...GUARD, '-o', format], [claim()], { now, base: BACKED_UP });
   expect(stdout).toMatch(pattern);
 });
 
-test('a new StatefulSet is a change, although no schedule changes', async () => {
+test('diff reports a new StatefulSet as new data, although no schedule changes', async () => {
   const { stdout } = await runOnObjects(['diff', '-o', 'text'], [cronJob(), statefulSet(1)], {
     now,
     base: [cronJob()],

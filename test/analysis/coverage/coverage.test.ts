@@ -73,18 +73,22 @@ const inGroup = (group: string, source: string) => ({
   },
 });
 
-/** Each case has one row. */
+/** Each case produces exactly one row in the report. */
 const CASES: Record<
   string,
   readonly (readonly [title: string, reason: string, objects: readonly object[]])[]
 > = {
   annotations: [
-    ['none', 'NoBackup', [claim()]],
-    ['exempt', 'Exempt', [claim(backupBy('exempt'))]],
+    ['a claim without annotations', 'NoBackup', [claim()]],
+    ['an exempt claim', 'Exempt', [claim(backupBy('exempt'))]],
     ['an exempt StatefulSet', 'Exempt', [statefulSet(2, {}, backupBy('exempt'))]],
     ['an exempt template', 'Exempt', [statefulSet(2, backupBy('exempt'))]],
-    ['an unknown value', 'InvalidAnnotation', [claim(backupBy('no')), volsync()]],
-    ['a dump', 'BackedUp', [database({}, backupBy('cronjob/dump')), cronJob()]],
+    ['an unknown value of the backup annotation', 'InvalidAnnotation', [claim(backupBy('no')), volsync()]],
+    [
+      'an annotation that names a dump CronJob',
+      'BackedUp',
+      [database({}, backupBy('cronjob/dump')), cronJob()],
+    ],
     [
       'a dump in another namespace',
       'BackedUp',
@@ -108,29 +112,33 @@ const CASES: Record<
     ],
   ],
   VolSync: [
-    ['restic', 'BackedUp', [claim(), volsync()]],
+    ['a restic mover', 'BackedUp', [claim(), volsync()]],
     ['another namespace', 'NoBackup', [claim({ namespace: 'other' }), volsync()]],
-    ['paused', 'BackupInactive', [claim(), volsync({ paused: true })]],
-    ['manual', 'BackupInactive', [claim(), volsync({ trigger: { schedule: '0 3 * * *', manual: 'once' } })]],
-    ['invalid', 'BackupInactive', [claim(), volsync({}, '0 25 * * *')]],
-    ['30 February', 'BackupInactive', [claim(), volsync({}, '0 3 30 2 *')]],
+    ['a paused source', 'BackupInactive', [claim(), volsync({ paused: true })]],
+    [
+      'a manual trigger',
+      'BackupInactive',
+      [claim(), volsync({ trigger: { schedule: '0 3 * * *', manual: 'once' } })],
+    ],
+    ['an invalid cron expression', 'BackupInactive', [claim(), volsync({}, '0 25 * * *')]],
+    ['a schedule for 30 February', 'BackupInactive', [claim(), volsync({}, '0 3 30 2 *')]],
     ['no trigger', 'BackupUncertain', [claim(), volsync({ trigger: undefined })]],
-    ['a mirror', 'BackupUncertain', [claim(), volsync({ restic: undefined, rclone: {} })]],
+    ['an rclone mirror', 'BackupUncertain', [claim(), volsync({ restic: undefined, rclone: {} })]],
     ['no mover', 'BackupInactive', [claim(), volsync({ restic: undefined })]],
-    ['the only replica', 'BackedUp', [statefulSet(1), volsync({ sourcePVC: 'data-db-0' })]],
-    ['one of two replicas', 'NoBackup', [statefulSet(2), volsync({ sourcePVC: 'data-db-0' })]],
+    ['a backup of the only replica', 'BackedUp', [statefulSet(1), volsync({ sourcePVC: 'data-db-0' })]],
+    ['a backup of one of two replicas', 'NoBackup', [statefulSet(2), volsync({ sourcePVC: 'data-db-0' })]],
   ],
   Kopiur: [
-    ['by name', 'BackedUp', [claim(), kopiur()]],
+    ['a policy that names the claim', 'BackedUp', [claim(), kopiur()]],
     ['no schedule', 'NoBackup', [claim(), kopiur().slice(1)]],
     ['an invalid policy', 'BackupInactive', [claim(), kopiur({ suspend: 'no' })]],
     ['a policy with a variable', 'BackupUncertain', [claim(), kopiur({ suspend: `\${OFF}` })]],
     ['no repository', 'BackupUncertain', [claim(), kopiur().slice(0, 2)]],
     ['suspended', 'BackupInactive', [claim(), kopiur({}, { suspend: true })]],
-    ['handed over', 'BackedUp', [claim(), kopiur({}, { suspend: true }, HANDED_OVER)]],
+    ['a handed-over schedule', 'BackedUp', [claim(), kopiur({}, { suspend: true }, HANDED_OVER)]],
     ['a suspended policy', 'BackupInactive', [claim(), kopiur({ suspend: true })]],
     [
-      'a second source',
+      'a claim listed as the second source',
       'BackupInactive',
       [claim(), kopiur({ sources: [{ nfs: {} }, { pvc: { name: 'data' } }] })],
     ],
@@ -166,40 +174,48 @@ const CASES: Record<
       [database({ plugins: [{ name: 'barman', enabled: false }] }), scheduledBackup(PLUGIN)],
     ],
     [
-      'hibernated',
+      'a hibernated cluster',
       'BackupInactive',
       [database(undefined, annotated({ 'cnpg.io/hibernation': 'on' })), scheduledBackup()],
     ],
     [
-      'its claims are part of it',
+      'a backed-up cluster with its own claim',
       'BackedUp',
       [database(), scheduledBackup(), claim({ labels: { 'cnpg.io/cluster': 'pg' } })],
     ],
-    ['a copy of its volumes', 'BackupUncertain', [database(), longhorn(), LONGHORN]],
+    ['only a Longhorn backup of its volumes', 'BackupUncertain', [database(), longhorn(), LONGHORN]],
   ],
   K8up: [
-    ['annotated', 'BackedUp', [claim(annotated({ 'k8up.io/backup': 'true' })), k8up()]],
-    ['excluded', 'BackupInactive', [claim(annotated({ 'k8up.io/backup': 'no' })), k8up()]],
+    ['a claim annotated for backup', 'BackedUp', [claim(annotated({ 'k8up.io/backup': 'true' })), k8up()]],
+    [
+      'a claim excluded by annotation',
+      'BackupInactive',
+      [claim(annotated({ 'k8up.io/backup': 'no' })), k8up()],
+    ],
     ['an unknown operator', 'BackupUncertain', [claim(), k8up()]],
-    ['the default setting', 'BackedUp', [claim(), k8up(), k8upOperator('false')]],
-    ['the operator skips', 'BackupInactive', [claim(), k8up(), k8upOperator('true')]],
+    ['an operator that backs up unannotated claims', 'BackedUp', [claim(), k8up(), k8upOperator('false')]],
+    ['an operator that skips unannotated claims', 'BackupInactive', [claim(), k8up(), k8upOperator('true')]],
     [
       'ReadWriteOncePod',
       'BackupInactive',
       [claim({}, { accessModes: ['ReadWriteOncePod'] }), k8up(), k8upOperator('false')],
     ],
     ['another label', 'NoBackup', [claim(), k8up({ labelSelectors: [GOLD] }), k8upOperator('false')]],
-    ['only checks', 'NoBackup', [claim(), k8up({}, { backup: undefined, check: { schedule: '@daily' } })]],
+    [
+      'a schedule with only checks',
+      'NoBackup',
+      [claim(), k8up({}, { backup: undefined, check: { schedule: '@daily' } })],
+    ],
   ],
   Longhorn: [
     ['the default group', 'BackedUp', [claim(), longhorn(), LONGHORN]],
     ['no group', 'NoBackup', [claim(), longhorn({ groups: [] }), LONGHORN]],
     ['another driver', 'NoBackup', [claim(), longhorn(), CSI]],
     ['an unknown class', 'BackupUncertain', [claim({}, { storageClassName: 'longhorn' }), longhorn()]],
-    ['snapshots', 'BackupInactive', [claim(), longhorn({ task: 'snapshot' }), LONGHORN]],
-    ['trim', 'NoBackup', [claim(), longhorn({ task: 'filesystem-trim' }), LONGHORN]],
+    ['a snapshot task', 'BackupInactive', [claim(), longhorn({ task: 'snapshot' }), LONGHORN]],
+    ['a filesystem-trim task', 'NoBackup', [claim(), longhorn({ task: 'filesystem-trim' }), LONGHORN]],
     [
-      "the claim's group",
+      'a job in the group of the claim',
       'BackedUp',
       [claim(inGroup('gold', 'enabled')), longhorn({ groups: ['gold'] }), LONGHORN],
     ],
@@ -208,9 +224,13 @@ const CASES: Record<
       'NoBackup',
       [claim(inGroup('gold', 'ignored')), longhorn({ groups: ['gold'] }), LONGHORN],
     ],
-    ['a group replaces the default', 'NoBackup', [claim(inGroup('gold', 'enabled')), longhorn(), LONGHORN]],
     [
-      "the class's job",
+      'a claim whose group replaces the default group',
+      'NoBackup',
+      [claim(inGroup('gold', 'enabled')), longhorn(), LONGHORN],
+    ],
+    [
+      'a job selected by the StorageClass',
       'BackedUp',
       [
         claim(),
@@ -220,36 +240,44 @@ const CASES: Record<
     ],
   ],
   Velero: [
-    ['files', 'BackedUp', [MOUNTED, velero(FILES)]],
-    ['paused', 'BackupInactive', [MOUNTED, velero(FILES, { paused: true })]],
+    ['a file system backup', 'BackedUp', [MOUNTED, velero(FILES)]],
+    ['a paused schedule', 'BackupInactive', [MOUNTED, velero(FILES, { paused: true })]],
     ['a namespace glob', 'BackedUp', [MOUNTED, velero({ ...FILES, includedNamespaces: ['s*[o-q]?'] })]],
     ['another namespace', 'NoBackup', [MOUNTED, velero({ ...FILES, includedNamespaces: ['sho', 'shop?'] })]],
     ['an excluded namespace', 'NoBackup', [MOUNTED, velero({ ...FILES, excludedNamespaces: ['sh*'] })]],
     [
-      'a labelled namespace',
+      'a namespace labelled exclude-from-backup',
       'BackupInactive',
       [MOUNTED, velero(FILES), clusterScoped('v1', 'Namespace', 'shop', {}, EXCLUDED)],
     ],
-    ['a labelled claim', 'BackupInactive', [claim(EXCLUDED), deployment(), velero(FILES)]],
-    ['other resources', 'NoBackup', [MOUNTED, velero({ ...FILES, includedResources: ['secrets'] })]],
     [
-      'no pods',
+      'a claim labelled exclude-from-backup',
+      'BackupInactive',
+      [claim(EXCLUDED), deployment(), velero(FILES)],
+    ],
+    [
+      'includedResources without volumes',
+      'NoBackup',
+      [MOUNTED, velero({ ...FILES, includedResources: ['secrets'] })],
+    ],
+    [
+      'excluding pods from a file system backup',
       'BackupInactive',
       [MOUNTED, velero({ ...FILES, excludedResources: ['pods'], snapshotVolumes: false })],
     ],
     [
-      "the pod's label",
+      'a selector that matches the pod',
       'BackedUp',
       [claim(), deployment(LABELLED), CSI, velero({ ...FILES, orLabelSelectors: [GOLD] })],
     ],
     ['another label', 'NoBackup', [MOUNTED, velero({ ...FILES, labelSelector: GOLD })]],
     [
-      'opted in',
+      'a volume opted in by pod annotation',
       'BackedUp',
       [claim(), CSI, deployment(annotated({ 'backup.velero.io/backup-volumes': 'a,files' })), velero()],
     ],
     [
-      'opted out',
+      'a volume opted out by pod annotation',
       'BackupInactive',
       [
         claim(),
@@ -257,11 +285,15 @@ const CASES: Record<
         velero({ ...FILES, snapshotVolumes: false }),
       ],
     ],
-    ["the server's default", 'BackedUp', [MOUNTED, velero(), veleroServer('--default-volumes-to-fs-backup')]],
+    [
+      '--default-volumes-to-fs-backup on the server',
+      'BackedUp',
+      [MOUNTED, velero(), veleroServer('--default-volumes-to-fs-backup')],
+    ],
     ['an unknown server', 'BackupUncertain', [MOUNTED, velero({ snapshotVolumes: false })]],
     ['an unknown pod', 'BackupUncertain', [claim(), CSI, velero(FILES)]],
     [
-      'local-path',
+      'a local-path volume',
       'BackupUncertain',
       [claim(), deployment(), storageClass('rancher.io/local-path'), velero(FILES)],
     ],
@@ -269,7 +301,11 @@ const CASES: Record<
     ['no CSI feature', 'BackupUncertain', [MOUNTED, velero(), veleroServer(), SNAPSHOT_CLASS]],
     ['no snapshot class', 'BackupUncertain', [MOUNTED, velero(), veleroServer('--features=EnableCSI')]],
     ['volume policies', 'BackupUncertain', [MOUNTED, velero({ ...FILES, resourcePolicy: { name: 'p' } })]],
-    ['a variable', 'BackupUncertain', [MOUNTED, velero({ ...FILES, excludedNamespaces: [`\${SKIP}`] })]],
+    [
+      'a variable in excludedNamespaces',
+      'BackupUncertain',
+      [MOUNTED, velero({ ...FILES, excludedNamespaces: [`\${SKIP}`] })],
+    ],
   ],
   Plan: [
     ['a StatefulSet', 'BackedUp', [statefulSet(3), plan()]],
@@ -284,7 +320,11 @@ const CASES: Record<
       'BackupInactive',
       [database(), plan({ apiGroup: 'postgresql.cnpg.io', kind: 'Cluster', name: 'pg' })],
     ],
-    ['a similar name', 'BackupUncertain', [claim(), plan({ kind: 'Redis', name: 'data' })]],
+    [
+      'an application named like the claim',
+      'BackupUncertain',
+      [claim(), plan({ kind: 'Redis', name: 'data' })],
+    ],
     [
       "Cozystack's labels",
       'BackedUp',
@@ -303,11 +343,15 @@ const CASES: Record<
   'unrendered charts': [
     ['an unrelated chart', 'NoBackup', [claim(), release({ replicas: 2 })]],
     [
-      'a dump and a database',
+      'a database and a dump CronJob in chart values',
       'NotRendered',
       [database(), release({ backup: { cronjob: { schedule: '@daily' } } })],
     ],
-    ['a dump and a claim', 'NoBackup', [claim(), release({ backup: { cronjob: { schedule: '@daily' } } })]],
+    [
+      'a claim and a dump CronJob in chart values',
+      'NoBackup',
+      [claim(), release({ backup: { cronjob: { schedule: '@daily' } } })],
+    ],
     ['a source that a chart may create', 'NotRendered', [volsync({ sourcePVC: 'app-data' }), release()]],
     [
       'a claim that a chart mounts',
@@ -341,8 +385,8 @@ const CASES: Record<
   ],
 };
 
-describe.each(Object.entries(CASES))('%s', (_, cases) => {
-  test.each(cases)('%s: %s', async (_title, reason, objects) => {
+describe.each(Object.entries(CASES))('backup coverage with %s', (_, cases) => {
+  test.each(cases)('%s gives the reason %s', async (_title, reason, objects) => {
     const { data } = await report(objects);
     const rows = data.filter(({ name }) => !name.includes('$'));
     expect(
@@ -363,36 +407,40 @@ test.each<[string, readonly object[], number]>([
   ['H', kopiur({}, { cron: 'H * * * *' }), HOUR],
   ['jitter', kopiur({}, { jitter: '30m' }), DAY + 1800],
   ["K8up's checks", [k8up({}, { check: { schedule: '@hourly' } })], DAY],
-])('the longest gap with %s', async (_, objects, seconds) => {
+])('computes the longest gap between backups with %s', async (_, objects, seconds) => {
   expect((await report([claim(), ...objects])).data).toMatchObject([{ longestGapSeconds: seconds }]);
 });
 
 test.each<[string, readonly object[], readonly string[]]>([
-  ['a claim', [volsync()], ['PersistentVolumeClaim']],
-  ['a database', [scheduledBackup()], ['Cluster']],
-  ['a policy', kopiur().slice(0, 1), ['SnapshotPolicy']],
-  ['a StatefulSet', plan(), ['StatefulSet']],
-  ['a replica', [statefulSet(1), volsync({ sourcePVC: 'data-db-1' })], ['PersistentVolumeClaim']],
-  ['a chart with its name', [volsync({ sourcePVC: 'app-data' }), release()], []],
-  ["an operator's claim", [volsync({ sourcePVC: 'data-0-broker-0' }), release()], []],
+  ['a missing claim', [volsync()], ['PersistentVolumeClaim']],
+  ['a missing database', [scheduledBackup()], ['Cluster']],
+  ['a missing SnapshotPolicy', kopiur().slice(0, 1), ['SnapshotPolicy']],
+  ['a missing StatefulSet', plan(), ['StatefulSet']],
+  ['a missing replica', [statefulSet(1), volsync({ sourcePVC: 'data-db-1' })], ['PersistentVolumeClaim']],
+  ['a claim named after a chart (none)', [volsync({ sourcePVC: 'app-data' }), release()], []],
+  ['a claim that an operator may create (none)', [volsync({ sourcePVC: 'data-0-broker-0' }), release()], []],
   [
-    'a chart with another name',
+    'sources unrelated to the only chart',
     [volsync(), scheduledBackup(), release()],
     ['PersistentVolumeClaim', 'Cluster'],
   ],
   [
-    'a chart that mounts it',
+    'a claim that a chart only mounts',
     [volsync({ sourcePVC: 'app' }), release({ a: { existingClaim: 'app' } })],
     ['PersistentVolumeClaim'],
   ],
-  ['a chart elsewhere', [volsync(), release({}, { namespace: 'other' })], ['PersistentVolumeClaim']],
-])('missing sources: %s', async (_, objects, kinds) => {
+  [
+    'a claim with a chart in another namespace',
+    [volsync(), release({}, { namespace: 'other' })],
+    ['PersistentVolumeClaim'],
+  ],
+])('lists the expected missing backup sources for %s', async (_, objects, kinds) => {
   expect((await report(objects)).missingSources.map(({ source }) => source.kind).sort()).toEqual(
     kinds.toSorted(),
   );
 });
 
-test('a selection applies to the data, not to its backups', async () => {
+test('-n filters the data, but backups from other namespaces still count', async () => {
   const { data } = await report([MOUNTED, claim({ namespace: 'other' }), velero(FILES)], '-n', 'shop');
   expect(data).toMatchObject([{ namespace: 'shop', coverage: 'protected' }]);
 });
@@ -403,12 +451,12 @@ test.each<[string, readonly object[], number]>([
   ['unknown', [claim()], 0],
   ['unknown', [claim(), volsync(), release()], 3],
   ['missing-source', [volsync()], 3],
-])('--fail-on %s, case %#', async (words, objects, code) => {
+])('coverage --fail-on %s sets the expected exit code (case %#)', async (words, objects, code) => {
   expect((await run(objects, '--fail-on', words)).code).toBe(code);
 });
 
 test.each(['text', 'markdown'])(
-  '%s says that an unrendered chart leaves the list incomplete',
+  '%s output says that an unrendered chart leaves the list incomplete',
   async (format) => {
     const { stdout } = await run([claim(), volsync(), release()], '-o', format);
     expect(stdout).toContain(
@@ -424,7 +472,7 @@ test("Markdown escapes a user's text", async () => {
 });
 
 test.each(['data', 'a-claim-whose-name-leaves-no-room-for-the-reason'])(
-  'the row of %s fits a terminal',
+  'the text report for the claim %s fits in 100 columns',
   async (name) => {
     const names = ['first', 'second', 'third', 'fourth'];
     const backups = names.map((one) => volsync({ sourcePVC: name, paused: true }, '0 3 * * *', one));

@@ -85,7 +85,7 @@ test.each<[string, readonly object[], readonly string[]]>([
   ['backups in another repository', [claim(), elsewhere('longhorn-jobs')], ['NotRendered']],
   ['something else in another repository', [claim(), elsewhere('gateway')], ['NoBackup']],
   ['a source in another repository', [volsync(), elsewhere('shop')], ['NotRendered']],
-])('coverage with %s', async (_, objects, reasons) => {
+])('coverage --repo gives the expected reasons with %s', async (_, objects, reasons) => {
   const { json } = await run(repository(objects), 'coverage', '--repo', '.');
   expect(json).toMatchObject({ data: reasons.map((reason) => ({ reason })), missingSources: [] });
 });
@@ -172,8 +172,8 @@ test.each<[string, Record<string, string>, Record<string, string>, string | unde
     repository([claim(), volsync()], { prune: false }),
     undefined,
   ],
-  ['a new database', repository([]), repository([database()]), 'new'],
-])('diff: %s', async (_, base, head, change) => {
+  ['a database is added', repository([]), repository([database()]), 'new'],
+])('diff --repo gives the expected coverage change when %s', async (_, base, head, change) => {
   const files = { ...inDirectory('base', base), ...inDirectory('head', head) };
   const { json, code } = await run(
     files,
@@ -244,7 +244,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
   ],
   ['the location of Velero is removed', ON_VELERO, [location], [], 'BackupStorageLocation s3 is removed'],
   [
-    'the location leaves the values',
+    'the Velero location is removed from the chart values',
     ON_VELERO,
     [veleroChart([{ bucket: 'b' }])],
     [veleroChart([])],
@@ -252,21 +252,21 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
   ],
   ['the location moves into the values', ON_VELERO, [location], [veleroChart([{ bucket: 'b' }])], undefined],
   [
-    'the target of Longhorn leaves the values',
+    'the Longhorn target is removed from the chart values',
     ON_LONGHORN,
     [longhornChart('s3://b')],
     [longhornChart('')],
     'its backup target is removed',
   ],
   [
-    'the target leaves the rendered chart',
+    'the Longhorn target is removed from the rendered chart',
     ON_LONGHORN,
     [targetIn('s3://b')],
     [targetIn('')],
     'its backup target is removed',
   ],
   [
-    'the target moves',
+    'the Longhorn target moves to a ConfigMap',
     ON_LONGHORN,
     [longhornChart('s3://b')],
     [longhornChart(''), targetIn('nfs://c')],
@@ -280,7 +280,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     'the Secret keys is removed, but BackupStorageLocation velero/s3 still names it',
   ],
   [
-    'a namesake of those credentials is removed',
+    'a Secret of the same name in another namespace is removed',
     [...ON_VELERO, { ...location, spec: { credential: { name: 'keys' } } }],
     [secret('keys')],
     [],
@@ -334,7 +334,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     'the Secret r is removed, but Repository shop/nas',
   ],
   [
-    'Longhorn moves away from its job',
+    'Longhorn moves out of the namespace of its job',
     ON_LONGHORN,
     [longhornChart('s3://b')],
     [{ ...longhornChart('s3://b'), metadata: { name: 'longhorn', namespace: 'longhorn' } }],
@@ -351,7 +351,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     [],
     'the Secret values is removed, but HelmRelease',
   ],
-])('diff: %s', async (_, both, base, head, storage) => {
+])('diff --repo reports whether the backup breaks when %s', async (_, both, base, head, storage) => {
   const files = {
     ...inDirectory('base', repository([...both, ...base])),
     ...inDirectory('head', repository([...both, ...head])),
@@ -376,7 +376,7 @@ test('diff reports a broken backup whose data is not in the manifests', async ()
   expect((await run(files, 'diff', ...flags, '-n', 'shop')).code).toBe(0);
 });
 
-test('an operator is not removed when only the head can render its chart', async () => {
+test('diff does not report an operator as removed when only the head can render its chart', async () => {
   const local = {
     ...OPERATOR,
     spec: {

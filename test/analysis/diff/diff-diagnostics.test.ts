@@ -20,27 +20,30 @@ const TYPE = {
 };
 
 test.each([
-  ['an error where the guard trips', [], 'error'],
-  ['a note where it is acknowledged', [{ name: 'prunes', namespace: 'orchard', object: 'data' }], 'note'],
-] as const)('what the retention of a policy deletes is %s', (_name, acknowledgements, severity) => {
-  const pruning: Pick<Comparison, 'schedules' | 'referents' | 'broken' | 'peaks' | 'unresolved'> = {
-    schedules: [],
-    referents: [
-      { type: TYPE, key: KEY, change: 'changed', broken: [], mended: [], fields: [], prunes: [RUN] },
-    ],
-    broken: [],
-    peaks: [],
-    unresolved: [],
-  };
-  const comparison = pruning as Comparison;
-  const tripped = trippedGuards([{ name: 'prunes' }], comparison, acknowledgements);
-  const [found, ...others] = comparisonDiagnostics(comparison, tripped, acknowledgements);
-  expect(others).toEqual([]);
-  expect(found).toMatchObject({
-    code: 'RunsPruned',
-    severity,
-    object: KEY,
-    what: 'merging this deletes Snapshot tank-1',
-  });
-  if (severity === 'error') expect(found?.fix).toContain('--acknowledge prunes=orchard/data');
-});
+  ['an error with --fail-on prunes', [], 'error'],
+  ['a note if acknowledged', [{ name: 'prunes', namespace: 'orchard', object: 'data' }], 'note'],
+] as const)(
+  'diff reports Snapshots that a changed retention deletes as %s',
+  (_name, acknowledgements, severity) => {
+    const pruning: Pick<Comparison, 'schedules' | 'referents' | 'broken' | 'peaks' | 'unresolved'> = {
+      schedules: [],
+      referents: [
+        { type: TYPE, key: KEY, change: 'changed', broken: [], mended: [], fields: [], prunes: [RUN] },
+      ],
+      broken: [],
+      peaks: [],
+      unresolved: [],
+    };
+    const comparison = pruning as Comparison;
+    const tripped = trippedGuards([{ name: 'prunes' }], comparison, acknowledgements);
+    const [found, ...others] = comparisonDiagnostics(comparison, tripped, acknowledgements);
+    expect(others).toEqual([]);
+    expect(found).toMatchObject({
+      code: 'RunsPruned',
+      severity,
+      object: KEY,
+      what: 'merging this deletes Snapshot tank-1',
+    });
+    if (severity === 'error') expect(found?.fix).toContain('--acknowledge prunes=orchard/data');
+  },
+);

@@ -23,10 +23,10 @@ function shown({ added, removed, moved }: FiringChanges): object {
 }
 
 const DAY = 1440;
-/** When the day begins in which the others are counted from. */
+/** The start of the UTC day of START, in minutes from START. */
 const MIDNIGHT = -1227;
 
-/** On seven days, at a minute of the day. */
+/** Seven daily firings at the given minute of the day. */
 function daily(first: number, minute: number): readonly Firing[] {
   return at(...Array.from({ length: 7 }, (_, day) => MIDNIGHT + (first + day) * DAY + minute));
 }
@@ -35,42 +35,47 @@ function moves(from: readonly Firing[], to: readonly Firing[]): readonly (readon
   return minutes(from).map((minute, index) => [minute, minutes(to)[index] ?? Number.NaN]);
 }
 
-describe('what becomes of firings', () => {
+describe('classifying firings as added, removed or moved', () => {
   test.each([
-    ['nothing', at(0, 60), at(0, 60), { added: [], removed: [], moved: [] }],
-    ['one more', at(0, 60), at(0, 30, 60), { added: [30], removed: [], moved: [] }],
-    ['one fewer', at(0, 30, 60), at(0, 60), { added: [], removed: [30], moved: [] }],
-    ['one later', at(0), at(10), { added: [], removed: [], moved: [[0, 10]] }],
-    ['one earlier', at(10), at(0), { added: [], removed: [], moved: [[10, 0]] }],
+    ['equal firings are unchanged', at(0, 60), at(0, 60), { added: [], removed: [], moved: [] }],
+    ['an extra firing is added', at(0, 60), at(0, 30, 60), { added: [30], removed: [], moved: [] }],
+    ['a missing firing is removed', at(0, 30, 60), at(0, 60), { added: [], removed: [30], moved: [] }],
+    ['a firing ten minutes later is moved', at(0), at(10), { added: [], removed: [], moved: [[0, 10]] }],
+    ['a firing ten minutes earlier is moved', at(10), at(0), { added: [], removed: [], moved: [[10, 0]] }],
     [
-      'later, in a window that starts between the old and the new time',
+      'hourly firings move later, with one added and one removed at the window edges',
       at(58, 118, 178),
       at(3, 63, 123),
       { added: [3], removed: [178], moved: moves(at(58, 118), at(63, 123)) },
     ],
     [
-      'earlier, in a window that starts between the new and the old time',
+      'hourly firings move earlier, with one added and one removed at the window edges',
       at(3, 63, 123),
       at(58, 118, 178),
       { added: [178], removed: [3], moved: moves(at(63, 123), at(58, 118)) },
     ],
-    ['a day later', at(0), at(DAY), { added: [DAY], removed: [0], moved: [] }],
-    ['twelve hours later', at(0), at(720), { added: [], removed: [], moved: [[0, 720]] }],
-    ['further than twelve hours, on another day', at(0), at(760), { added: [760], removed: [0], moved: [] }],
+    ['a firing a day later is removed and added', at(0), at(DAY), { added: [DAY], removed: [0], moved: [] }],
+    ['a firing twelve hours later is moved', at(0), at(720), { added: [], removed: [], moved: [[0, 720]] }],
     [
-      'seventeen hours later on one day',
+      'a firing over twelve hours later, on another day, is removed and added',
+      at(0),
+      at(760),
+      { added: [760], removed: [0], moved: [] },
+    ],
+    [
+      'a firing seventeen hours later on the same day is moved',
       at(-1200),
       at(-180),
       { added: [], removed: [], moved: [[-1200, -180]] },
     ],
     [
-      'every day at three to every day at twenty: none is left over',
+      'changing 03:00 daily to 20:00 moves every firing',
       daily(0, 180),
       daily(0, 1200),
       { added: [], removed: [], moved: moves(daily(0, 180), daily(0, 1200)) },
     ],
     [
-      'every day at three to every day at ten, after seven',
+      'changing 03:00 daily to 10:00 mid-morning adds the first firing and removes the last',
       daily(1, 180),
       daily(0, 600),
       {
@@ -80,7 +85,7 @@ describe('what becomes of firings', () => {
       },
     ],
     [
-      'two become two: a nearer one is given up, so that both have a partner',
+      'pairs both firings instead of only the closest pair',
       at(0, 100),
       at(90, 160),
       {
@@ -93,21 +98,21 @@ describe('what becomes of firings', () => {
       },
     ],
     [
-      'daily to hourly: the nearest one is the one that moved',
+      'changing daily to hourly moves the firing to the nearest hour',
       at(210),
       at(0, 60, 120, 180, 240),
       { added: [0, 60, 120, 240], removed: [], moved: [[210, 180]] },
     ],
     [
-      'two become one: the nearer one moved',
+      'if two firings become one, the closer one is moved',
       at(0, 100),
       at(90),
       { added: [], removed: [0], moved: [[100, 90]] },
     ],
-    ['all gone', at(0, 1), at(), { added: [], removed: [0, 1], moved: [] }],
-    ['all new', at(), at(0, 1), { added: [0, 1], removed: [], moved: [] }],
+    ['all firings are removed if none remain', at(0, 1), at(), { added: [], removed: [0, 1], moved: [] }],
+    ['all firings are added if there were none', at(), at(0, 1), { added: [0, 1], removed: [], moved: [] }],
     [
-      'every day an hour later',
+      'daily firings an hour later are all moved',
       at(0, DAY, 2 * DAY),
       at(60, DAY + 60, 2 * DAY + 60),
       {
@@ -124,7 +129,7 @@ describe('what becomes of firings', () => {
     expect(shown(firingChanges(before, after))).toEqual(want);
   });
 
-  test('a range that grows is a firing that moved', () => {
+  test('a firing whose time range grows is moved', () => {
     const [firing] = at(0);
     const before = [{ slot: instant(START), until: instant(START + 600) }];
     const after = [{ slot: instant(START), until: instant(START + 1200) }];
@@ -136,7 +141,7 @@ describe('what becomes of firings', () => {
     .uniqueArray(fc.integer({ min: 0, max: 4 * DAY }), { maxLength: 60 })
     .map((numbers) => at(...numbers.sort((a, b) => a - b)));
 
-  test('every firing has exactly one fate', () => {
+  test('every firing is exactly one of unchanged, added, removed or moved', () => {
     fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { added, removed, moved } = firingChanges(before, after);
@@ -150,7 +155,7 @@ describe('what becomes of firings', () => {
     );
   });
 
-  test('moves never cross, and are none beyond eighteen hours', () => {
+  test('moves keep their order and never exceed eighteen hours', () => {
     fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { moved } = firingChanges(before, after);
@@ -161,7 +166,7 @@ describe('what becomes of firings', () => {
     );
   });
 
-  test('the counts per day add up', () => {
+  test('the daily counts are sorted and add up to the total change', () => {
     fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { days } = firingChanges(before, after);
@@ -172,7 +177,7 @@ describe('what becomes of firings', () => {
     );
   });
 
-  test('days are those of UTC', () => {
+  test('the daily counts use UTC days', () => {
     const [firing] = at(0);
     expect(firingChanges([], at(0)).days).toEqual([
       { day: formatInstant(firing?.slot ?? instant(0)).slice(0, 10), before: 0, after: 1 },

@@ -24,22 +24,22 @@ function applied(fields: JsonObject): JsonObject {
   return { managedFields: [{ manager: 'flux', operation: 'Apply', fieldsV1: fields }] };
 }
 
-describe('a manifest applied to what lives', () => {
+describe('applying a manifest to a live object', () => {
   test.each<readonly [string, KubeObject, KubeObject, JsonObject]>([
     [
-      'defaults of the API stay',
+      'keeps API defaults',
       live({ schedule: '0 3 * * *', suspend: false, concurrencyPolicy: 'Allow' }),
       manifest({ schedule: '0 4 * * *' }),
       { schedule: '0 4 * * *', suspend: false, concurrencyPolicy: 'Allow' },
     ],
     [
-      'what nobody applied stays: suspended by hand',
+      'keeps a manually set suspend field',
       live({ schedule: '0 3 * * *', suspend: true }, applied({ 'f:spec': { 'f:schedule': {} } })),
       manifest({ schedule: '0 3 * * *' }),
       { schedule: '0 3 * * *', suspend: true },
     ],
     [
-      'what was applied and is no longer declared goes',
+      'removes a previously applied field that the manifest omits',
       live(
         { schedule: '0 3 * * *', suspend: true },
         applied({ 'f:spec': { 'f:schedule': {}, 'f:suspend': {} } }),
@@ -48,7 +48,7 @@ describe('a manifest applied to what lives', () => {
       { schedule: '0 3 * * *' },
     ],
     [
-      'the same by the annotation of kubectl apply',
+      'removes an omitted field that last-applied-configuration lists',
       live(
         { schedule: '0 3 * * *', suspend: true },
         {
@@ -62,7 +62,7 @@ describe('a manifest applied to what lives', () => {
       { schedule: '0 3 * * *' },
     ],
     [
-      'an annotation that is no JSON claims nothing',
+      'ignores a last-applied-configuration that is not JSON',
       live(
         { schedule: '0 3 * * *', suspend: true },
         { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{' } },
@@ -71,13 +71,13 @@ describe('a manifest applied to what lives', () => {
       { schedule: '0 3 * * *', suspend: true },
     ],
     [
-      'items of a map list keep what the API filled in, and go when they are not declared',
+      'keeps defaults in list items and removes undeclared items',
       live({ containers: [{ name: 'b', image: 'x', imagePullPolicy: 'Always' }, { name: 'c' }] }),
       manifest({ containers: [{ name: 'b', image: 'y' }] }),
       { containers: [{ name: 'b', image: 'y', imagePullPolicy: 'Always' }] },
     ],
     [
-      'in items of a map list what was applied and is no longer declared goes',
+      'removes a previously applied field from a list item',
       live(
         { containers: [{ name: 'b', args: ['x'], tty: true }] },
         applied({
@@ -88,7 +88,7 @@ describe('a manifest applied to what lives', () => {
       { containers: [{ name: 'b', tty: true }] },
     ],
     [
-      'there, too, by the annotation of kubectl apply',
+      'removes a field from a list item according to last-applied-configuration',
       live(
         { containers: [{ name: 'b', args: ['x'], tty: true }] },
         {
@@ -101,21 +101,21 @@ describe('a manifest applied to what lives', () => {
       manifest({ containers: [{ name: 'b' }] }),
       { containers: [{ name: 'b', tty: true }] },
     ],
-    ['a list of texts is replaced', live({ args: ['a', 'b'] }), manifest({ args: ['a'] }), { args: ['a'] }],
+    ['replaces a list of strings', live({ args: ['a', 'b'] }), manifest({ args: ['a'] }), { args: ['a'] }],
     [
-      'null asks for what is there',
+      'null keeps the live value of a field that was not applied',
       live({ suspend: false }),
       manifest({ suspend: null }),
       { suspend: false },
     ],
     [
-      'null where it was applied goes, as what is left out',
+      'null removes a previously applied field',
       live({ suspend: false }, applied({ 'f:spec': { 'f:suspend': {} } })),
       manifest({ suspend: null, zone: null }),
       {},
     ],
     [
-      'items are told apart by the key that the API has of them',
+      'matches list items by their key in managedFields',
       live(
         {
           mounts: [
@@ -146,7 +146,7 @@ describe('a manifest applied to what lives', () => {
       },
     ],
     [
-      'a part of the key that is left out is that of what is there',
+      'takes an omitted key field, such as protocol, from the live item',
       live(
         {
           ports: [
@@ -172,7 +172,7 @@ describe('a manifest applied to what lives', () => {
       },
     ],
     [
-      'by the key that other managers show, too, what kubectl apply knows of an item goes',
+      'matches last-applied-configuration items by the key of another field manager',
       live(
         { mounts: [{ at: '/a', of: 'v', readOnly: true, mode: 'x' }] },
         {
@@ -193,19 +193,19 @@ describe('a manifest applied to what lives', () => {
       { mounts: [{ at: '/a', of: 'v', mode: 'x' }] },
     ],
     [
-      'a mapping that is applied as one value is replaced',
+      'replaces an atomic mapping',
       live({ selector: { a: '1', b: '2' } }, applied({ 'f:spec': { 'f:selector': {} } })),
       manifest({ selector: { a: '1' } }),
       { selector: { a: '1' } },
     ],
     [
-      'an empty mapping that was applied keeps what the API filled in',
+      'keeps API defaults in a mapping that was applied empty',
       live({ resources: { cpu: '1' } }, applied({ 'f:spec': { 'f:resources': {} } })),
       manifest({ resources: {} }),
       { resources: { cpu: '1' } },
     ],
     [
-      'a mapping that was empty and has parts of others is no single value',
+      'merges into a mapping whose fields another manager owns',
       live(
         { resources: { cpu: '1' } },
         {
@@ -229,7 +229,7 @@ describe('a manifest applied to what lives', () => {
     expect(merged.metadata).toMatchObject({ uid: 'u', resourceVersion: '9', generation: 3 });
   });
 
-  test('what is applied whole stays as it is stored where that means the same', () => {
+  test('keeps the stored form of an atomic value if the manifest is equivalent', () => {
     const withDefaults = { ref: { path: 'a', version: 'v1' }, rules: [{ of: 'a', is: 'True' }] };
     const object = live(withDefaults, applied({ 'f:spec': { 'f:ref': {}, 'f:rules': {} } }));
     const declared = manifest({ ref: { path: 'a' }, rules: [{ of: 'a' }] });
@@ -245,7 +245,7 @@ describe('a manifest applied to what lives', () => {
     ]);
   });
 
-  test('labels and annotations go by the same rule', () => {
+  test('removes previously applied labels and keeps the others', () => {
     const object = live(
       {},
       {
@@ -260,8 +260,8 @@ describe('a manifest applied to what lives', () => {
   });
 });
 
-describe('a manifest with the state of what lives', () => {
-  test('says what the manifest says, and knows what only the API knows', () => {
+describe('withLiveState', () => {
+  test('takes spec and labels from the manifest, and status and server metadata from the live object', () => {
     const joined = withLiveState(
       manifest({ schedule: '0 4 * * *' }, { labels: { a: 'b' } }),
       live(

@@ -8,7 +8,7 @@ const HOUR = 3600;
 const DAY = 24 * HOUR;
 const START = 20_600 * DAY;
 
-/** Every way to pair, or to leave out, weighed: the rule itself, at a cost that grows with the square. */
+/** Reference implementation: finds the best pairing by dynamic programming, in quadratic time. */
 function bestOf(from: readonly Firing[], to: readonly Firing[]): readonly [pairs: number, distance: number] {
   const rows: (readonly [number, number])[][] = [];
   const better = (one: readonly [number, number], other: readonly [number, number]) =>
@@ -40,7 +40,7 @@ function measured(pairs: readonly Pair[], from: readonly Firing[], to: readonly 
   return [pairs.length, distances.reduce((sum, distance) => sum + distance, 0)];
 }
 
-/** In the order of time; sparse, or crowded on some days. */
+/** Random sorted firings within `days` days. */
 function firings(days: number, maxLength: number): fc.Arbitrary<readonly Firing[]> {
   return fc
     .uniqueArray(fc.integer({ min: 0, max: days * 24 }), { maxLength })
@@ -48,20 +48,23 @@ function firings(days: number, maxLength: number): fc.Arbitrary<readonly Firing[
 }
 
 test.each([
-  ['few over many days', 12, 8],
-  ['some', 6, 20],
-  ['crowded', 2, 30],
-])('as many pairs as there can be, at the least distance, never crossing: %s', (_name, days, maxLength) => {
-  fc.assert(
-    fc.property(firings(days, maxLength), firings(days, maxLength), (from, to) => {
-      const pairs = pairFirings(from, to);
-      expect(measured(pairs, from, to)).toEqual(bestOf(from, to));
-      for (const [index, pair] of pairs.entries()) {
-        const before = pairs[index - 1];
-        if (before !== undefined)
-          expect([pair.from > before.from, pair.to > before.to]).toEqual([true, true]);
-      }
-    }),
-    { numRuns: 400 },
-  );
-});
+  ['sparse firings', 12, 8],
+  ['moderately dense firings', 6, 20],
+  ['dense firings', 2, 30],
+])(
+  'pairFirings finds the most pairs at the least distance, without crossing, for %s',
+  (_name, days, maxLength) => {
+    fc.assert(
+      fc.property(firings(days, maxLength), firings(days, maxLength), (from, to) => {
+        const pairs = pairFirings(from, to);
+        expect(measured(pairs, from, to)).toEqual(bestOf(from, to));
+        for (const [index, pair] of pairs.entries()) {
+          const before = pairs[index - 1];
+          if (before !== undefined)
+            expect([pair.from > before.from, pair.to > before.to]).toEqual([true, true]);
+        }
+      }),
+      { numRuns: 400 },
+    );
+  },
+);

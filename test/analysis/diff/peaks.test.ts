@@ -11,14 +11,14 @@ function at(...seconds: readonly number[]): readonly { readonly slot: typeof NOW
 }
 
 describe('the minute in which the most runs start', () => {
-  test('adds up what starts in one minute, whatever the second', () => {
+  test('adds up starts at different seconds of one minute', () => {
     const counts = startCounts(WINDOW);
     counts.add(at(60, 120), 1, []);
     counts.add(at(119), 1, []);
     expect(counts.peak()).toEqual({ at: instant(NOW + 60), starts: 2 });
   });
 
-  test('is the first of several', () => {
+  test('is the earliest minute in a tie', () => {
     const counts = startCounts(WINDOW);
     counts.add(at(60, 600), 1, []);
     expect(counts.peak()).toEqual({ at: instant(NOW + 60), starts: 1 });
@@ -31,13 +31,13 @@ describe('the minute in which the most runs start', () => {
     expect(counts.peak()).toEqual({ at: instant(NOW + 120), starts: 7 });
   });
 
-  test('is none where nothing starts', () => {
+  test('is undefined if no run starts', () => {
     const counts = startCounts(WINDOW);
     counts.add(at(60), 0, []);
     expect(counts.peak()).toBeUndefined();
   });
 
-  test('of a lane is told where it changed, that of everything always', () => {
+  test('is always reported overall, and per lane only if its count changed', () => {
     const before = startCounts(WINDOW);
     const after = startCounts(WINDOW);
     before.add(at(60), 1, [NAS]);

@@ -37,12 +37,12 @@ it.each<readonly [string, boolean, UnresolvedReason?]>([
   ['patches: [{patch: [{op: add, path: /spec/suspend, value: <false|true>}]}]', true],
   ['job.tpl: "a: b\\nschedule: {{ .Values.<a|b> }}\\n"', true],
   [`{spec: {inputs: [<a|b>], TEMPLATE}}`, true, 'resource-set'],
-])('%s touches a schedule: %s', (text, expected, reason) => {
+])('the unrendered change %s affects a schedule: %s', (text, expected, reason) => {
   const side = (choice: string) => text.replace(/<([^<|]*)\|([^>]*)>/, choice).replace('TEMPLATE', TEMPLATE);
   expect(changes(side('$1'), side('$2'), reason)).toMatchObject([{ touchesSchedule: expected }]);
 });
 
-it('names the changed keys, and prints only timing values', () => {
+it('an unrendered change lists all changed keys, but shows only timing values', () => {
   expect(
     changes(
       '{a: {token: x}, t: "cron: 0 3 * * *\\nb: c\\n"}',
@@ -58,6 +58,6 @@ it.each([
   ['a comment with a template action', '"a: b\\n"', '"# {{ fail }}\\na: b\\n"', 1],
   ['reordered lines', '"a\\nb\\n"', '"b\\na\\n"', 1],
   ['a list that is emptied', '{}', '{jobs: []}', 1],
-])('compares %s', (_, before, after, count) => {
+])('counts the changes to an unrendered input for %s', (_, before, after, count) => {
   expect(changes(`t: ${before}`, `t: ${after}`)).toHaveLength(count);
 });

@@ -32,10 +32,10 @@ async function absences(...objects: readonly object[]): Promise<Readonly<Record<
   );
 }
 
-describe('why a slot of the past has no run', () => {
+describe('explain: why a past slot has no run', () => {
   const created = { creationTimestamp: '2026-06-06T12:00:00Z' };
 
-  test('is told by an event, by the runs that are there, by the creation, and by the decision', async () => {
+  test('distinguishes a due slot, a gap, a MissSchedule event and a slot before creation', async () => {
     const schedule = cronJob('a', {
       metadata: created,
       status: { lastScheduleTime: '2026-06-09T03:00:00Z' },
@@ -54,14 +54,14 @@ describe('why a slot of the past has no run', () => {
     });
   });
 
-  test('is unknown where it is older than every run', async () => {
+  test('is unknown if no older run exists', async () => {
     const schedule = cronJob('a', { status: { lastScheduleTime: '2026-06-10T03:00:00Z' } });
     const found = Object.values(await absences(schedule));
     expect(found).toEqual(found.map(() => ({ code: 'unknown' })));
     expect(found).toHaveLength(5);
   });
 
-  test('of a backlog is the slot that stands for it', async () => {
+  test('names the slot that superseded it in a backlog', async () => {
     const schedule = cronJob('a', { status: { lastScheduleTime: '2026-06-07T03:00:00Z' } });
     expect(await absences(schedule)).toMatchObject({
       '10': { code: 'owed', fate: 'fired' },

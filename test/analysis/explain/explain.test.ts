@@ -14,7 +14,7 @@ const COMPLETE = {
   conditions: [{ type: 'Complete', status: 'True', lastTransitionTime: '2026-11-28T03:20:00Z' }],
 };
 
-/** The explanation of the first of these objects. */
+/** Explains the first of the objects. */
 function explained(objects: readonly KubeObject[], settings: Parameters<typeof tick>[2] = {}): Explanation {
   const { changeSet, entries } = tick(NOW, objects, settings);
   const schedule = changeSet.schedules.find(({ key }) => key.name === objects[0]?.metadata.name);
@@ -29,8 +29,8 @@ function fates({ owed }: Explanation): readonly string[] {
   );
 }
 
-describe('every owed slot has its fate, the latest first', () => {
-  test('older ones are superseded by the one that fires', () => {
+describe('explain lists the outcome of every due slot, latest first', () => {
+  test('older slots are superseded by the slot that fires', () => {
     const { owed, ...rest } = explained([
       policy('nightly', {}, { lastScheduleTime: '2026-11-26T03:00:00Z' }),
     ]);
@@ -46,7 +46,7 @@ describe('every owed slot has its fate, the latest first', () => {
     ]);
   });
 
-  test('one beyond its deadline expired, also where a later one fires', () => {
+  test('a slot past its deadline is expired, even if a later slot fires', () => {
     const given = policy(
       'hourly',
       { schedule: '0 * * * *', startingDeadlineSeconds: 5400 },
@@ -60,7 +60,7 @@ describe('every owed slot has its fate, the latest first', () => {
     expect(explained([given]).owed?.fates[2]?.wantedUntil).toBe(at('2026-11-29T02:30:00Z'));
   });
 
-  test('all expired', () => {
+  test('all slots are expired if all are past the deadline', () => {
     const given = policy(
       'old',
       { schedule: '0,30 1 * * *', startingDeadlineSeconds: 60 },
@@ -72,7 +72,7 @@ describe('every owed slot has its fate, the latest first', () => {
     ]);
   });
 
-  test('held by an unfinished run', () => {
+  test('a slot is held by an unfinished run', () => {
     const given = [
       cronJobNamed('dump', { concurrencyPolicy: 'Forbid' }, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
       jobOf('dump', '2026-11-28T03:00:00Z'),
@@ -81,7 +81,7 @@ describe('every owed slot has its fate, the latest first', () => {
     expect(explained(given).active).toEqual(['dump-29930580']);
   });
 
-  test('an older one whose run exists ran', () => {
+  test('an older slot whose run exists is listed as ran', () => {
     const given = [
       cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-27T03:00:00Z' }),
       jobOf('dump', '2026-11-28T03:00:00Z', COMPLETE),
@@ -92,7 +92,7 @@ describe('every owed slot has its fate, the latest first', () => {
     ]);
   });
 
-  test('one before a slot whose run proves it is superseded by that one', () => {
+  test('a slot is superseded by a later slot whose run already exists', () => {
     const job = jobOf('dump', '2026-11-28T03:00:00Z', COMPLETE);
     const annotations = {
       'minutehand.dev/slot': '2026-11-28T03:00:00Z',
@@ -110,7 +110,7 @@ describe('every owed slot has its fate, the latest first', () => {
     ]);
   });
 
-  test('all suspended in a pause', () => {
+  test('all slots of a suspended schedule are suspended', () => {
     const given = cronJobNamed('off', { suspend: true }, { lastScheduleTime: '2026-11-27T03:00:00Z' });
     expect(fates(explained([given]))).toEqual([
       '2026-11-29T03:00:00Z suspended',
@@ -118,7 +118,7 @@ describe('every owed slot has its fate, the latest first', () => {
     ]);
   });
 
-  test('deferred by a budget', () => {
+  test('a slot over maxCreates is deferred', () => {
     const given = [
       cronJobNamed('b', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
       cronJobNamed('a', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
@@ -126,7 +126,7 @@ describe('every owed slot has its fate, the latest first', () => {
     expect(fates(explained(given, { maxCreates: 1 }))).toEqual(['2026-11-29T03:00:00Z deferred']);
   });
 
-  test('foreseen where somebody else acts, by the raw rule without grace', () => {
+  test('a slot of an observed schedule expires without a grace period', () => {
     const spec = { startingDeadlineSeconds: 30 };
     const explanation = explained(
       [cronJobNamed('dump', spec, { lastScheduleTime: '2026-11-28T03:00:00Z' })],
@@ -137,7 +137,7 @@ describe('every owed slot has its fate, the latest first', () => {
     expect(explanation.owed?.fates[0]?.wantedUntil).toBe(at('2026-11-29T03:00:29Z'));
   });
 
-  test('ten at most, whatever the backlog', () => {
+  test('lists at most ten slots of a large backlog, but counts all', () => {
     const { owed } = explained([
       policy('minutely', { schedule: '* * * * *' }, { lastScheduleTime: '2026-01-01T00:00:00Z' }),
     ]);
@@ -145,55 +145,50 @@ describe('every owed slot has its fate, the latest first', () => {
     expect(owed?.count).toBe((at('2026-11-29T03:00:00Z') - at('2026-01-01T00:00:00Z')) / 60);
   });
 
-  test('none is owed while waiting', () => {
+  test('lists nothing if no slot is due', () => {
     expect(
       explained([policy('quiet', {}, { lastScheduleTime: '2026-11-29T03:00:00Z' })]).owed,
     ).toBeUndefined();
   });
 });
 
-describe('where the zone comes from', () => {
+describe('explain reports the source of the time zone', () => {
   test.each([
     [
-      'a field',
+      'spec.timeZone',
       cronJobNamed('a', { timeZone: 'Asia/Kathmandu' }),
       { from: 'field', path: ['spec', 'timeZone'] },
       'Asia/Kathmandu',
     ],
     [
-      'a prefix',
+      'a CRON_TZ prefix',
       policy('a', { schedule: 'CRON_TZ=Europe/Berlin 0 4 * * *' }),
       { from: 'prefix' },
       'Europe/Berlin',
     ],
     [
-      'a stored prefix',
+      'a TZ prefix in a stored CronJob',
       cronJobNamed('a', { schedule: 'TZ=Asia/Tokyo 0 4 * * *' }),
       { from: 'prefix' },
       'Asia/Tokyo',
     ],
-    ['nothing that is written', cronJobNamed('a', {}), { from: 'default' }, 'UTC'],
+    ['a CronJob without a zone', cronJobNamed('a', {}), { from: 'default' }, 'UTC'],
     ['a policy without a prefix', policy('a', {}), { from: 'default' }, 'UTC'],
-  ])('%s', (_name, object, origin, zone) => {
+  ])('for %s', (_name, object, origin, zone) => {
     const { timing } = explained([object]);
     expect(timing.zoneOrigin).toEqual(origin);
     expect(timing.zone?.name).toBe(zone);
   });
 });
 
-describe('a zone that cannot be used is not told as another', () => {
+describe('explain shows the declared time zone of an invalid schedule', () => {
   const unknown = 'unknown time zone "Europe/Berln"';
   test.each([
-    ['an unknown one in the prefix', 'CRON_TZ=Europe/Berln 0 4 * * *', 'Europe/Berln', unknown],
-    [
-      'a known one before fields that cannot be read',
-      'TZ=Europe/Berlin 61 * * * *',
-      'Europe/Berlin',
-      undefined,
-    ],
-    ['one without fields after it', 'CRON_TZ=Europe/Berlin', 'Europe/Berlin', undefined],
-    ['an empty prefix before such fields', 'CRON_TZ= 61 * * * *', 'UTC', undefined],
-  ])('%s', (_name, schedule, zoneName, zoneProblem) => {
+    ['an unknown zone in the prefix', 'CRON_TZ=Europe/Berln 0 4 * * *', 'Europe/Berln', unknown],
+    ['a valid prefix with invalid cron fields', 'TZ=Europe/Berlin 61 * * * *', 'Europe/Berlin', undefined],
+    ['a prefix without cron fields', 'CRON_TZ=Europe/Berlin', 'Europe/Berlin', undefined],
+    ['an empty prefix with invalid cron fields', 'CRON_TZ= 61 * * * *', 'UTC', undefined],
+  ])('for %s', (_name, schedule, zoneName, zoneProblem) => {
     expect(explained([policy('a', { schedule })]).timing).toMatchObject({
       zone: undefined,
       zoneName,
@@ -202,7 +197,7 @@ describe('a zone that cannot be used is not told as another', () => {
     });
   });
 
-  test('nor one in a field', () => {
+  test('for an unknown zone in spec.timeZone', () => {
     expect(explained([cronJobNamed('a', { timeZone: 'Europe/Berln' })]).timing).toMatchObject({
       zoneName: 'Europe/Berln',
       zoneProblem: unknown,
@@ -211,8 +206,8 @@ describe('a zone that cannot be used is not told as another', () => {
   });
 });
 
-describe('what happened before', () => {
-  test("slots of the past have the runs that are left of them, other schedules' not", () => {
+describe('explain: past slots and runs', () => {
+  test('past slots list their remaining runs, but not runs of other schedules', () => {
     const explanation = explained([
       policy('a', {}, { lastScheduleTime: '2026-11-29T03:00:00Z' }),
       defrag('a', '2026-11-28T03:00:00Z', { phase: 'Complete', completedAt: '2026-11-28T03:10:00Z' }),
@@ -224,7 +219,7 @@ describe('what happened before', () => {
     expect(documents.map(({ runs }) => runs)).toEqual([undefined, [run], undefined, undefined, undefined]);
   });
 
-  test('several runs of one slot are in the order of their names', () => {
+  test('several runs of one slot are sorted by name', () => {
     const slot = at('2026-11-28T03:00:00Z');
     const past = { slot, local: '2026-11-28T03:00:00Z', offset: 0 };
     const run = (name: string): Run => ({
@@ -239,7 +234,7 @@ describe('what happened before', () => {
     expect(told?.runs.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
   });
 
-  test('the latest own run, by slot and not by name, with its end', () => {
+  test('lastRun is the latest scheduled run, with its finish time', () => {
     const byHand = jobOf('dump', '2026-11-28T20:00:00Z');
     const annotations = { 'cronjob.kubernetes.io/instantiate': 'manual' };
     const given = [
@@ -259,7 +254,7 @@ describe('what happened before', () => {
     expect(explained(given).lastSuccess).toBe(at('2026-11-28T03:20:00Z'));
   });
 
-  test('those made by hand are told apart, the latest first, those of the built-in controller among them', () => {
+  test('manual runs are listed separately, latest first', () => {
     const byHand = (name: string, made: string, status: object, mark: string): KubeObject => {
       const job = jobOf('dump', '2026-11-28T20:00:00Z', status);
       const metadata = { ...job.metadata, name, creationTimestamp: made, annotations: { [mark]: 'true' } };
@@ -280,7 +275,7 @@ describe('what happened before', () => {
     expect(explanation.anchor.at).toBe(at('2026-11-29T03:00:00Z'));
   });
 
-  test('a run that holds slots as one of its own is one made by hand by our mark', () => {
+  test('a run with the minutehand.dev/manual annotation is listed as manual and active', () => {
     const run = defrag('a', '2026-11-28T03:00:00Z');
     const metadata = {
       ...run.metadata,
@@ -295,7 +290,7 @@ describe('what happened before', () => {
     expect(explanation.active).toEqual(['a-1-manual']);
   });
 
-  test('a recorded success outlives its run', () => {
+  test('lastSuccess comes from the status after the run is deleted', () => {
     const given = policy(
       'nightly',
       {},
@@ -304,7 +299,7 @@ describe('what happened before', () => {
     expect(explained([given])).toMatchObject({ lastRun: undefined, lastSuccess: at('2026-11-20T03:10:00Z') });
   });
 
-  test('the anchor is the status, else the creation', () => {
+  test('the anchor is lastScheduleTime, or else the creation time', () => {
     expect(explained([policy('a', {}, { lastScheduleTime: '2026-11-29T03:00:00Z' })]).anchor).toEqual({
       at: at('2026-11-29T03:00:00Z'),
       from: 'status',
@@ -313,7 +308,7 @@ describe('what happened before', () => {
   });
 });
 
-test('the rules are those of the kind and of the object', () => {
+test('explain shows the concurrency, deadline and history rules of the kind and the object', () => {
   expect(explained([policy('a', { historyLimit: 2, startingDeadlineSeconds: 600 })]).rules).toEqual({
     concurrency: 'Forbid',
     deadlineSeconds: 600,
@@ -331,7 +326,7 @@ test('the rules are those of the kind and of the object', () => {
   });
 });
 
-test('runs that this tick takes away are named', () => {
+test('explain lists the runs that this tick deletes', () => {
   const given = [
     policy('a', { historyLimit: 0 }, { lastScheduleTime: '2026-11-29T03:00:00Z' }),
     defrag('a', '2026-11-29T03:00:00Z', { phase: 'Failed', completedAt: '2026-11-29T03:00:30Z' }),
@@ -339,7 +334,7 @@ test('runs that this tick takes away are named', () => {
   expect(explained(given).removed).toEqual(['a-1795921200']);
 });
 
-test('where the one who acts may find another slot, the explanation says so, and only then', () => {
+test('explain warns that Kubernetes may pick another slot only if the CronJob is observed', () => {
   const given = cronJobNamed(
     'odd',
     { schedule: '0,1 1 * * *' },
@@ -351,13 +346,13 @@ test('where the one who acts may find another slot, the explanation says so, and
   expect(explained([given]).mayDiffer).toEqual([]);
 });
 
-test('a schedule that cannot be read has rules and a past, but neither slots nor a zone', () => {
+test('explain shows no slots or zone for an invalid cron expression', () => {
   const explanation = explained([policy('bad', { schedule: '61 * * * *' })]);
   expect(explanation).toMatchObject({ owed: undefined, next: [], verdict: { code: 'invalid' } });
   expect(explanation.timing.zone).toBeUndefined();
 });
 
-test('the document is plain JSON with times as text and null for what is not there', () => {
+test('the explain document is plain JSON, with times as strings and null for missing values', () => {
   const document = toExplanationDocument(
     explained([policy('nightly', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })]),
   );

@@ -110,7 +110,7 @@ test.each([
     [daily(time('03:00'), YESTERDAY), job('03:00')],
   ],
   [
-    'such a run within its declared limit',
+    'a long run within its declared limit',
     'Succeeded',
     [limited('8h', daily(time('03:00'), YESTERDAY)), job('03:00')],
   ],
@@ -135,16 +135,16 @@ test.each([
   ['a slot that is four minutes late', 'Succeeded', [hourly('09:06', '09:07', { schedule: '6 * * * *' })]],
   ['a slot that is ten minutes late', 'SlotNotStarted', [hourly('09:00', '09:01')]],
   ['an expired slot', 'SlotNotStarted', [hourly('09:00', '09:01', { startingDeadlineSeconds: 100 })]],
-  ['a short hold', 'Succeeded', [hourly('09:00', '08:01', FORBID), job('09:00')]],
-  ['a long hold', 'RunTooLong', [hourly('07:00', '06:01', FORBID), job('07:00')]],
+  ['a briefly held slot', 'Succeeded', [hourly('09:00', '08:01', FORBID), job('09:00')]],
+  ['a slot held for hours', 'RunTooLong', [hourly('07:00', '06:01', FORBID), job('07:00')]],
   [
-    'a hold of the usual length',
+    'a slot held for the usual run duration',
     'Succeeded',
     [hourly('07:00', '06:50', FORBID), job('03:00', 'Complete', '06:50'), job('07:00')],
   ],
-  ['a run that does not go away', 'RunTerminating', [hourly('09:00'), deleted(job('09:00'))]],
+  ['a run stuck in deletion', 'RunTerminating', [hourly('09:00'), deleted(job('09:00'))]],
   ['a status from the future', 'AnchorInFuture', [hourly('15:00', '09:01')]],
-])('%s is %s', (_name, reason, objects) => {
+])('a CronJob with %s has the health reason %s', (_name, reason, objects) => {
   expect(assessHealth(tick(now, objects))).toMatchObject([{ reason }]);
 });
 
@@ -154,7 +154,7 @@ test.each([
   ['Failed', 'Succeeded', 'RunFailed'],
   ['Running', 'Failed', 'RunFailed'],
   ['Succeeded', 'Running', 'NoOutcome'],
-])('a fan-out with a %s and a %s run is %s', async (first, second, reason) => {
+])('a fan-out with a %s and a %s run has the health reason %s', async (first, second, reason) => {
   const runs = [first, second].map((phase, index) =>
     snapshot(`run-${index}`, '2026-06-10T03:00:00Z', { phase }),
   );
@@ -180,7 +180,7 @@ test.each([
   ['RunFailed', volsync({ lastSyncStartTime: time('10:00'), latestMoverStatus: { result: 'Failed' } })],
   ['Succeeded', replication({ lastReplicated: time('09:20') })],
   ['SlotNotStarted', replication({ lastReplicated: time('06:20') })],
-])('a forecast-only schedule is %s: %j', async (reason, objects) => {
+])('a forecast-only schedule has the health reason %s: %j', async (reason, objects) => {
   const { json } = await runOnObjects(['status'], objects, { now });
   expect(json.schedules).toMatchObject([{ reason }]);
   expect(matchesSchema(json)).toBe(true);
@@ -194,32 +194,35 @@ test.each([
   ['Misconfigured', {}, { backupClassName: 'sliver' }],
   ['Misconfigured', {}, { applicationRef: { kind: 'Postgres', name: 'a' } }],
   ['SlotNotStarted', {}, { backupClassName: 'sliver', schedule: { cron: '* * * * *' } }],
-])('a Plan whose last backup succeeded is %s with %j and %j', async (reason, annotations, spec) => {
-  const plan = {
-    apiVersion: 'backups.cozystack.io/v1alpha1',
-    kind: 'Plan',
-    metadata: { name: 'a', annotations },
-    spec: {
-      applicationRef: { kind: 'Redis', name: 'a' },
-      backupClassName: 'silver',
-      schedule: { cron: '@hourly' },
-      ...spec,
-    },
-    status: { lastScheduleTime: time('10:00'), lastSuccessfulTime: time('10:01') },
-  };
-  const backup = {
-    ...plan,
-    kind: 'Backup',
-    metadata: { name: 'a-1' },
-    spec: { applicationRef: plan.spec.applicationRef, planRef: { name: 'a' } },
-    status: { phase: 'Ready' },
-  };
-  const { json } = await runOnObjects(['status'], [plan, backup, backupClass()], { now });
-  expect(json.schedules).toMatchObject([{ reason }]);
-});
+])(
+  'a Plan whose last backup succeeded is %s with the annotations %j and the spec %j',
+  async (reason, annotations, spec) => {
+    const plan = {
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'Plan',
+      metadata: { name: 'a', annotations },
+      spec: {
+        applicationRef: { kind: 'Redis', name: 'a' },
+        backupClassName: 'silver',
+        schedule: { cron: '@hourly' },
+        ...spec,
+      },
+      status: { lastScheduleTime: time('10:00'), lastSuccessfulTime: time('10:01') },
+    };
+    const backup = {
+      ...plan,
+      kind: 'Backup',
+      metadata: { name: 'a-1' },
+      spec: { applicationRef: plan.spec.applicationRef, planRef: { name: 'a' } },
+      status: { phase: 'Ready' },
+    };
+    const { json } = await runOnObjects(['status'], [plan, backup, backupClass()], { now });
+    expect(json.schedules).toMatchObject([{ reason }]);
+  },
+);
 
 test.each(['text', 'markdown'])(
-  '%s lists the worst first, and --fail-on sets the exit code',
+  'status -o %s lists the least healthy schedule first, and --fail-on sets the exit code',
   async (format) => {
     const objects = [hourly('10:00', '10:01'), policy('z', { schedule: '<b>|\u001b * * * *' })];
     const run = (guard: string) =>
@@ -234,7 +237,7 @@ test.each(['text', 'markdown'])(
 test.each([
   ['09:30', []],
   ['09:00', ['RunStuck']],
-])('a hold by a run that is pending since %s warns with %j', (slot, codes) => {
+])('a slot held by a run pending since %s gives the warnings %j', (slot, codes) => {
   const objects = [
     policy('a', { schedule: '*/30 * * * *' }, { lastScheduleTime: time(slot) }),
     defrag('a', time(slot)),
@@ -242,7 +245,7 @@ test.each([
   expect(tick(now, objects).changeSet.diagnostics.map(({ code }) => code)).toEqual(codes);
 });
 
-test('the timeline draws nothing green without a success, and no outcome in the future', () => {
+test('the timeline shows nothing green without a success, and only forecasts after now', () => {
   const failures = ['01:00', '02:00', '03:00', '04:00'].map((slot) => job(slot, 'Failed'));
   const due = cronJobNamed('b', {}, { lastScheduleTime: '2026-11-29T03:00:00Z' });
   const timeline = timelineOfObjects(

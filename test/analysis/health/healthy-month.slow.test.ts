@@ -27,7 +27,7 @@ const STEP = 241;
 const DURATION = 1500;
 
 test.each(['2027-03-10T12:00:00Z', '2026-10-10T12:00:00Z'])(
-  'a healthy month from %s raises no alarm',
+  'healthy schedules are never reported unhealthy in a simulated month from %s',
   async (start) => {
     const from = at(start);
     const forbid = { concurrencyPolicy: 'Forbid', startingDeadlineSeconds: 300 };

@@ -122,7 +122,7 @@ test.each([
     'RunNotReady',
   ],
   [
-    'a stopped Velero behind such a Backup',
+    'a stopped Velero with an unfinished old Backup',
     [velero({ lastBackup: day(18) }), veleroRun(12, { phase: 'InProgress' }), completed(18)],
     'SlotNotStarted',
   ],
@@ -211,13 +211,16 @@ test.each([
     'BackupWarning',
     '== Directory is empty skipping backup ===',
   ],
-])('%s', async (_name, objects, reason, cause = undefined) => {
-  const { json } = await runOnObjects(['status'], objects, { now });
-  const withoutRun = (text?: string) => text?.replace(/^(Backup|Workflow) [\w-]+: /, '');
-  expect(json.schedules.map((row) => [row.reason, withoutRun(row.cause)])).toEqual([[reason, cause]]);
-});
+])(
+  'status reports the expected reason and cause for %s',
+  async (_name, objects, reason, cause = undefined) => {
+    const { json } = await runOnObjects(['status'], objects, { now });
+    const withoutRun = (text?: string) => text?.replace(/^(Backup|Workflow) [\w-]+: /, '');
+    expect(json.schedules.map((row) => [row.reason, withoutRun(row.cause)])).toEqual([[reason, cause]]);
+  },
+);
 
-test('the configuration declares the runs of another kind', async () => {
+test('status reads the runs of a custom kind declared in forecastKinds', async () => {
   const runs = {
     kind: 'Dump',
     plural: 'dumps',
@@ -243,7 +246,7 @@ test('the configuration declares the runs of another kind', async () => {
   ]);
 });
 
-test('a daily success does not hide the failure of a weekly expression whose runs are also Jobs', async () => {
+test('a daily success does not hide the failed Job of a weekly expression in the same custom schedule', async () => {
   const has = (type: string) => [{ path: 'status.conditions[]', has: { type, status: 'True' } }];
   const runs = {
     group: 'batch',

@@ -27,7 +27,7 @@ function row(
   };
 }
 
-/** Returns a function that runs one sink's tick at a minute. */
+/** Returns a function that runs a tick for one sink at the given minute. */
 function sink(policy = CHAT, bytes = 100_000) {
   let state: SinkState = { alerts: [] };
   return (minute: number, rows: readonly ScheduleHealth[], { isDown = false, isWhole = true } = {}) => {
@@ -75,7 +75,7 @@ function play(steps: string, policy = CHAT): string {
 
 test.each([
   ['a schedule that never breaks', 'NoOutcome Succeeded Suspended Unreadable gone', '- - - - -'],
-  ['a break and a recovery', 'RunFailed RunFailed Succeeded Succeeded', 'firing - recovered -'],
+  ['a failure and a recovery', 'RunFailed RunFailed Succeeded Succeeded', 'firing - recovered -'],
   ['a change of reason', 'RunPending RunFailed SlotNotStarted Invalid', 'firing - - -'],
   ['unknown health', 'RunFailed Unreadable NoOutcome RunFailed Succeeded', 'firing - - - recovered'],
   ['a kind without outcomes', 'Invalid NotRecorded NotRecorded', 'firing unknown -'],
@@ -92,7 +92,7 @@ test.each([
     'firing - reminder - reminder',
   ],
   [
-    'a first alert after a long calm',
+    'a new failure after days of health',
     'RunFailed Succeeded 9000:RunFailed RunFailed',
     'firing recovered firing -',
   ],
@@ -102,33 +102,39 @@ test.each([
     '- firing - recovered -',
   ],
   [
-    'a whole alert while the sink is down',
+    'a failure and recovery while the sink is down',
     'RunFailed! Succeeded! 500:Succeeded Succeeded',
     '- - recovered+missed -',
   ],
   ['a reminder while the sink is down', 'RunFailed 1440:RunFailed! RunFailed', 'firing - reminder'],
-  ['a recovery that did not last until the sink was up', 'RunFailed Succeeded! RunFailed', 'firing - -'],
+  ['a brief recovery while the sink is down', 'RunFailed Succeeded! RunFailed', 'firing - -'],
   [
     'flapping',
     'RunFailed Succeeded RunFailed Succeeded RunFailed Succeeded 64:Succeeded Succeeded',
     'firing recovered firing~ - - - - recovered~',
   ],
   [
-    'a break an hour after a recovery',
+    'a failure an hour after a recovery',
     'RunFailed Succeeded 61:RunFailed Succeeded',
     'firing recovered firing recovered',
   ],
-])('%s', (_, steps, expected) => expect(play(steps)).toBe(expected));
+])('a chat sink gets the expected notifications for %s', (_, steps, expected) =>
+  expect(play(steps)).toBe(expected),
+);
 
 test.each([
-  ['repeats an open alert', 'RunFailed RunPending Unreadable unread', 'firing reminder reminder reminder'],
   [
-    'repeats an end for five minutes',
+    'gets an open alert in every tick',
+    'RunFailed RunPending Unreadable unread',
+    'firing reminder reminder reminder',
+  ],
+  [
+    'gets a recovery repeatedly for five minutes',
     'RunFailed Succeeded 5:Succeeded Succeeded',
     'firing recovered recovered -',
   ],
   [
-    'gets a missed alert before its end',
+    'gets an alert that it missed before the recovery',
     'RunFailed! Succeeded! 30:Succeeded Succeeded Succeeded',
     '- - recovered+missed recovered -',
   ],
@@ -139,7 +145,7 @@ test('a job that flaps every minute causes three messages in a day', () => {
   expect(play(steps.join(' ')).match(/\w+/g)).toEqual(['firing', 'recovered', 'firing']);
 });
 
-test('a missed alert keeps its cause', () => {
+test('an alert that was missed while the sink was down keeps its cause', () => {
   const tick = sink();
   tick(0, [row('RunFailed')], { isDown: true });
   expect(tick(1, []).message?.events).toMatchObject([
@@ -161,10 +167,13 @@ test.each([
   ['Succeeded', { health: 'failing', reason: 'WriteRejected', cause: 'exceeded quota' }],
   ['SlotNotStarted', { health: 'overdue', reason: 'SlotNotStarted', cause: 'exceeded quota' }],
   ['Suspended', { health: 'suspended', cause: 'a cause' }],
-])('a rejected write of a schedule with the reason %s', (reason, expected) => {
-  const rejected = new Map([['batch/CronJob/shop/a', 'exceeded quota']]);
-  expect([...observe([row(reason)], rejected, instant(START)).values()]).toMatchObject([expected]);
-});
+])(
+  'a rejected write gives the expected alert state for a schedule with the reason %s',
+  (reason, expected) => {
+    const rejected = new Map([['batch/CronJob/shop/a', 'exceeded quota']]);
+    expect([...observe([row(reason)], rejected, instant(START)).values()]).toMatchObject([expected]);
+  },
+);
 
 describe('with 10,000 broken schedules', () => {
   const rows = (reason: string, length = 10_000) =>
@@ -184,7 +193,7 @@ describe('with 10,000 broken schedules', () => {
     });
   });
 
-  test('a growing number is reported once an hour', () => {
+  test('a growing count of failures is reported only once an hour', () => {
     const tick = sink();
     tick(0, rows('RunFailed', 9000));
     expect(tick(59, rows('RunFailed')).message).toBeUndefined();

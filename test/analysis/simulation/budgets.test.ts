@@ -6,7 +6,7 @@ import { cronJob, defragPolicy } from './support/schedules.ts';
 
 const FROM = at('2026-06-10T00:00:00Z');
 
-/** Runs that history takes away wait for a replacement's share of the deletes, and the other way round. */
+/** History pruning and Replace compete for the same delete budget. */
 const OBJECTS = [
   ...['a', 'b', 'c', 'd'].map((name) =>
     defragPolicy(name, FROM, { schedule: '*/6 * * * *', historyLimit: 0, concurrencyPolicy: 'Allow' }),
@@ -19,7 +19,7 @@ const OBJECTS = [
 ];
 
 test.each([{ maxDeletes: 1 }, { maxDeletes: 0 }, { maxCreates: 1 }, { maxCreates: 2, maxDeletes: 1 }])(
-  'what a budget of %j leaves over comes in the ticks behind it',
+  'with the budget %j, the simulation defers changes exactly as real ticks do',
   async (budget) => {
     const { fast, slow } = await bothWays({
       objects: OBJECTS,

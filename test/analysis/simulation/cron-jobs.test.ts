@@ -22,7 +22,7 @@ function often(schedule: string, policy: string, job: JsonObject): KubeObject {
   const container = { name: 'main', image: 'registry.test/work:1' };
   const template = { spec: { restartPolicy: 'Never', containers: [container] } };
   const jobTemplate = { spec: { managedBy: 'minutehand.dev/job', template, ...job } };
-  // All Jobs are kept, so that what became of them can be compared.
+  // Keep all Jobs, so that their outcomes can be compared.
   const history = { successfulJobsHistoryLimit: 100, failedJobsHistoryLimit: 100 };
   return cronJob('often', FROM, { schedule, concurrencyPolicy: policy, jobTemplate, ...history });
 }
@@ -46,7 +46,7 @@ const some = fc.record({
 });
 
 test(
-  'the Jobs of a CronJob become what ticks in every minute make of them',
+  'simulated Jobs of a CronJob end with the same status as with a real tick every minute',
   async () => {
     await fc.assert(
       fc.asyncProperty(some, async ({ schedule, policy, job, ends: [first, ...others] }) => {
@@ -91,7 +91,7 @@ test(
   PATIENCE,
 );
 
-/** In the histories above nothing is deleted but what Replace deletes. */
+/** Unlike the cases above, these also delete Jobs by TTL and history limit. */
 const ended = fc.record({
   schedule: fc.constantFrom('* * * * *', '*/2 * * * *', '*/5 * * * *'),
   policy: fc.constantFrom('Allow', 'Forbid', 'Replace'),
@@ -113,7 +113,7 @@ const ended = fc.record({
 });
 
 test(
-  'a Job goes once, by its time to live, the history of its CronJob or to make room, and gets no pod in that tick',
+  'a Job is deleted only once, by TTL, history limit or Replace, and gets no pod in that tick',
   async () => {
     await fc.assert(
       fc.asyncProperty(ended, async ({ schedule, policy, job, kept, ends: [first, ...others], shards }) => {

@@ -68,7 +68,7 @@ function end(seconds: number, exitCode = 0): GivenEnd {
   return { seconds, end: { exitCode } };
 }
 
-/** A span as `place: first minute and second to last, how it ended`. */
+/** Formats each span as `index start..end outcome`, with times in minutes and seconds. */
 function spansOf({ spans }: OrderAccount): readonly string[] {
   const clock = (moment: Instant): string => new Date(moment * 1000).toISOString().slice(14, 19);
   return spans.map(({ place, from, until, end: how, exitCode }) => {
@@ -77,8 +77,8 @@ function spansOf({ spans }: OrderAccount): readonly string[] {
   });
 }
 
-describe('a Job with pods that end as they are told', () => {
-  test('an index that fails twice, with the back-off of its own, and then succeeds', () => {
+describe('simulating a Job with scripted pod results', () => {
+  test('an index that keeps failing is retried with its own back-off until it succeeds', () => {
     const [job] = simulated({
       jobs: [
         jobOf('shards', {
@@ -102,7 +102,7 @@ describe('a Job with pods that end as they are told', () => {
       '0 00:00..01:40 succeeded',
       '1 00:00..01:40 succeeded',
       '2 00:00..00:50 failed 42',
-      // 10 s after the first failure, just over; 20 s and 40 s after the next ones take a tick more.
+      // The first back-off of 10 s ends just in time. Those of 20 s and 40 s each take an extra tick.
       '2 01:00..02:59 failed 42',
       '2 04:00..05:59 failed 7',
       '2 07:00..07:30 succeeded',
@@ -116,7 +116,7 @@ describe('a Job with pods that end as they are told', () => {
     });
   });
 
-  test('a success policy stops the others, and the verdict follows once they have stopped', () => {
+  test('a success policy stops the other pods, and the Job succeeds once they have stopped', () => {
     const [job] = simulated({
       jobs: [
         jobOf('leader', {
@@ -142,7 +142,7 @@ describe('a Job with pods that end as they are told', () => {
     });
   });
 
-  test('a deadline ends what would never end', () => {
+  test('activeDeadlineSeconds stops a long-running pod and fails the Job', () => {
     const [job] = simulated({
       jobs: [jobOf('slow', { activeDeadlineSeconds: 150 })],
       rules: [{ ends: [end(1_000_000)] }],
@@ -152,13 +152,13 @@ describe('a Job with pods that end as they are told', () => {
     expect(job).toMatchObject({ outcome: 'failed', reason: 'DeadlineExceeded' });
   });
 
-  test('with OnFailure containers start anew in their pod until the limit is reached', () => {
+  test('with OnFailure, containers restart in the same pod until backoffLimit is reached', () => {
     const container = { name: 'main', image: 'registry.test/work:1' };
     const template = { spec: { restartPolicy: 'OnFailure', containers: [container] } };
     const given = (rules: readonly PartRule[]): OrderAccount | undefined =>
       simulated({ jobs: [jobOf('again', { backoffLimit: 3, template })], rules, minutes: 20 })[0];
     const healed = given([{ ends: [end(30, 1), end(30, 1), end(30)] }]);
-    // 30 s, 10 s, 30 s, 20 s and 30 s.
+    // Three attempts of 30 s, with back-offs of 10 s and 20 s.
     expect(healed && spansOf(healed)).toEqual(['- 00:00..02:00 succeeded']);
     expect(healed).toMatchObject({ outcome: 'succeeded', restarts: 2 });
     expect(given([{ ends: [end(30, 1)] }])).toMatchObject({
@@ -169,13 +169,13 @@ describe('a Job with pods that end as they are told', () => {
 
   test.each([
     // Starts at 0:00, 1:00 and 2:10.
-    ['two of 50 s: the second start is not there yet', 2, 50, 3, 1, undefined],
-    ['two of 50 s', 2, 50, 4, 2, '2026-06-10T08:03:00Z'],
+    ['50 s attempts, before the second restart', 2, 50, 3, 1, undefined],
+    ['50 s attempts, after the second restart', 2, 50, 4, 2, '2026-06-10T08:03:00Z'],
     // Starts at 0:00, 1:15, 2:40, 4:25 and 6:50.
-    ['four of 65 s: the fourth start is not there yet', 4, 65, 7, 3, undefined],
-    ['four of 65 s', 4, 65, 8, 4, '2026-06-10T08:07:00Z'],
+    ['65 s attempts, before the fourth restart', 4, 65, 7, 3, undefined],
+    ['65 s attempts, after the fourth restart', 4, 65, 8, 4, '2026-06-10T08:07:00Z'],
   ])(
-    'a restart counts from the start on, not from the failure: %s',
+    'a restart is counted when the container starts, not when it fails: %s',
     (_, backoffLimit, seconds, minutes, restarts, ended) => {
       const container = { name: 'main', image: 'registry.test/work:1' };
       const template = { spec: { restartPolicy: 'OnFailure', containers: [container] } };
@@ -197,7 +197,7 @@ describe('a Job with pods that end as they are told', () => {
       0,
     ],
     ['runs for the first time', { running: { startedAt: '2026-06-10T07:59:50Z' } }, 0, '00:05', 0],
-  ])('a container that is there from the beginning and %s', (_, state, restartCount, until, restarts) => {
+  ])('continues an existing container that %s', (_, state, restartCount, until, restarts) => {
     const job = jobOf('again', {});
     const lastState = { terminated: { exitCode: 1, finishedAt: '2026-06-10T07:59:35Z' } };
     const pod: KubeObject = {
@@ -221,7 +221,7 @@ describe('a Job with pods that end as they are told', () => {
     expect(account?.restarts).toBe(restarts);
   });
 
-  test('a disruption that a rule ignores counts as nothing', () => {
+  test('a disruption that podFailurePolicy ignores does not count towards backoffLimit', () => {
     const rule = { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] };
     const spec = { backoffLimit: 0, podFailurePolicy: { rules: [rule] } };
     const taken: GivenEnd = { seconds: 30, end: { exitCode: 143, disrupted: true } };
@@ -239,7 +239,7 @@ describe('a Job with pods that end as they are told', () => {
     expect(counted).toMatchObject({ outcome: 'failed', parts: { started: 1 } });
   });
 
-  test('thousands of pods are counted, and the first of them listed', () => {
+  test('counts all 3,000 pods, but lists only 500', () => {
     const [job] = simulated({
       jobs: [jobOf('wide', { completions: 3000, parallelism: 400 })],
       rules: [],
@@ -314,7 +314,7 @@ const someRule: fc.Arbitrary<PartRule> = fc
     ...(first === undefined || order === undefined ? {} : { places: [{ first, last: first + 1 }] }),
   }));
 
-test('in the end a Job stands as ticks in every minute over a store leave it', async () => {
+test('a simulated Job ends with the same status as with a real tick every minute', async () => {
   const some = fc.record({
     specs: fc.array(fc.oneof(plain, indexed), { minLength: 1, maxLength: 2 }),
     rules: fc.array(someRule, { maxLength: 4 }),

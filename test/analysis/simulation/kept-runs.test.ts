@@ -10,7 +10,7 @@ import { cronJob, defragPolicy, plan } from './support/schedules.ts';
 const FROM = at('2026-06-10T00:00:00Z');
 const EVERY_MINUTE = { schedule: '* * * * *' };
 
-/** How often a run is read while so many minutes pass. */
+/** Counts the calls of readRun during a simulation of `minutes` minutes. */
 function readings(object: Parameters<typeof observe>[0][number], minutes: number): number {
   let count = 0;
   const counted = (kind: ScheduleKind): ScheduleKind => ({
@@ -41,12 +41,12 @@ function readings(object: Parameters<typeof observe>[0][number], minutes: number
 }
 
 test.each([
-  ['an EtcdDefragPolicy without a limit', defragPolicy('often', FROM, EVERY_MINUTE)],
+  ['an EtcdDefragPolicy without a history limit', defragPolicy('often', FROM, EVERY_MINUTE)],
   [
-    'a CronJob with a high one',
+    'a CronJob with a high history limit',
     cronJob('often', FROM, { ...EVERY_MINUTE, successfulJobsHistoryLimit: 100_000 }),
   ],
-  ['a Plan, whose runs nobody removes', plan('often', FROM, '* * * * *')],
-])('of %s each run is read some few times, however many are kept', (_, object) => {
+  ['a Plan that keeps all its runs', plan('often', FROM, '* * * * *')],
+])('simulating %s reads each run fewer than eight times on average', (_, object) => {
   expect(readings(object, 400)).toBeLessThan(400 * 8);
 });

@@ -5,7 +5,7 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { bothWays, evenDurations, SETTINGS } from './support/both-ways.ts';
 import { everySchedule } from './support/schedules.ts';
 
-/** Nights at which clocks change, a day that most years do not have, the end of a month. */
+/** Nights with a clock change, a leap day and the end of a month. */
 const STRETCHES = [
   ['Europe/Berlin', '2026-03-28T23:00:00Z'],
   ['Europe/Berlin', '2026-10-24T23:00:00Z'],
@@ -17,7 +17,7 @@ const STRETCHES = [
   ['America/New_York', '2026-01-31T04:00:00Z'],
 ] as const;
 
-// A tick in every minute costs the more the longer it goes on: the change itself and some hours around it.
+// Real ticks are slow, so cover only a few hours around the change.
 const HOURS = IS_LONG ? 24 : 5;
 const PATIENCE = IS_LONG ? 600_000 : 300_000;
 
@@ -30,10 +30,10 @@ describe.each(STRETCHES)('in %s from %s', (zone, start) => {
     ['shorter than their periods', 240, 'succeeded'],
     ['longer than their periods', 3000, 'failed'],
   ] as const)(
-    'a tick in every minute says the same of runs %s',
+    'the simulation matches a real tick every minute, with runs %s',
     async (_, seconds, end) => {
       const { fast, slow } = await bothWays({ ...base, durations: evenDurations(seconds), end });
-      // Else two empty reports would agree.
+      // Two empty reports would also be equal.
       expect(Object.keys(slow).length).toBeGreaterThan(25);
       expect(Object.values(slow).flatMap(({ starts }) => starts).length).toBeGreaterThan(50);
       expect(fast).toEqual(slow);

@@ -55,14 +55,14 @@ test.each([
   [0, ['01:10', '01:10', '01:10']],
   [1, ['01:10', '01:20', '01:30']],
   [2, ['01:10', '01:10', '01:20']],
-])('with the limit %i, the first runs end at %j', async (limit, ends) => {
+])('with maxConcurrentJobs: %i, the first simulated runs end at %j', async (limit, ends) => {
   const { schedules, stderr } = await simulate(3, limit, '10m', SHORT);
   expect(schedules.map(({ successes }) => successes.first?.slice(11, 16))).toEqual(ends);
   expect(schedules.map(({ slots }) => slots)).toEqual(Array(3).fill({ fired: 6 }));
   expect(stderr).not.toContain('LimitDropsRuns');
 });
 
-test('reports how long runs wait', async () => {
+test('simulate reports how long runs wait for a repository', async () => {
   const { schedules } = await simulate(3, 1, '10m');
   expect(schedules.map(({ queued }) => queued?.[0])).toEqual([
     undefined,
@@ -72,7 +72,7 @@ test('reports how long runs wait', async () => {
 });
 
 test.each(['Forbid', 'Replace'])(
-  'warns when the limit and a short deadline drop runs under %s',
+  'simulate warns when maxConcurrentJobs and a short deadline drop runs under %s',
   async (concurrencyPolicy) => {
     const { schedules, stderr } = await simulate(4, 1, '40m', { ...SHORT, concurrencyPolicy });
     // The fourth run waits from 01:00 until 02:20 or later, so the slot of 02:00 expires.
@@ -82,17 +82,17 @@ test.each(['Forbid', 'Replace'])(
   },
 );
 
-test('does not blame the limit for slots that expire without it', async () => {
+test('simulate does not blame maxConcurrentJobs for slots that would expire anyway', async () => {
   const { schedules, stderr } = await simulate(2, 1, '7h', SHORT);
   expect(schedules[1]).toMatchObject({ slots: { fired: 1, expired: 5 }, queued: [{ runs: 1 }] });
   expect(stderr).not.toContain('LimitDropsRuns');
 });
 
-test('does not warn without a deadline', async () => {
+test('simulate does not warn about maxConcurrentJobs without a deadline', async () => {
   expect((await simulate(4, 1, '40m')).stderr).not.toContain('LimitDropsRuns');
 });
 
-test('counts a running Snapshot of another policy', async () => {
+test('a running Snapshot of another policy counts towards maxConcurrentJobs', async () => {
   const repository = { kind: 'ClusterRepository', name: 'nas' };
   const policy = kopiur('SnapshotPolicy', 'other', { repository, sources: [{ pvc: { name: 'other' } }] });
   const manual = kopiur(

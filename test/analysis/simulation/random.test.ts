@@ -28,7 +28,7 @@ const STARTS = [
 const CRONS = ['* * * * *', '*/3 * * * *', '*/10 * * * *', '7,8,31 * * * *', '30 0-4 * * *', '0 * * * *'];
 const EVERY = ['@every 40s', '@every 11m', '@every 3m30s'];
 
-/** A field that is there or not. */
+/** An optional value. */
 function maybe<T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {
   return fc.option(arbitrary, { nil: undefined, freq: 2 });
 }
@@ -47,7 +47,7 @@ const someTimetable = fc.record({
   ttl: maybe(fc.constantFrom(0, 600)),
   first: fc.boolean().map((value) => value || undefined),
   age: fc.constantFrom(0, 0, 1800, 90_000),
-  // How long ago a run of it began that is still at work.
+  // The age in seconds of a run that is still active.
   began: maybe(fc.constantFrom(30, 400, 4000)),
 });
 
@@ -135,7 +135,7 @@ const someHistory = fc
     };
   });
 
-test('whatever the schedules are, ticks that were left out would have done nothing', async () => {
+test('the simulation, which skips idle ticks, matches a real tick every minute for random schedules', async () => {
   await fc.assert(
     fc.asyncProperty(someHistory, async (history) => {
       const { fast, slow } = await bothWays(history);

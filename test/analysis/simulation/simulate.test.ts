@@ -32,19 +32,19 @@ function accountOf(simulation: Simulation, name: string): Simulation['schedules'
   return found.account;
 }
 
-test('only ticks in which something can happen are decided', () => {
+test('the simulation evaluates only the ticks in which something can change', () => {
   const { decidedTicks } = run([defragPolicy('night', FROM, { schedule: '0 3 * * *' })]);
-  // A slot, what comes of it, the end of the run, what comes of that; and the very first tick with what it wrote.
+  // Each day has two ticks for the slot and two for the end of the run. The start takes two more.
   expect(decidedTicks).toBe(30 * 4 + 2);
 });
 
-test('beside a run of five minutes every third slot of two minutes fires, however many runs there were', () => {
+test('with five-minute runs, every third slot of a two-minute schedule fires', () => {
   const often = defragPolicy('often', FROM, { schedule: '*/2 * * * *' });
   const { fates } = accountOf(run([often], { until: instant(FROM + 3 * DAY) }), 'often');
   expect(fates).toEqual({ fired: 720, held: 1439 });
 });
 
-test('the order of the objects changes nothing', () => {
+test('the simulation does not depend on the order of the objects', () => {
   const objects = [
     cronJob('a', FROM, { schedule: '*/7 * * * *', concurrencyPolicy: 'Forbid' }),
     cronJob('b', FROM, { schedule: '*/7 * * * *', concurrencyPolicy: 'Replace' }),
@@ -55,7 +55,7 @@ test('the order of the objects changes nothing', () => {
   expect(run([...objects].reverse(), { settings, until })).toEqual(run(objects, { settings, until }));
 });
 
-describe('runs that are at work when it begins', () => {
+describe('runs that are active when the simulation starts', () => {
   const forbid = cronJob('job', FROM, { schedule: '0 * * * *', concurrencyPolicy: 'Forbid' });
   const firstStart = (created: string, seconds: number, status: object = { active: 1 }): string => {
     const known = runOf(forbid, 'Job', { name: 'job-1', created: at(created), status: { ...status } });
@@ -67,20 +67,20 @@ describe('runs that are at work when it begins', () => {
     return start === undefined ? 'never' : formatInstant(start.at);
   };
 
-  test('end when their time is over', () => {
+  test('end after the configured duration', () => {
     expect(firstStart('2026-06-09T23:50:00Z', 4500)).toBe('2026-06-10T01:05:00Z');
   });
 
-  test('get their time once more if it is over already', () => {
+  test('run for another full duration if they are already overdue', () => {
     expect(firstStart('2026-06-09T12:00:00Z', 4500)).toBe('2026-06-10T01:15:00Z');
   });
 
-  test('never end in a phase that nobody knows', () => {
+  test('never end if their phase is unknown', () => {
     expect(firstStart('2026-06-09T23:50:00Z', 60, { conditions: 'odd' })).toBe('never');
   });
 });
 
-test('what holds a slot is told with the time that it took', () => {
+test('the simulation reports how many slots were held, why and for how long', () => {
   const slow = cronJob('slow', FROM, { schedule: '0 * * * *', concurrencyPolicy: 'Forbid' });
   const { held, heldBy, fates, starts } = accountOf(
     run([slow], {
@@ -89,7 +89,7 @@ test('what holds a slot is told with the time that it took', () => {
     }),
     'slow',
   );
-  // From 1:00 to 2:30, from 2:30 to 4:00, from 4:00 to 5:30, from 5:30 on; 3:00 waits for an hour, 2:00 and 5:00 for half.
+  // Runs start at 1:00, 2:30, 4:00 and 5:30. The slot 3:00 waits an hour; 2:00 and 5:00 wait half an hour.
   expect({ held, heldBy, fates }).toEqual({
     held: { slots: 3, seconds: 2 * 3600 },
     heldBy: { RunActive: { slots: 3, seconds: 2 * 3600 } },
@@ -103,7 +103,7 @@ test('what holds a slot is told with the time that it took', () => {
   });
 });
 
-test('ticks start at the second that they are told to', () => {
+test('simulated ticks start at tickOffsetSeconds past the minute', () => {
   const simulation = run([defragPolicy('night', FROM, { schedule: '0 3 * * *' })], {
     from: instant(FROM + 1),
     until: instant(FROM + DAY),

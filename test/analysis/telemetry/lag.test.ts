@@ -9,15 +9,15 @@ function at(text: string) {
 }
 
 const CASES: readonly (readonly [what: string, last: string, now: string, told: string])[] = [
-  ['the next minute is on time', '03:00:05', '03:01:04', '0 back 0'],
-  ['a second tick of the same minute is on time', '03:00:05', '03:00:40', '0 back 0'],
-  ['one minute left out is named', '03:00:59', '03:02:00', '1 03:01..03:01 back 0'],
-  ['several are named by the first and the last', '03:00:05', '03:08:05', '7 03:01..03:07 back 0'],
-  ['a clock that went back misses nothing', '03:08:05', '03:01:00', '0 back 425'],
-  ['a clock that went back inside its minute is told, too', '03:08:05', '03:08:01', '0 back 4'],
+  ['is zero for a tick in the next minute', '03:00:05', '03:01:04', '0 back 0'],
+  ['is zero for a second tick in the same minute', '03:00:05', '03:00:40', '0 back 0'],
+  ['names a single missed minute', '03:00:59', '03:02:00', '1 03:01..03:01 back 0'],
+  ['names the first and last of several missed minutes', '03:00:05', '03:08:05', '7 03:01..03:07 back 0'],
+  ['reports a clock that went back, with no missed minutes', '03:08:05', '03:01:00', '0 back 425'],
+  ['reports a clock that went back within one minute', '03:08:05', '03:08:01', '0 back 4'],
 ];
 
-describe('lag', () => {
+describe('the lag since the last tick', () => {
   it.each(CASES)('%s', (_, last, now, told) => {
     const lag = lagOf(at(`2026-11-29T${last}Z`), at(`2026-11-29T${now}Z`));
     const { missed } = lag;
@@ -28,7 +28,7 @@ describe('lag', () => {
     expect(`${lag.missedMinutes}${named} back ${lag.secondsBack}`).toBe(told);
   });
 
-  it('is nothing where no tick was completed yet', () => {
+  it('is zero if no tick has completed yet', () => {
     expect(lagOf(undefined, at('2026-11-29T03:00:00Z'))).toEqual({ missedMinutes: 0, secondsBack: 0 });
   });
 });

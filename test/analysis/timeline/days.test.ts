@@ -10,8 +10,8 @@ function days(zone: string, from: string, end: string): readonly string[] {
   );
 }
 
-describe('the days of a calendar', () => {
-  test('are cut to the window at both ends', () => {
+describe('the days of a timeline', () => {
+  test('are clipped to the window at both ends', () => {
     expect(days('UTC', '2026-11-30T10:00:00Z', '2026-12-02T06:00:00Z')).toEqual([
       '2026-11-30T10:00:00Z 14 h',
       '2026-12-01T00:00:00Z 24 h',
@@ -19,7 +19,7 @@ describe('the days of a calendar', () => {
     ]);
   });
 
-  test('have 25 and 23 hours where clocks change', () => {
+  test('have 25 or 23 hours when clocks change', () => {
     expect(days('Europe/Berlin', '2026-10-23T22:00:00Z', '2026-10-26T23:00:00Z')).toEqual([
       '2026-10-23T22:00:00Z 24 h',
       '2026-10-24T22:00:00Z 25 h',
@@ -30,7 +30,7 @@ describe('the days of a calendar', () => {
     ]);
   });
 
-  test('begin behind the gap where there is no midnight', () => {
+  test('start at 01:00 if a clock change skips midnight', () => {
     // Clocks in Santiago go from 24:00 to 01:00 on the first Sunday of September.
     const zone = openZone('America/Santiago');
     const begin = startOfDay(zone, at('2026-09-06T15:00:00Z'));
@@ -38,14 +38,14 @@ describe('the days of a calendar', () => {
     expect(secondOfDay(zone, begin)).toBe(3600);
   });
 
-  test('leave out a day that a zone never had', () => {
+  test('omit a day that the zone skipped', () => {
     expect(days('Pacific/Apia', '2011-12-29T10:00:00Z', '2011-12-31T10:00:00Z')).toEqual([
       '2011-12-29T10:00:00Z 24 h',
       '2011-12-30T10:00:00Z 24 h',
     ]);
   });
 
-  test('of an empty window are none', () => {
+  test('are empty for an empty window', () => {
     expect(days('UTC', '2026-11-30T10:00:00Z', '2026-11-30T10:00:00Z')).toEqual([]);
   });
 });

@@ -37,11 +37,11 @@ function pieceText(piece: Piece): string {
   }
 }
 
-function told(row: TimelineRow): readonly (readonly string[])[] {
+function reported(row: TimelineRow): readonly (readonly string[])[] {
   return row.days.map((pieces) => pieces.map(pieceText));
 }
 
-describe('slots that have passed', () => {
+describe('past slots in the timeline', () => {
   const jobs = [
     jobOf('dump', '2026-11-30T00:00:00Z', { conditions: [{ type: 'Complete', status: 'True' }] }),
     jobOf('dump', '2026-11-30T03:00:00Z', { conditions: [{ type: 'Failed', status: 'True' }] }),
@@ -53,8 +53,8 @@ describe('slots that have passed', () => {
     { lastScheduleTime: '2026-11-30T09:00:00Z' },
   );
 
-  test('have the runs that are left, and those without one are settled', () => {
-    expect(told(one([dump, ...jobs], { days: 1 }))).toEqual([
+  test('show their remaining runs, or `settled` if the run is gone', () => {
+    expect(reported(one([dump, ...jobs], { days: 1 }))).toEqual([
       [
         `2026-11-30T00:00:00Z ran succeeded dump-${at('2026-11-30T00:00:00Z') / 60}`,
         `2026-11-30T03:00:00Z ran failed dump-${at('2026-11-30T03:00:00Z') / 60}`,
@@ -68,9 +68,9 @@ describe('slots that have passed', () => {
     ]);
   });
 
-  test('that are owed have the fate that the tick gives them', () => {
+  test('show the outcome that the tick decides if they are still due', () => {
     const kv = policy('kv', { schedule: '0 */3 * * *' }, { lastScheduleTime: '2026-11-30T00:00:00Z' });
-    const pieces = told(one([kv], { days: 1 }))[0]?.slice(0, 4);
+    const pieces = reported(one([kv], { days: 1 }))[0]?.slice(0, 4);
     expect(pieces).toEqual([
       '2026-11-30T00:00:00Z settled',
       '2026-11-30T03:00:00Z superseded',
@@ -82,59 +82,59 @@ describe('slots that have passed', () => {
       { schedule: '0 */3 * * *', startingDeadlineSeconds: 600 },
       { lastScheduleTime: '2026-11-30T00:00:00Z' },
     );
-    expect(told(one([late], { days: 1 }))[0]?.slice(1, 4)).toEqual([
+    expect(reported(one([late], { days: 1 }))[0]?.slice(1, 4)).toEqual([
       '2026-11-30T03:00:00Z expired',
       '2026-11-30T06:00:00Z expired',
       '2026-11-30T09:00:00Z expired',
     ]);
   });
 
-  test('that wait for an earlier run are held by it', () => {
+  test('show `held` if they wait for an earlier run', () => {
     const kv = policy('kv', { schedule: '0 */3 * * *' }, { lastScheduleTime: '2026-11-30T06:00:00Z' });
     const run = defrag('kv', '2026-11-30T06:00:00Z', { phase: 'Running' });
     const name = `kv-${at('2026-11-30T06:00:00Z')}`;
-    expect(told(one([kv, run], { days: 1 }))[0]?.slice(2, 4)).toEqual([
+    expect(reported(one([kv, run], { days: 1 }))[0]?.slice(2, 4)).toEqual([
       `2026-11-30T06:00:00Z ran running ${name}`,
       `2026-11-30T09:00:00Z held ${name}`,
     ]);
   });
 
-  test('are none before the object was made', () => {
+  test('do not start before the schedule was created', () => {
     const made = { ...policy('kv', { schedule: '0 */3 * * *' }) };
     const kv = { ...made, metadata: { ...made.metadata, creationTimestamp: '2026-11-30T08:00:00Z' } };
     expect(one([kv], { days: 1 }).days[0]?.[0]).toMatchObject({ slot: at('2026-11-30T09:00:00Z') });
   });
 
-  test('are also those that another expression once gave', () => {
+  test('include runs from an earlier cron expression', () => {
     const old = jobOf('dump', '2026-11-30T04:44:00Z', { conditions: [{ type: 'Complete', status: 'True' }] });
-    expect(told(one([dump, old], { days: 1 }))[0]).toContain(
+    expect(reported(one([dump, old], { days: 1 }))[0]).toContain(
       `2026-11-30T04:44:00Z ran succeeded dump-${at('2026-11-30T04:44:00Z') / 60}`,
     );
   });
 });
 
-describe('slots to come', () => {
-  test('of a suspended schedule and of one that somebody else acts on have that word', () => {
+describe('future slots in the timeline', () => {
+  test('show `suspended` or `observed` for such schedules', () => {
     const given = { from: '2026-12-01T00:00:00Z', days: 1 };
-    expect(told(one([policy('off', { suspend: true })], given))).toEqual([
+    expect(reported(one([policy('off', { suspend: true })], given))).toEqual([
       ['2026-12-01T03:00:00Z suspended'],
     ]);
     const observed = one([cronJobNamed('dump', {})], { ...given, settings: { writers: {} } });
-    expect(told(observed)).toEqual([['2026-12-01T03:00:00Z observed']]);
+    expect(reported(observed)).toEqual([['2026-12-01T03:00:00Z observed']]);
     expect(observed.observed).toBe(true);
   });
 
-  test('that are near to each other become one band', () => {
+  test('merge into one band if they are close together', () => {
     const given = { from: '2026-12-01T00:00:00Z', days: 1 };
-    expect(told(one([policy('busy', { schedule: '*/5 9-17 * * *' })], given))).toEqual([
+    expect(reported(one([policy('busy', { schedule: '*/5 9-17 * * *' })], given))).toEqual([
       ['2026-12-01T09:00:00Z to 2026-12-01T17:55:00Z: 108 foretold'],
     ]);
-    expect(told(one([policy('twice', { schedule: '0 1,2,12 * * *' })], given))).toEqual([
+    expect(reported(one([policy('twice', { schedule: '0 1,2,12 * * *' })], given))).toEqual([
       ['2026-12-01T01:00:00Z to 2026-12-01T02:00:00Z: 2 foretold', '2026-12-01T12:00:00Z foretold'],
     ]);
   });
 
-  test('of every minute are one band a day, which tells its step', () => {
+  test('form one band per day, with a step of 60 s, for an every-minute schedule', () => {
     const row = one([policy('minutely', { schedule: '* * * * *' })], {
       from: '2026-12-01T00:00:00Z',
       days: 7,
@@ -145,7 +145,7 @@ describe('slots to come', () => {
     expect(row.count).toBe(7 * 1440);
   });
 
-  test('of a repeated hour stand together, with the note on the row', () => {
+  test('form one band in a repeated hour, with a note on the row', () => {
     const job = cronJobNamed('dst', { timeZone: 'Europe/Berlin', schedule: '30 2 * * *' });
     const row = one([job], {
       now: '2026-10-23T12:00:00Z',
@@ -153,7 +153,7 @@ describe('slots to come', () => {
       days: 3,
       zone: 'Europe/Berlin',
     });
-    expect(told(row)).toEqual([
+    expect(reported(row)).toEqual([
       ['2026-10-24T00:30:00Z foretold'],
       ['2026-10-25T00:30:00Z to 2026-10-25T01:30:00Z: 2 foretold'],
       ['2026-10-26T01:30:00Z foretold'],
@@ -164,17 +164,17 @@ describe('slots to come', () => {
   });
 });
 
-describe('a band falls apart where the fate changes', () => {
+describe('a timeline band with mixed outcomes', () => {
   const limits = { successfulJobsHistoryLimit: 99, failedJobsHistoryLimit: 99 };
   const hour = (index: number): string => `2026-11-30T0${index}:00:00Z`;
   const ended = (type: string): object => ({ conditions: [{ type, status: 'True' }] });
 
-  test('so that a run that failed is seen among those that did not', () => {
+  test('is split around a single failed run', () => {
     const job = cronJobNamed('sync', { schedule: '0 * * * *', ...limits }, { lastScheduleTime: hour(9) });
     const jobs = [...Array(10).keys()].map((index) =>
       jobOf('sync', hour(index), ended(index === 4 ? 'Failed' : 'Complete')),
     );
-    expect(told(one([job, ...jobs], { now: '2026-11-30T09:07:00Z', days: 1 }))).toEqual([
+    expect(reported(one([job, ...jobs], { now: '2026-11-30T09:07:00Z', days: 1 }))).toEqual([
       [
         `${hour(0)} to ${hour(3)}: 4 ran`,
         `${hour(4)} ran failed sync-${at(hour(4)) / 60}`,
@@ -184,12 +184,12 @@ describe('a band falls apart where the fate changes', () => {
     ]);
   });
 
-  test('unless that makes it many', () => {
+  test('stays whole if the outcome alternates often', () => {
     const job = cronJobNamed('sync', { schedule: '0 * * * *', ...limits }, { lastScheduleTime: hour(9) });
     const jobs = [...Array(10).keys()].map((index) =>
       jobOf('sync', hour(index), ended(index % 2 === 0 ? 'Failed' : 'Complete')),
     );
-    expect(told(one([job, ...jobs], { now: '2026-11-30T09:07:00Z', days: 1 }))).toEqual([
+    expect(reported(one([job, ...jobs], { now: '2026-11-30T09:07:00Z', days: 1 }))).toEqual([
       [
         '2026-11-30T00:00:00Z to 2026-11-30T09:00:00Z: 5 ran, 5 ran',
         '2026-11-30T10:00:00Z to 2026-11-30T23:00:00Z: 14 foretold',
@@ -198,7 +198,7 @@ describe('a band falls apart where the fate changes', () => {
   });
 });
 
-test('schedules that have no slot are there with the reason', () => {
+test('the timeline lists a schedule without slots, with the reason', () => {
   const rows = show([
     policy('bad', { schedule: '61 * * * *' }),
     policy('never', { schedule: '0 0 30 2 *' }),
@@ -211,15 +211,15 @@ test('schedules that have no slot are there with the reason', () => {
   ]);
 });
 
-test('more than anybody can look at becomes one piece a day', () => {
+test('a timeline of 150 schedules over 35 days has one band per schedule and day', () => {
   const objects = [...Array(150).keys()].map((index) => policy(`p${index}`, { schedule: '0 */3 * * *' }));
   const { rows } = show(objects, { from: '2026-12-01T00:00:00Z', days: 35 });
   expect(rows.every(({ days }) => days.every((pieces) => pieces.length === 1))).toBe(true);
   expect(rows.every(({ count }) => count === 35 * 8)).toBe(true);
 });
 
-describe('starts in each minute of the day', () => {
-  test('are the most on one day, and all of the window', () => {
+describe('the timeline count of starts per minute of the day', () => {
+  test('gives the daily maximum and the total over the window', () => {
     const { starts } = show(
       [
         policy('a', { schedule: '0 3 * * *' }),
@@ -240,7 +240,7 @@ describe('starts in each minute of the day', () => {
     ]);
   });
 
-  test('follow the clock of the calendar', () => {
+  test('uses the time zone of the timeline', () => {
     const { starts } = show([policy('a', { schedule: '0 3 * * *' })], {
       from: '2026-12-01T00:00:00Z',
       zone: 'Asia/Kathmandu',
@@ -251,7 +251,6 @@ describe('starts in each minute of the day', () => {
   });
 });
 
-/** Two lists, so that an expression is not always of one shape. */
 const field = (values: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...values);
 const expressions = fc
   .tuple(
@@ -271,7 +270,7 @@ const zones = field([
   'Africa/Casablanca',
 ]);
 
-test('what is drawn are the slots of the forecast, each once, in its own day and minute', () => {
+test('the timeline draws every forecast slot once, in the right day and minute', () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(expressions, zones), { minLength: 1, maxLength: 4 }),
@@ -302,7 +301,7 @@ test('what is drawn are the slots of the forecast, each once, in its own day and
             );
           }
         }
-        // The minute of the day from the runtime's own calendar.
+        // Get the minute of the day from Intl.
         const clock = new Intl.DateTimeFormat('en-GB', {
           timeZone: zoneName,
           hour: '2-digit',

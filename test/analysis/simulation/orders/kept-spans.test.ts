@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keepSpans } from '#analysis/simulation/orders/kept-spans.ts';
 import { instant } from '#core/time/instant.ts';
 
-/** Adds a span for each place, in that order; undefined for a part without one. */
+/** Adds a span for each index in `places` and returns the indexes that are kept. */
 function kept(
   places: readonly (number | undefined)[],
   room = { left: 5000 },
@@ -28,30 +28,30 @@ function times(places: readonly (number | undefined)[], place: number): number {
   return places.filter((one) => one === place).length;
 }
 
-describe('spans that are kept', () => {
-  test('without places the first 500', () => {
+describe('the limit on pod spans in a simulation report', () => {
+  test('keeps 500 spans of pods without an index', () => {
     expect(kept(Array.from({ length: 501 }, () => undefined)).length).toBe(500);
   });
 
-  test('what is tried again in a low place takes the room of the highest places', () => {
+  test('drops the highest indexes to keep the retries of low indexes', () => {
     const places = kept([...upTo(3000), ...upTo(3000)]);
     expect(places.length).toBe(500);
     expect(new Set(places)).toEqual(new Set(upTo(250)));
     expect(times(places, 5)).toBe(2);
   });
 
-  test('of one place alone the first 500', () => {
+  test('keeps at most 500 spans of a single index', () => {
     expect(kept([...Array.from({ length: 700 }, () => 0), 1]).length).toBe(500);
   });
 
-  test('orders share their room, and who drops a place gives it back', () => {
+  test('Jobs share one budget, and dropping an index frees its share', () => {
     const room = { left: 4 };
     expect(kept([0, 1, 2, 0, 1], room)).toEqual([0, 1, 0, 1]);
     expect(room.left).toBe(0);
     expect(kept([0, 1], room)).toEqual([]);
   });
 
-  test('whatever comes in which order, places are kept whole, and the lowest ones', () => {
+  test('keeps all spans of the lowest indexes, for any input order', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(30), { maxLength: 80 }), fc.integer({ min: 1, max: 40 }), (all, left) => {
         const room = { left };

@@ -15,27 +15,27 @@ const RULES: readonly PartRule[] = [
 ];
 
 test.each([
-  ['what is given for all', 'c', 0, 0, 1],
-  ['what is given for the order wins', 'a', 0, 0, 2],
-  ['what is given for the place wins over that, wherever it stands', 'a', 3, 0, 3],
-  ['both ends of a range belong to it', 'a', 4, 0, 3],
-  ['and nothing beyond them', 'a', 5, 0, 2],
-  ['a place is none where there are no places', 'a', undefined, 0, 2],
-  ['each takes its turn', 'a', 0, 1, 20],
-  ['the last end is that of all further ones', 'a', 0, 7, 20],
-  ['of two that are as close the last one', 'b', undefined, 0, 5],
-] as const)('%s', (_, name, place, before, seconds) => {
+  ['a rule without a Job name applies to any Job', 'c', 0, 0, 1],
+  ['a rule for the Job overrides the general rule', 'a', 0, 0, 2],
+  ['a rule for the index overrides the rule for the Job', 'a', 3, 0, 3],
+  ['an index range includes its last index', 'a', 4, 0, 3],
+  ['an index range excludes higher indexes', 'a', 5, 0, 2],
+  ['an index rule does not apply to a pod without an index', 'a', undefined, 0, 2],
+  ['the second attempt uses the second result', 'a', 0, 1, 20],
+  ['later attempts repeat the last result', 'a', 0, 7, 20],
+  ['the last of two equally specific rules wins', 'b', undefined, 0, 5],
+] as const)('choosing the rule for a simulated pod: %s', (_, name, place, before, seconds) => {
   const ends = { rules: RULES, seconds: 300, outcome: 'succeeded' } as const;
   expect(endOfPart(ends, { names: [name], place, before }, 300).seconds).toBe(seconds);
 });
 
-test('the name may be that of the schedule that makes the order', () => {
+test('a pod rule can name the schedule that creates the Job', () => {
   const ends = { rules: [rule([7], { order: 'nightly' })], seconds: 300, outcome: 'succeeded' } as const;
   const turn = { names: ['nightly-29933280', 'nightly'], place: undefined, before: 0 };
   expect(endOfPart(ends, turn, 60).seconds).toBe(7);
 });
 
-test('without a rule a part is like a run', () => {
+test('without a rule, a simulated pod uses the default duration and outcome', () => {
   const turn = { names: ['a'], place: 1, before: 0 };
   const of = (outcome: 'succeeded' | 'failed') => endOfPart({ rules: [], seconds: 300, outcome }, turn, 90);
   expect(of('succeeded')).toEqual({ seconds: 90, end: { exitCode: 0 } });

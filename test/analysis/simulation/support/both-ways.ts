@@ -8,7 +8,7 @@ import { KINDS } from '#kinds/index.ts';
 import { everyMinute, type History } from './every-minute.ts';
 import { type Shown, shownSimulation } from './shown.ts';
 
-/** Grace as in the cluster; CronJobs are acted on, as a simulation does it. */
+/** The default grace period. CronJobs are managed, as in a simulation. */
 export const SETTINGS: Settings = {
   graceSeconds: 90,
   defaultTimeZone: 'UTC',
@@ -16,7 +16,7 @@ export const SETTINGS: Settings = {
   retention: {},
 };
 
-/** Every type that a tick reads, also those without an object. */
+/** Returns a listing for every type that a tick reads, even if it is empty. */
 export function observe(objects: readonly KubeObject[]): Observed {
   const found = observedOf(objects.map((object) => ({ object })));
   return new Map(
@@ -27,14 +27,14 @@ export function observe(objects: readonly KubeObject[]): Observed {
   );
 }
 
-/** The same seconds for the runs of every kind. */
+/** Gives the runs of every kind the same duration. */
 export function evenDurations(seconds: number): History['durations'] {
   return Object.fromEntries(KINDS.map(({ resource }) => [resource.kind, seconds]));
 }
 
 type Named = Readonly<Record<string, Shown>>;
 
-/** What the simulation says of a history, and what ticks in every minute of it say. */
+/** Returns the results of the simulation (`fast`) and of a real tick every minute (`slow`). */
 export async function bothWays(history: History): Promise<{ readonly fast: Named; readonly slow: Named }> {
   const { objects, settings, from, until, offset, durations, end } = history;
   const given = new Map(KINDS.map(({ id, resource }) => [id, durations[resource.kind] ?? 0]));

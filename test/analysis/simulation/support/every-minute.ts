@@ -15,7 +15,7 @@ import { KINDS } from '#kinds/index.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { missedText, type Shown, startText } from './shown.ts';
 
-/* The oracle: a real tick, with its reads and its writes, in every minute; nothing is ever left out. */
+/** The reference for the simulation: a real tick, with all its reads and writes, every minute. */
 
 export interface History {
   readonly objects: readonly KubeObject[];
@@ -23,7 +23,7 @@ export interface History {
   readonly from: Instant;
   readonly until: Instant;
   readonly offset: number;
-  /** Seconds that the runs of a schedule of this kind take. */
+  /** The run duration in seconds, by schedule kind. */
   readonly durations: Readonly<Record<string, number>>;
   readonly end: 'succeeded' | 'failed';
 }
@@ -62,12 +62,12 @@ function isOdd({ status }: KubeObject): boolean {
   return JSON.stringify(status ?? {}).includes('Verifying');
 }
 
-/** Everything that is remembered of one schedule. */
-interface Diary {
+/** The recorded history of one schedule. */
+interface ScheduleLog {
   readonly starts: string[];
   readonly missed: MissedSlots[];
   lastSeen: Instant | undefined;
-  /** The latest slot as long as nothing became of it. */
+  /** The latest slot, while it has no final outcome. */
   open: { readonly slot: Instant; code: Verdict['code'] } | undefined;
   startedSlot: Instant | undefined;
   runs: number;
@@ -76,7 +76,7 @@ interface Diary {
   ends: number;
 }
 
-function newDiary(): Diary {
+function newLog(): ScheduleLog {
   return {
     starts: [],
     missed: [],
@@ -92,7 +92,7 @@ function newDiary(): Diary {
 
 const OPEN: readonly string[] = ['held', 'conflict', 'failed', 'deferred', 'unreadable'];
 
-/** A slot that is older than the one a verdict is about. */
+/** Returns the outcome of a slot that is older than the slot of the verdict. */
 function olderOutcome(slot: Instant, verdict: Verdict): OutcomeCode {
   if (verdict.code === 'suspended') return 'suspended';
   const firstWanted = verdict.superseded?.oldest ?? verdict.slot ?? slot;
@@ -103,7 +103,7 @@ function oldestOf({ superseded, expired, slot }: Verdict): Instant {
   return instant(Math.min(superseded?.oldest ?? Infinity, expired?.oldest ?? Infinity, slot ?? Infinity));
 }
 
-/** Neighbours of one fate, told together. */
+/** Groups consecutive slots with the same outcome. */
 function grouped(slots: readonly Instant[], verdict: Verdict, at: Instant): MissedSlots[] {
   const groups: MissedSlots[] = [];
   for (const slot of slots) {
@@ -117,7 +117,7 @@ function grouped(slots: readonly Instant[], verdict: Verdict, at: Instant): Miss
 }
 
 function noteVerdict(
-  diary: Diary,
+  log: ScheduleLog,
   verdict: Verdict,
   timing: Timing | undefined,
   at: Instant,
@@ -125,34 +125,34 @@ function noteVerdict(
 ): void {
   const { slot } = verdict;
   if (slot === undefined) {
-    if (diary.open !== undefined) {
-      const { slot: gone, code } = diary.open;
-      diary.missed.push({ fate: code, first: gone, last: gone, count: 1, settledAt: at });
+    if (log.open !== undefined) {
+      const { slot: gone, code } = log.open;
+      log.missed.push({ fate: code, first: gone, last: gone, count: 1, settledAt: at });
     }
-    diary.open = undefined;
+    log.open = undefined;
     return;
   }
-  if (diary.open !== undefined && diary.open.slot < slot) {
-    diary.missed.push(...grouped([diary.open.slot], verdict, at));
-    diary.open = undefined;
+  if (log.open !== undefined && log.open.slot < slot) {
+    log.missed.push(...grouped([log.open.slot], verdict, at));
+    log.open = undefined;
   }
-  if (diary.lastSeen === undefined || diary.lastSeen < slot) {
-    const seen = later(instant(oldestOf(verdict) - 1), diary.lastSeen);
+  if (log.lastSeen === undefined || log.lastSeen < slot) {
+    const seen = later(instant(oldestOf(verdict) - 1), log.lastSeen);
     const between = timing === undefined ? [] : enumerateSlots(timing, seen, instant(slot - 1), 1_000_000);
-    diary.missed.push(...grouped(between, verdict, at));
-    diary.open = { slot, code: verdict.code };
-    diary.lastSeen = slot;
+    log.missed.push(...grouped(between, verdict, at));
+    log.open = { slot, code: verdict.code };
+    log.lastSeen = slot;
   }
-  if (diary.open === undefined) return;
-  diary.open.code = verdict.code;
-  if (verdict.code === 'held' && !skips) diary.heldTicks.push(at);
+  if (log.open === undefined) return;
+  log.open.code = verdict.code;
+  if (verdict.code === 'held' && !skips) log.heldTicks.push(at);
   if (OPEN.includes(verdict.code) && !skips) return;
   if (verdict.code !== 'fired')
-    diary.missed.push({ fate: verdict.code, first: slot, last: slot, count: 1, settledAt: at });
-  diary.open = undefined;
+    log.missed.push({ fate: verdict.code, first: slot, last: slot, count: 1, settledAt: at });
+  log.open = undefined;
 }
 
-/** The uid of the schedule that a run counts for. */
+/** Returns the uid of the schedule that owns the run. */
 function ownerOf({ metadata }: KubeObject): string {
   return metadata.annotations?.['minutehand.dev/owner-uid'] ?? metadata.ownerReferences?.[0]?.uid ?? '';
 }
@@ -164,7 +164,7 @@ async function observe(store: MemoryStore): Promise<ReadonlyMap<string, Listing>
   return new Map(lists);
 }
 
-/** Sets the time of what this tick created, which the store dates by itself. */
+/** Sets the creationTimestamp of new runs to the simulated time. */
 function date(store: MemoryStore, reconciliation: Reconciliation, now: Instant): void {
   const creationTimestamp = formatInstant(now);
   for (const { changes } of reconciliation.changeSet.schedules) {
@@ -180,17 +180,17 @@ function date(store: MemoryStore, reconciliation: Reconciliation, now: Instant):
   }
 }
 
-/** Runs a tick in every minute of a stretch of time, each on a store that holds whatever was written before. */
+/** Runs a real tick every minute against one in-memory store. */
 export async function everyMinute(history: History): Promise<Readonly<Record<string, Shown>>> {
   const { settings, from, until, offset, durations, end } = history;
   const store = memoryStore({ objects: history.objects, now: from });
-  const diaries = new Map<string, Diary>();
-  const byUid = new Map<string, Diary>();
+  const logs = new Map<string, ScheduleLog>();
+  const byUid = new Map<string, ScheduleLog>();
   for (const object of history.objects) {
     if (!KINDS.some(({ resource }) => resource.kind === object.kind)) continue;
-    const diary = newDiary();
-    diaries.set(keyText(keyOf(object)), diary);
-    byUid.set(object.metadata.uid ?? '', diary);
+    const log = newLog();
+    logs.set(keyText(keyOf(object)), log);
+    byUid.set(object.metadata.uid ?? '', log);
   }
   const first = Math.ceil((from - offset) / 60) * 60 + offset;
   for (let tick = first; tick < until; tick += 60) {
@@ -217,27 +217,27 @@ export async function everyMinute(history: History): Promise<Readonly<Record<str
     await applyChangeSet(store, reconciliation);
     date(store, reconciliation, now);
     for (const { key, verdict, changes } of reconciliation.changeSet.schedules) {
-      const diary = diaries.get(keyText(key));
+      const log = logs.get(keyText(key));
       const entry = reconciliation.entries.get(keyId(key));
-      if (entry === undefined || diary === undefined) continue;
+      if (entry === undefined || log === undefined) continue;
       const { decision, kind } = entry;
       const skips = decision.state === 'held' && kind.rules.heldSlots === 'consumed';
-      noteVerdict(diary, verdict, 'timing' in decision ? decision.timing : undefined, now, skips);
+      noteVerdict(log, verdict, 'timing' in decision ? decision.timing : undefined, now, skips);
       const creates = changes.filter(({ verb }) => verb === 'create');
-      if (creates.length > 0 && verdict.slot !== undefined && diary.startedSlot !== verdict.slot) {
-        diary.starts.push(startText(verdict.slot, now));
-        diary.startedSlot = verdict.slot;
+      if (creates.length > 0 && verdict.slot !== undefined && log.startedSlot !== verdict.slot) {
+        log.starts.push(startText(verdict.slot, now));
+        log.startedSlot = verdict.slot;
       }
-      diary.runs += creates.length;
-      diary.replaced += changes.filter(
+      log.runs += creates.length;
+      log.replaced += changes.filter(
         (change) =>
           change.verb === 'delete' && change.reason === 'Replaced' && change.key.kind === kind.run.kind,
       ).length;
     }
   }
   return Object.fromEntries(
-    [...diaries].map(([name, diary]) => {
-      const { starts, missed, open, runs, replaced, heldTicks, ends: ended } = diary;
+    [...logs].map(([name, log]) => {
+      const { starts, missed, open, runs, replaced, heldTicks, ends: ended } = log;
       const pending =
         open === undefined
           ? ''

@@ -6,19 +6,18 @@ import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { tickJobs } from '#test/drivers/managed-job/support/on-store.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 
-/* The oracle: a real tick over a store in every minute, and nodes that end pods by what is given for them. */
+/** The reference for simulated Jobs: a real tick every minute, and nodes that end pods as scripted. */
 
 export interface JobHistory {
   readonly jobs: readonly KubeObject[];
   readonly from: Instant;
   readonly until: Instant;
-  /** How the nth pod of an index ends, from 0; where there are no indexes, of the Job. */
-  /** A tick of Jobs alone unless it is said otherwise. */
+  /** Defaults to a tick that handles only Jobs. */
   readonly tick?: (store: MemoryStore, now: Instant) => Promise<unknown>;
   readonly endOf: (job: string, index: number | undefined, nth: number) => GivenEnd;
 }
 
-/** What is left of a Job. */
+/** The final state of a Job. */
 export interface JobLeft {
   readonly status: Json | undefined;
   readonly backoff: string | undefined;
@@ -52,7 +51,7 @@ interface SlotOutcome {
   readonly given: GivenEnd;
 }
 
-/** A tick in every minute, until the Jobs are what they are at the end. */
+/** Runs a real tick every minute and returns the final state of each Job. */
 export async function jobsEveryMinute(history: JobHistory): Promise<Readonly<Record<string, JobLeft>>> {
   const { jobs, from, until, endOf, tick = tickJobs } = history;
   const store = memoryStore({ objects: jobs, now: from });

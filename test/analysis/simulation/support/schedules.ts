@@ -1,7 +1,7 @@
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 
-/* One of everything that a schedule can say, so that the two ways to run its ticks can differ. */
+/** Schedules that use every feature, for comparing the simulation with real ticks. */
 
 const DEFRAG = 'etcd-operator.cozystack.io/v1alpha2';
 const KOPIUR = 'kopiur.home-operations.com/v1alpha1';
@@ -68,7 +68,7 @@ export function plan(name: string, created: number, cron: string): KubeObject {
   });
 }
 
-/** A run of a schedule that is at work when the simulation begins. */
+/** Returns a run of the schedule that is active when the simulation starts. */
 export function runOf(
   schedule: KubeObject,
   kind: string,
@@ -101,7 +101,7 @@ export function runOf(
 
 const DAY = 86_400;
 
-/** All four kinds, beside each other; some are new, others owe slots of two days. */
+/** Schedules of all four kinds. Some are new, and others have a backlog of two days. */
 export function everySchedule(from: Instant, zone: string): readonly KubeObject[] {
   const old = from - 2 * DAY;
   const tz = (cron: string): string => `CRON_TZ=${zone} ${cron}`;

@@ -3,7 +3,7 @@ import type { MissedSlots } from '#analysis/simulation/tally.ts';
 import { keyText } from '#core/object/key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
-/** What became of one schedule, as two ways to find it out are compared. */
+/** The outcome of one schedule, in the form in which the simulation and real ticks are compared. */
 export interface Shown {
   readonly starts: readonly string[];
   readonly missed: readonly string[];

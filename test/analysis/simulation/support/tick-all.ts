@@ -24,8 +24,8 @@ export const MANAGING: Settings = {
 const DRIVERS = [MANAGED_JOBS];
 const TYPES = typesOf(KINDS, DRIVERS).filter(({ kind }) => kind !== EVENT.kind);
 
-/** What is done for Jobs that their schedules delete in the same tick. */
-function servedInVain({ changeSet }: Reconciliation): readonly string[] {
+/** Returns the Jobs that get changes in the same tick in which their schedule deletes them. */
+function changesForDeletedJobs({ changeSet }: Reconciliation): readonly string[] {
   const deletes = changeSet.schedules.flatMap(({ changes }) =>
     changes.filter(({ verb }) => verb === 'delete'),
   );
@@ -34,8 +34,8 @@ function servedInVain({ changeSet }: Reconciliation): readonly string[] {
 }
 
 /**
- * One tick over schedules and Jobs, all of which goes through: anything else is an error.
- * @param shards so many processes decide from the same lists, and then write
+ * Runs one tick over schedules and Jobs, and throws on any problem. All `shards` decide from the same lists
+ * before any of them writes.
  */
 export async function tickAll(store: MemoryStore, now: Instant, shards = 1): Promise<void> {
   const observed = new Map(
@@ -57,7 +57,7 @@ export async function tickAll(store: MemoryStore, now: Instant, shards = 1): Pro
   }
   for (const reconciliation of decided) {
     const { diagnostics } = await applyChangeSet(store, reconciliation);
-    faults.push(...servedInVain(reconciliation), ...diagnostics.map(({ what }) => what));
+    faults.push(...changesForDeletedJobs(reconciliation), ...diagnostics.map(({ what }) => what));
   }
   if (faults.length > 0) throw new Error(faults.join('; '));
 }
