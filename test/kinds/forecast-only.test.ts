@@ -20,19 +20,22 @@ const DAILY = { schedule: '0 3 * * *' };
 const LATER = { schedule: '0 5 * * *' };
 const slotsOf = ({ slots }: { slots: { slot: string }[] }) => slots.map(({ slot }) => slot);
 
-test.each(cases)('$id', async ({ object, now, next, invalid = false, suspended = false }) => {
-  const [forecast] = (await runOnObjects(['next', '--count', '3'], [object], { now })).json.schedules;
-  expect(forecast.suspended).toBe(suspended);
-  if (!suspended) expect(slotsOf(forecast)).toEqual(next ?? []);
-  const { json } = await runOnObjects(['validate'], [object], { now });
-  expect([json.schedules, json.counts.errors > 0]).toEqual([1, invalid]);
-});
+test.each(cases)(
+  'next and validate give the expected result for the forecast-only case $id',
+  async ({ object, now, next, invalid = false, suspended = false }) => {
+    const [forecast] = (await runOnObjects(['next', '--count', '3'], [object], { now })).json.schedules;
+    expect(forecast.suspended).toBe(suspended);
+    if (!suspended) expect(slotsOf(forecast)).toEqual(next ?? []);
+    const { json } = await runOnObjects(['validate'], [object], { now });
+    expect([json.schedules, json.counts.errors > 0]).toEqual([1, invalid]);
+  },
+);
 
 test.each([
   [velero({ schedule: '0 22-2/2 * * *' }), ['13T22:00:00', '14T00:00:00', '14T02:00:00']],
   [velero({ schedule: '0 3 * * SAT-MON' }), ['16T03:00:00', '17T03:00:00', '18T03:00:00']],
   [cnpg({ schedule: '*/20 * * * * *' }), ['13T10:17:40', '13T10:18:00', '13T10:18:20']],
-])('forecasts $spec.schedule', async (object, slots) => {
+])('next forecasts the operator-specific expression $spec.schedule', async (object, slots) => {
   const { json } = await runOnObjects(['next', '--count', '3'], [object], { now });
   expect(slotsOf(json.schedules[0])).toEqual(slots.map((slot) => `2027-01-${slot}Z`));
 });
@@ -52,12 +55,12 @@ test.each([
   [volsync({ trigger: { schedule: '@every 1h' } }), ['InvalidSchedule']],
   [volsync({ trigger: { manual: 'once' } }), []],
   [kopiur('SnapshotReplication', { schedule: { cron: '0 3 L * *', jitter: 'soon' } }), ['InvalidField']],
-])('validates $kind $spec', async (object, codes) => {
+])('validate gives the expected diagnostics for a $kind with the spec $spec', async (object, codes) => {
   const { json } = await runOnObjects(['validate'], [object], { now });
   expect(json.diagnostics).toMatchObject(codes.map((code) => ({ code })));
 });
 
-describe('diff', () => {
+describe('diff of forecast-only kinds', () => {
   const diff = async (before: object | undefined, after: object) =>
     (await runOnObjects(['diff'], [after], { now, base: before ? [before] : [] })).json;
 
@@ -82,7 +85,7 @@ describe('diff', () => {
     ],
     ['a new Velero Schedule', undefined, velero(DAILY), 0],
     ['a new ReplicationSource', undefined, volsync({ trigger: DAILY }), 1],
-  ])('forecasts immediate runs after %s', async (_name, before, after, firesNow) => {
+  ])('predicts whether a run starts immediately after %s', async (_name, before, after, firesNow) => {
     expect(await diff(before, after)).toMatchObject({
       totals: { firesNow },
       schedules: [{ name: 'main' }],
@@ -124,7 +127,7 @@ test('a Maintenance replaces the maintenance of its repository and inherits its 
   ]);
 });
 
-test('timeline and explain include them, plan and run do not', async () => {
+test('timeline and explain include forecast-only kinds, but plan and run do not', async () => {
   const run = (...argv: string[]) =>
     runOnObjects(argv, [velero(DAILY), k8up({ backup: DAILY, check: LATER })], { now });
   expect((await run('timeline')).json).toMatchObject({

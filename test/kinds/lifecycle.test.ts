@@ -26,7 +26,7 @@ const OBJECTS: readonly KubeObject[] = [
   plan('b', CREATED, '0 3 * * *'),
 ];
 
-/** The run that a tick makes for a schedule of the kind, as the API would hold it. */
+/** Returns the run that a tick creates for the kind, with server-set metadata. */
 function newRun(resourceKind: string): KubeObject {
   const { changeSet } = reconcile({ observed: observe(OBJECTS), kinds: KINDS, settings: SETTINGS, now: NOW });
   const schedule = changeSet.schedules.find(({ key }) => key.kind === resourceKind);
@@ -36,43 +36,52 @@ function newRun(resourceKind: string): KubeObject {
   return { ...create.object, metadata };
 }
 
-describe.each(KINDS.map((kind) => [kind.id, kind] as const))('a run of %s', (_, kind) => {
-  const run = newRun(kind.resource.kind);
-  const begun = kind.lifecycle.begun(run, NOW);
-  const end = instant(NOW + 600);
+describe.each(KINDS.map((kind) => [kind.id, kind] as const))(
+  'the simulated lifecycle of a %s run',
+  (_, kind) => {
+    const run = newRun(kind.resource.kind);
+    const begun = kind.lifecycle.begun(run, NOW);
+    const end = instant(NOW + 600);
 
-  test('is at work once it has begun', () => {
-    expect(kind.phaseOf(run)).not.toBe('succeeded');
-    expect(kind.phaseOf(begun)).toBe('running');
-  });
-
-  test.each(['succeeded', 'failed'] as const)('is %s once it has ended so', (outcome) => {
-    expect(kind.phaseOf(kind.lifecycle.ended(begun, end, outcome))).toBe(outcome);
-    expect(kind.phaseOf(kind.lifecycle.ended(run, end, outcome))).toBe(outcome);
-  });
-
-  test.each(['succeeded', 'failed'] as const)('tells its schedule when it %s', (outcome) => {
-    const ended = kind.lifecycle.ended(begun, end, outcome);
-    const { entries } = reconcile({
-      observed: observe([...OBJECTS, ended]),
-      kinds: KINDS,
-      settings: SETTINGS,
-      now: end,
+    test('the phase is running after begun()', () => {
+      expect(kind.phaseOf(run)).not.toBe('succeeded');
+      expect(kind.phaseOf(begun)).toBe('running');
     });
-    const own = [...entries.values()].find((entry) => entry.kind === kind)?.runs ?? [];
-    expect(own.map(({ phase, finishedAt }) => ({ phase, finishedAt }))).toEqual([
-      { phase: outcome, finishedAt: end },
-    ]);
-  });
 
-  test('keeps what it is: only its status is written', () => {
-    const { status: _status, ...rest } = kind.lifecycle.ended(begun, end, 'succeeded');
-    const { status: _none, ...before } = run;
-    expect(rest).toEqual(before);
-  });
-});
+    test.each(['succeeded', 'failed'] as const)(
+      'the phase is %s after ended() with that outcome',
+      (outcome) => {
+        expect(kind.phaseOf(kind.lifecycle.ended(begun, end, outcome))).toBe(outcome);
+        expect(kind.phaseOf(kind.lifecycle.ended(run, end, outcome))).toBe(outcome);
+      },
+    );
 
-test('the objects of this test are of every kind', () => {
+    test.each(['succeeded', 'failed'] as const)(
+      'the schedule sees the phase and finish time of a run that %s',
+      (outcome) => {
+        const ended = kind.lifecycle.ended(begun, end, outcome);
+        const { entries } = reconcile({
+          observed: observe([...OBJECTS, ended]),
+          kinds: KINDS,
+          settings: SETTINGS,
+          now: end,
+        });
+        const own = [...entries.values()].find((entry) => entry.kind === kind)?.runs ?? [];
+        expect(own.map(({ phase, finishedAt }) => ({ phase, finishedAt }))).toEqual([
+          { phase: outcome, finishedAt: end },
+        ]);
+      },
+    );
+
+    test('only the status of the run changes', () => {
+      const { status: _status, ...rest } = kind.lifecycle.ended(begun, end, 'succeeded');
+      const { status: _none, ...before } = run;
+      expect(rest).toEqual(before);
+    });
+  },
+);
+
+test('the lifecycle fixtures include one schedule of every kind', () => {
   const observed = observe(OBJECTS);
   for (const { resource } of KINDS) {
     const listing = listingOf(observed, resource);

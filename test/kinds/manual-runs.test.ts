@@ -19,7 +19,7 @@ import { at } from '#test/support/given-tick.ts';
 
 const CREATED = at('2026-06-10T00:00:00Z');
 const SLOT = at('2026-06-10T03:00:00Z');
-/** Names as long as the kinds take them. */
+/** The longest name prefix that all kinds accept. */
 const LONG = 'a'.repeat(47);
 
 function objects(name: string): readonly KubeObject[] {
@@ -45,7 +45,7 @@ function entryOf(kind: string, given: readonly KubeObject[], now: Instant): Entr
   return entry;
 }
 
-/** As the API would hold it. */
+/** Adds the metadata that the API server sets. */
 function stored(run: KubeObject): KubeObject {
   return {
     ...run,
@@ -54,11 +54,11 @@ function stored(run: KubeObject): KubeObject {
 }
 
 describe.each(KINDS.map((kind) => [kind.resource.kind, kind] as const))(
-  'a run by hand of a %s',
+  'a manual run of a %s',
   (name, kind) => {
     const before = instant(SLOT - 60);
 
-    test.each(['', LONG])('has a name that fits and that no slot has (%s…)', (prefix) => {
+    test.each(['', LONG])('has a valid name that no scheduled run can have (name prefix "%s")', (prefix) => {
       const { schedule, decision } = entryOf(name, objects(prefix), SLOT);
       if (!('timing' in decision) || decision.timing === undefined) throw new Error('no timing');
       for (const second of [-1, 0, 1, 60, 3600].map((after) => instant(SLOT + after))) {
@@ -73,7 +73,7 @@ describe.each(KINDS.map((kind) => [kind.resource.kind, kind] as const))(
       }
     });
 
-    test('is the same within a second, and another one later', () => {
+    test('has the same name within one second, and a different name a second later', () => {
       const { schedule } = entryOf(name, objects(''), before);
       const names = [before, before, instant(before + 1)].map(
         (now) => schedule.manualRuns(now).runs[0]?.name,
@@ -82,7 +82,7 @@ describe.each(KINDS.map((kind) => [kind.resource.kind, kind] as const))(
       expect(names[2]).not.toBe(names[0]);
     });
 
-    test('is marked, carries the uid of its schedule and no slot', () => {
+    test('has the manual and owner-uid annotations, but no slot annotation', () => {
       const { schedule } = entryOf(name, objects(''), before);
       const run = schedule.manualRuns(before).runs[0]?.build();
       const { uid } = schedule.object.metadata;
@@ -94,19 +94,22 @@ describe.each(KINDS.map((kind) => [kind.resource.kind, kind] as const))(
       expect(run === undefined ? false : belongsTo(run, uid, kind.rules.ownedBy)).toBe(true);
     });
 
-    test.each(['succeeded', 'failed'] as const)('that %s proves no slot and moves no anchor', (end) => {
-      const { schedule } = entryOf(name, objects(''), before);
-      const built = schedule.manualRuns(before).runs[0]?.build();
-      if (built === undefined) throw new Error('no run');
-      const run = kind.lifecycle.ended(kind.lifecycle.begun(stored(built), before), before, end);
-      const without = entryOf(name, objects(''), SLOT);
-      const beside = entryOf(name, [...objects(''), run], SLOT);
-      expect(beside.proved).toBeUndefined();
-      expect(beside.schedule.anchor).toBe(without.schedule.anchor);
-      expect(beside.decision.state).toBe('fire');
-      const names = ({ decision }: Entry): readonly string[] =>
-        decision.state === 'fire' ? decision.creates.map(({ key }) => key.name) : [];
-      expect(names(beside)).toEqual(names(without));
-    });
+    test.each(['succeeded', 'failed'] as const)(
+      'that %s does not count as a slot or move the anchor',
+      (end) => {
+        const { schedule } = entryOf(name, objects(''), before);
+        const built = schedule.manualRuns(before).runs[0]?.build();
+        if (built === undefined) throw new Error('no run');
+        const run = kind.lifecycle.ended(kind.lifecycle.begun(stored(built), before), before, end);
+        const without = entryOf(name, objects(''), SLOT);
+        const withManualRun = entryOf(name, [...objects(''), run], SLOT);
+        expect(withManualRun.proved).toBeUndefined();
+        expect(withManualRun.schedule.anchor).toBe(without.schedule.anchor);
+        expect(withManualRun.decision.state).toBe('fire');
+        const names = ({ decision }: Entry): readonly string[] =>
+          decision.state === 'fire' ? decision.creates.map(({ key }) => key.name) : [];
+        expect(names(withManualRun)).toEqual(names(without));
+      },
+    );
   },
 );

@@ -7,7 +7,7 @@ function run(status: Json): KubeObject {
   return { apiVersion: 'x/v1', kind: 'X', metadata: { name: 'r' }, status };
 }
 
-describe('a status that no API wrote is an unknown phase, which blocks and is never deleted', () => {
+describe('the phase of a run with an unusual status', () => {
   it.each<[Json]>([
     ['x'],
     [[]],
@@ -16,7 +16,7 @@ describe('a status that no API wrote is an unknown phase, which blocks and is ne
     [{ phase: ['Complete'] }],
     [{ phase: 'complete' }],
     [{ phase: 1 }],
-  ])('%j of an EtcdDefrag', (status) => {
+  ])('is unknown for an EtcdDefrag with the status %j', (status) => {
     expect(etcdDefragPolicy.phaseOf(run(status))).toBe('unknown');
   });
 
@@ -27,7 +27,7 @@ describe('a status that no API wrote is an unknown phase, which blocks and is ne
     [{ conditions: [{ type: 'Complete', status: true }] }],
     [{ conditions: [{ type: 'Failed' }] }],
     [{ conditions: [{ type: 'Complete', status: 'true' }] }],
-  ])('%j of a Job', (status) => {
+  ])('is unknown for a Job with the status %j', (status) => {
     expect(cronJob.phaseOf(run(status))).toBe('unknown');
   });
 
@@ -38,7 +38,7 @@ describe('a status that no API wrote is an unknown phase, which blocks and is ne
     [{ conditions: [{ type: 'Complete', status: 'False' }] }, 'running'],
     [{ conditions: [{ type: 'Suspended', status: true }] }, 'running'],
     [{ conditions: [{ type: 'Failed', status: 'True' }] }, 'failed'],
-  ])('but %j of a Job is %s', (status, phase) => {
+  ])('for a Job with the valid status %j is %s', (status, phase) => {
     expect(cronJob.phaseOf(run(status))).toBe(phase);
   });
 });

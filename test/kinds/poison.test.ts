@@ -4,7 +4,7 @@ import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { loadScenario } from '#test/system/scenarios/support/scenario.ts';
 import { decideOne } from './support/decide-one.ts';
 
-/** Scenarios whose objects have fields of every kind; each is poisoned beside two whole schedules. */
+/** Scenarios that cover all field types. Each is corrupted next to two valid schedules. */
 const VICTIMS = [
   'cron-job/forbid-holds-the-slot-until-the-job-ends',
   'cron-job/history-defaults-keep-three-and-one',
@@ -36,7 +36,10 @@ const WHOLE: readonly KubeObject[] = [
     metadata: { ...object.metadata, name: 'whole', uid: `uid-whole-${object.kind}` },
   }));
 
-/** Metadata has its types checked when it is read; spec and status come as they are. */
+/**
+ * Returns the path of every nested value. Only spec and status need this, since metadata is validated on
+ * reading.
+ */
 function pathsOf(value: Json, path: FieldPath): FieldPath[] {
   const members: readonly (readonly [string | number, Json])[] = Array.isArray(value)
     ? value.map((item: Json, index): readonly [number, Json] => [index, item])
@@ -54,7 +57,7 @@ function poisoned(value: Json, [key, ...rest]: FieldPath, poison: Json): Json {
   return { ...value, [key]: poisoned(value[key] ?? null, rest, poison) };
 }
 
-/** What is planned for the two whole schedules. */
+/** Returns the plan for the two valid schedules. */
 function planOfOthers(objects: readonly KubeObject[]): string {
   const { changeSet } = decideOne([...objects, ...WHOLE], NOW);
   return canonicalJson(changeSet.schedules.filter(({ key }) => key.name === 'whole'));
@@ -70,15 +73,15 @@ function variants(object: KubeObject): readonly KubeObject[] {
   });
 }
 
-describe('a poisoned field costs one object at most (pub-061)', () => {
+describe('a corrupt field in one object does not affect other schedules', () => {
   const undisturbed = planOfOthers([]);
 
-  test('the whole schedules start their runs', () => {
+  test('the valid schedules start their runs when they are alone', () => {
     expect(undisturbed).toContain('whole-29684340');
     expect(undisturbed).toContain('whole-1781060400');
   });
 
-  test.each(VICTIMS)('%s', (name) => {
+  test.each(VICTIMS)('their plan is unchanged when any field in the scenario %s is corrupted', (name) => {
     const { objects } = loadScenario(name);
     expect(planOfOthers(objects)).toBe(undisturbed);
     let tried = 0;

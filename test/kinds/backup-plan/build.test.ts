@@ -26,8 +26,8 @@ function plan(spec: JsonObject = {}): KubeObject {
   };
 }
 
-describe('the BackupJob of a slot', () => {
-  test('has the name of the minute, our marks, its owner, and no label', () => {
+describe('the BackupJob created for a slot', () => {
+  test('is named after the slot minute and has annotations and an owner, but no labels', () => {
     expect(createdRun([plan()], NOW)).toEqual({
       apiVersion: API,
       kind: 'BackupJob',
@@ -62,14 +62,14 @@ describe('the BackupJob of a slot', () => {
     ['null', { apiGroup: null }, 'apps.cozystack.io'],
     ['empty', { apiGroup: '' }, 'apps.cozystack.io'],
     ['written', { apiGroup: 'apps.example.org' }, 'apps.example.org'],
-  ])('an %s group of the application is said in full', (_how, group, apiGroup) => {
+  ])('has an explicit apiGroup when the group in the Plan is %s', (_how, group, apiGroup) => {
     const run = createdRun([plan({ applicationRef: { ...group, kind: 'Redis', name: 'cache' } })], NOW);
     expect(run?.spec).toMatchObject({ applicationRef: { apiGroup, kind: 'Redis', name: 'cache' } });
   });
 });
 
-describe('the words of events', () => {
-  test('tell the slot in UTC', () => {
+describe('Plan events', () => {
+  test('name the created BackupJob and its slot in UTC', () => {
     expect(toldNotes([plan()], NOW)).toEqual([
       'BackupJobCreated: created ledger-29684340 for slot 2026-06-10T03:00:00Z',
     ]);
@@ -83,7 +83,7 @@ describe('the words of events', () => {
       { cron: '0 3 * * *', type: 'calendar' },
       /^InvalidSchedule: the schedule is invalid: spec\.schedule\.type is "calendar", and only the type cron is supported; the expression "0 3 \* \* \*" was not checked$/,
     ],
-  ])('%j is told with its expression', (schedule, note) => {
+  ])('quote the expression of the invalid schedule %j', (schedule, note) => {
     expect(toldNotes([plan({ schedule })], NOW)).toEqual([expect.stringMatching(note)]);
   });
 });

@@ -14,16 +14,19 @@ test.each([
   [{ suspend: 'yes' }, 'invalid'],
   [{ 'concurrency-policy': 'Replace' }, 'invalid'],
   [{ 'starting-deadline-seconds': '1h' }, 'invalid'],
-])('with %j, a late slot after an unfinished backup is %s', async (annotations, verdict) => {
-  const site = new Site();
-  site.nextDay();
-  await site.tick();
-  site.annotate(site.first('Plan'), annotations);
-  site.now = instant(site.now + 25 * 3600);
-  expect(await verdictOf(site)).toBe(verdict);
-});
+])(
+  'with the Plan annotations %j, a late slot after an unfinished backup is %s',
+  async (annotations, verdict) => {
+    const site = new Site();
+    site.nextDay();
+    await site.tick();
+    site.annotate(site.first('Plan'), annotations);
+    site.now = instant(site.now + 25 * 3600);
+    expect(await verdictOf(site)).toBe(verdict);
+  },
+);
 
-test('skips the slots of a suspension', async () => {
+test('a resumed Plan skips the slots from its suspension', async () => {
   const site = await new Site({ suspend: 'true' }).days(2);
   site.annotate(site.first('Plan'), { suspend: 'false' });
   await site.settle();
@@ -31,7 +34,7 @@ test('skips the slots of a suspension', async () => {
 });
 
 test.each(['whole', 'needed'] as const)(
-  'holds a slot until a restore has ended (%s reading)',
+  'a Plan holds its slot until a restore has ended (read mode: %s)',
   async (reading) => {
     const site = await new Site().days(1);
     site.reading = reading;
@@ -43,7 +46,7 @@ test.each(['whole', 'needed'] as const)(
   },
 );
 
-test('holds a BackupJob that was created just before a restore', async () => {
+test('a BackupJob created just before a restore waits for the restore', async () => {
   const site = await new Site().days(1);
   site.nextDay();
   await site.tick();
@@ -54,7 +57,7 @@ test('holds a BackupJob that was created just before a restore', async () => {
   ]);
 });
 
-test('holds a restore while a backup is running', async () => {
+test('a restore waits while a backup is running', async () => {
   const site = await new Site().days(1);
   site.nextDay();
   await site.tick();
@@ -68,7 +71,7 @@ test('holds a restore while a backup is running', async () => {
   expect(site.restored).toEqual(['undo-restore']);
 });
 
-test('counts failures beyond the history limit, until a success', async () => {
+test('a Plan counts consecutive failures beyond its history limit, until a success', async () => {
   const site = await new Site({ 'failed-history-limit': '1', 'successful-history-limit': '0' }).days(1);
   await site.days(3, 'backup');
   expect(site.first('Plan').status).toMatchObject({
@@ -80,7 +83,7 @@ test('counts failures beyond the history limit, until a success', async () => {
   expect(statusField(site.first('Plan'), 'consecutiveFailures')).toBe(0);
 });
 
-test('does not prune a BackupJob that owns its Backup', async () => {
+test('the history limit does not prune a BackupJob that owns its Backup', async () => {
   const site = await new Site().days(2);
   const ownerReferences = [controllerReference(site.first('BackupJob'))];
   site.store.edit(keyOf(site.first('Backup')), (old) => ({

@@ -28,8 +28,8 @@ function cronJob(spec: JsonObject, metadata: JsonObject = {}): KubeObject {
 const NOW = '2026-06-10T03:00:10Z';
 const TIMESTAMP = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
-describe('the Job of a slot', () => {
-  test('has the name of the minute, the marks of the slot, the owner and the spec of the template', () => {
+describe('the Job created for a CronJob slot', () => {
+  test('is named after the slot minute and has the slot annotations, an owner and the template spec', () => {
     const template = { labels: { team: 'db' }, annotations: { note: 'kept' } };
     expect(createdRun([cronJob({}, template)], NOW)).toEqual({
       apiVersion: 'batch/v1',
@@ -63,7 +63,7 @@ describe('the Job of a slot', () => {
     expect(createdRun([cronJob({})], NOW)?.metadata).not.toHaveProperty('labels');
   });
 
-  test('cannot have its marks replaced by annotations of the template', () => {
+  test('keeps its slot annotations if the template sets the same keys', () => {
     const annotations = { 'minutehand.dev/slot': '1999-01-01T00:00:00Z', [TIMESTAMP]: 'never' };
     expect(createdRun([cronJob({}, { annotations })], NOW)?.metadata.annotations).toEqual({
       [TIMESTAMP]: '2026-06-10T03:00:00Z',
@@ -80,17 +80,17 @@ describe('the Job of a slot', () => {
     ],
     ['with Z for a zone that is UTC', { timeZone: 'Etc/UTC' }, '2026-06-10T03:00:00Z'],
     [
-      'in UTC where a stored prefix decides',
+      'in UTC if the schedule has a TZ prefix',
       { schedule: 'TZ=Europe/Berlin 0 5 * * *' },
       '2026-06-10T03:00:00Z',
     ],
-  ])('records the slot %s', (_name, spec, text) => {
+  ])('has a scheduled-timestamp annotation %s', (_name, spec, text) => {
     expect(createdRun([cronJob(spec)], NOW)?.metadata.annotations?.[TIMESTAMP]).toBe(text);
   });
 });
 
-describe('the words of events', () => {
-  test('are those of Kubernetes', () => {
+describe('CronJob events', () => {
+  test('have the same reasons and messages as in Kubernetes', () => {
     expect(toldNotes([cronJob({ schedule: '* * * * *' })], NOW)).toEqual([
       'TooManyMissedTimes: too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
       'SuccessfulCreate: Created job nightly-29684340',

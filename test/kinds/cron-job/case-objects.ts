@@ -3,7 +3,7 @@ import { type CaseRow, cronJobName, type JobRow, jobName } from './case-row.ts';
 
 const NAMESPACE = 'default';
 const UID = 'uid-cron-job';
-/** Absent limits mean no trimming in the rows, where the API would fill in 3 and 1. */
+/** In the cases, a missing limit means no pruning. The API would default to 3 and 1. */
 const NO_LIMIT = 2_147_483_647;
 
 const JOB_SPEC = {
@@ -69,7 +69,7 @@ function trackedEntry(row: CaseRow, job: JobRow): JsonObject {
   return { apiVersion: 'batch/v1', kind: 'Job', name, namespace: NAMESPACE, uid: `uid-${name}` };
 }
 
-/** The Jobs that the one read of a tick holds: `unlisted` ones are found by their direct read. */
+/** Returns the Jobs that a tick reads, including `unlisted` ones, which it fetches by name. */
 export function jobsOf(row: CaseRow): readonly KubeObject[] {
   const tracked = row.active.filter((job) => job.state !== 'missing');
   return [...tracked, ...(row.jobs ?? [])].map((job) => jobObject(row, job));

@@ -51,13 +51,13 @@ export function cronJobName(row: CaseRow): string {
   return row.cronJobName ?? 'demo';
 }
 
-/** A Job that the row names by its slot. */
+/** Returns the name of the Job, derived from its slot unless the row gives one. */
 export function jobName(row: CaseRow, job: JobRow): string {
   if (job.name !== undefined) return job.name;
   return `${cronJobName(row)}-${Math.floor(Date.parse(job.scheduled ?? '') / 60_000)}`;
 }
 
-/** What one pass did, in the words of the rows; every field always there. */
+/** The result of one pass, in the format of the cases, with every field present. */
 export interface PassResult {
   readonly create: string | null;
   readonly deleteActive: boolean;
@@ -74,8 +74,8 @@ export interface PassResult {
 }
 
 /**
- * Upstream sends the status whenever its walk touched it, also when no value differs. Here nothing is written when
- * nothing changed, so a write is expected only where an expected value differs from the given one.
+ * Kubernetes writes the status even if no value changed. Minutehand does not, so a write is expected only if
+ * the status differs.
  */
 function hasNewStatus(row: CaseRow): boolean {
   const { expect } = row;
@@ -87,7 +87,7 @@ function hasNewStatus(row: CaseRow): boolean {
   );
 }
 
-/** Whether the row asks for a write that would change nothing. */
+/** Whether the case expects a status write that changes nothing. */
 export function asksForEmptyWrite(row: CaseRow): boolean {
   return row.expect.statusWrite && !hasNewStatus(row);
 }

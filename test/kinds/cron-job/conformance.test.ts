@@ -6,7 +6,7 @@ import { runCase } from './run-case.ts';
 interface Deviation {
   readonly class: string;
   readonly why: string;
-  /** The values that differ, and no other. */
+  /** Only the values that differ from Kubernetes. */
   readonly ours: Partial<PassResult>;
 }
 
@@ -28,31 +28,37 @@ function readJson<T>(path: string): T {
 const ROWS = readJson<readonly CaseRow[]>('../../fixtures/cronjob-cases.json');
 const DEVIATIONS = readJson<Readonly<Record<string, Deviation>>>('../../fixtures/cronjob-deviations.json');
 
-describe('one pass over one CronJob as Kubernetes does it, with --grace 0s', () => {
-  test.each(ROWS.map((row) => [row.id, row] as const))('%s', (id, row) => {
-    const { result, problems } = runCase(row);
-    expect(problems).toEqual([]);
-    const deviation = DEVIATIONS[id];
-    expect(result, row.about).toEqual({ ...expectedOf(row), ...deviation?.ours });
-  });
+describe('one pass over a CronJob with --grace 0s', () => {
+  test.each(ROWS.map((row) => [row.id, row] as const))(
+    'matches Kubernetes, except for listed deviations, in the case %s',
+    (id, row) => {
+      const { result, problems } = runCase(row);
+      expect(problems).toEqual([]);
+      const deviation = DEVIATIONS[id];
+      expect(result, row.about).toEqual({ ...expectedOf(row), ...deviation?.ours });
+    },
+  );
 });
 
-describe('the list of deviations', () => {
-  test('the case file is whole', () => {
+describe('the listed deviations from Kubernetes', () => {
+  test('the case file has 180 distinct cases', () => {
     expect(new Set(ROWS.map(({ id }) => id)).size).toBe(180);
   });
 
-  test.each(Object.entries(DEVIATIONS))('%s differs in exactly the listed values', (id, deviation) => {
-    const row = ROWS.find((candidate) => candidate.id === id);
-    expect(row).toBeDefined();
-    expect(CLASSES).toContain(deviation.class);
-    expect(deviation.why.length).toBeGreaterThan(20);
-    const theirs: Readonly<Record<string, unknown>> = row === undefined ? {} : { ...expectedOf(row) };
-    expect(Object.keys(deviation.ours).length).toBeGreaterThan(0);
-    for (const [field, ours] of Object.entries(deviation.ours)) expect(ours).not.toEqual(theirs[field]);
-  });
+  test.each(Object.entries(DEVIATIONS))(
+    '%s has a known class, a reason, and only values that differ',
+    (id, deviation) => {
+      const row = ROWS.find((candidate) => candidate.id === id);
+      expect(row).toBeDefined();
+      expect(CLASSES).toContain(deviation.class);
+      expect(deviation.why.length).toBeGreaterThan(20);
+      const theirs: Readonly<Record<string, unknown>> = row === undefined ? {} : { ...expectedOf(row) };
+      expect(Object.keys(deviation.ours).length).toBeGreaterThan(0);
+      for (const [field, ours] of Object.entries(deviation.ours)) expect(ours).not.toEqual(theirs[field]);
+    },
+  );
 
-  test('writes that would change no value are asked for by these rows only', () => {
+  test('only the six known cases expect a status write that changes nothing', () => {
     expect(ROWS.filter(asksForEmptyWrite).map(({ id }) => id)).toEqual([
       'history-cleaned-even-if-create-fails',
       'history-under-limit',

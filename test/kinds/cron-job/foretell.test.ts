@@ -32,29 +32,29 @@ function notesOf(row: CaseRow): readonly string[] {
   return changeSet.diagnostics.filter(({ code }) => code === 'KubernetesMayDiffer').map(({ what }) => what);
 }
 
-/** Rows in which the built-in controller starts another slot than the right one. */
+/** Cases in which the built-in controller starts the wrong slot. */
 const OTHER_SLOT = ROWS.filter(({ id }) => {
   const deviation = DEVIATIONS[id];
   const byRule = ['estimate', 'every-drift', 'go-dst'].includes(deviation?.class ?? '');
   return byRule && deviation?.ours.create !== undefined;
 });
 
-describe('what is foretold of CronJobs that the built-in controller acts on', () => {
-  test('there are such rows of every kind of error', () => {
+describe('the KubernetesMayDiffer note on observed CronJobs', () => {
+  test('the built-in controller picks another slot in ten cases', () => {
     expect(OTHER_SLOT.length).toBe(10);
   });
 
-  test.each(OTHER_SLOT.map((row) => [row.id, row] as const))('%s is told to differ', (_id, row) => {
+  test.each(OTHER_SLOT.map((row) => [row.id, row] as const))('is reported for the case %s', (_id, row) => {
     expect(notesOf(row).length).toBeGreaterThan(0);
   });
 
   test.each(
     OTHER_SLOT.filter(({ id }) => DEVIATIONS[id]?.class !== 'go-dst').map((row) => [row.id, row] as const),
-  )('%s is told with the slot that the built-in controller finds', (_id, row) => {
+  )('names the slot of the built-in controller in the case %s', (_id, row) => {
     expect(notesOf(row)[0]).toContain(`expected to find ${row.expect.create ?? 'no slot'} although`);
   });
 
-  test('UTC schedules with even gaps are told without any note', () => {
+  test('is not reported for hourly UTC schedules', () => {
     const even = ROWS.filter(
       ({ id, timeZone, schedule }) =>
         timeZone === undefined && DEVIATIONS[id] === undefined && /^0 \* \* \* [*?]$/.test(schedule),

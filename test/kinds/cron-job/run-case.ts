@@ -40,7 +40,7 @@ function deleteOutcome(row: CaseRow): DeleteOutcome {
   return row.deleteOutcome === 'error' ? { state: 'failed', message: 'test' } : { state: 'deleted' };
 }
 
-/** What a store would answer: a create is not tried when a run that it replaces could not be deleted. */
+/** Simulates the store. A create is skipped if the run that it replaces could not be deleted. */
 function outcomesOf(row: CaseRow, changes: readonly (CreateChange | DeleteChange)[]): Outcomes {
   const deletes = changes.filter((change) => change.verb === 'delete');
   const victims = deletes.filter(({ reason }) => reason === 'Replaced').map(() => deleteOutcome(row));
@@ -57,7 +57,7 @@ function observe(row: CaseRow, object: KubeObject): Observed {
     [typeId(cronJob.resource), { state: 'read', objects: [{ object }] }],
     [
       typeId(cronJob.run),
-      // A direct read that fails leaves the picture of the runs incomplete.
+      // A failed read of one Job makes the whole list of runs unreadable.
       row.getOutcome === 'error'
         ? { state: 'unreadable', reason: 'the direct read of a tracked Job failed' }
         : { state: 'read', objects: jobs },
@@ -65,7 +65,7 @@ function observe(row: CaseRow, object: KubeObject): Observed {
   ]);
 }
 
-/** The names of errors are those of the rows. */
+/** Maps a verdict to the error name that the cases use. */
 function errorOf(verdict: Verdict): string | null {
   switch (verdict.code) {
     case 'invalid':
@@ -139,7 +139,7 @@ function resultOf(
   };
 }
 
-/** One row through the real decision and, with the row's outcomes, through the real settlement. */
+/** Runs one case through reconcile, then computes the status from the write outcomes of the case. */
 export function runCase(row: CaseRow): { readonly result: PassResult; readonly problems: readonly string[] } {
   const object = cronJobOf(row);
   const input = {

@@ -22,8 +22,8 @@ function policy(spec: JsonObject): KubeObject {
 
 const NOW = '2026-06-10T03:00:10Z';
 
-describe('the run of a slot', () => {
-  test('has the name of the second, labels, owner, and copies of rule and time to live', () => {
+describe('the EtcdDefrag created for a slot', () => {
+  test('is named after the slot time and has labels, an owner, and the rule and TTL of the policy', () => {
     const rule = { freeSpaceAbove: '200Mi', quotaUsageAbove: '80%', minReclaim: '32Mi' };
     expect(createdRun([policy({ rule, ttlSecondsAfterFinished: 3600, historyLimit: 3 })], NOW)).toEqual({
       apiVersion: `${GROUP}/v1alpha2`,
@@ -61,7 +61,7 @@ describe('the run of a slot', () => {
     });
   });
 
-  test('has a valid label for a cluster whose name is longer than a label, and the whole name beside it', () => {
+  test('has a truncated label and a full-name annotation for a long cluster name', () => {
     const long = `${'c'.repeat(53)}.${'d'.repeat(20)}`;
     const run = createdRun([policy({ clusterRef: { name: long } })], NOW);
     const label = run?.metadata.labels?.[`${GROUP}/cluster`] ?? '';
@@ -71,7 +71,7 @@ describe('the run of a slot', () => {
   });
 });
 
-describe('the words of events', () => {
+describe('EtcdDefragPolicy events', () => {
   const running: KubeObject = {
     apiVersion: `${GROUP}/v1alpha2`,
     kind: 'EtcdDefrag',

@@ -14,8 +14,8 @@ function created(objects: readonly KubeObject[]): readonly KubeObject[] {
   );
 }
 
-describe('the Snapshot of a slot', () => {
-  test('carries labels, marks and policy, and no owner', () => {
+describe('the Snapshot created for a slot', () => {
+  test('has labels, slot annotations and a policyRef, but no owner reference', () => {
     expect(created([schedule('nightly'), policy('pg')])).toEqual([
       {
         apiVersion: 'kopiur.home-operations.com/v1alpha1',
@@ -44,7 +44,7 @@ describe('the Snapshot of a slot', () => {
     expect(one?.spec).toEqual({ policyRef: { name: 'pg' }, deletionPolicy: 'Orphan' });
   });
 
-  test('names its claim where the policy selects claims', () => {
+  test('names its PVC if the policy selects PVCs by label', () => {
     const sources = [{ pvcSelector: { labelSelector: { matchLabels: { backup: 'yes' } } } }];
     const objects = [
       schedule('nightly'),
@@ -62,7 +62,7 @@ describe('the Snapshot of a slot', () => {
     );
   });
 
-  test('names its repository where the policy has several', () => {
+  test('names its repository if the policy has several', () => {
     const repositories = [{ name: 'nas' }, { kind: 'ClusterRepository', name: 'offsite' }];
     const objects = [schedule('nightly'), policy('pg', { repository: null, repositories })];
     expect(created(objects).map(({ spec }) => spec)).toEqual([
@@ -71,7 +71,7 @@ describe('the Snapshot of a slot', () => {
     ]);
   });
 
-  test('has long names cut in its labels and told in full', () => {
+  test('truncates long names in its name and labels, and keeps them in an annotation', () => {
     const name = 's'.repeat(200);
     const [one] = created([schedule(name, { policyRef: { name: 'p'.repeat(80) } }), policy('p'.repeat(80))]);
     expect(one?.metadata.name).toMatch(/^s+-[0-9a-f]{8}-20260610030000$/);

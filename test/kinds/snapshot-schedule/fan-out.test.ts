@@ -10,7 +10,7 @@ import { claim, policy, schedule, snapshot } from './world.ts';
 const SLOT = '2026-06-10T03:00:00Z';
 const NOW = instant(Date.parse(SLOT) / 1000 + 20);
 
-describe('fan-out', () => {
+describe('SnapshotSchedule fan-out', () => {
   test.each([
     {
       file: 'empty-match-names',
@@ -28,20 +28,30 @@ describe('fan-out', () => {
     { file: 'stream-source', created: [{ metadata: { name: 'dusk-20261202030000' } }] },
     { file: 'other-namespace', created: [], reason: 'CrossNamespaceSource', validate: 3 },
     { file: 'same-source-path', created: [], reason: 'SourcePathConflict' },
-  ])('$file', async ({ file, created, reason, validate = 0 }) => {
-    const input = ['-f', `${import.meta.dirname}/../../fixtures/snapshot-schedule/${file}.yaml`];
-    const { stdout } = await runMinutehand(['plan', ...input, '--now', '2026-12-02T03:00:20Z', '-o', 'json']);
-    const {
-      schedules: [{ changes, verdict }],
-      diagnostics,
-    } = JSON.parse(stdout);
-    expect(changes.flatMap(({ verb, body }: JsonObject) => (verb === 'create' ? [body] : []))).toMatchObject(
-      created,
-    );
-    expect(verdict.reason).toBe(reason);
-    expect(diagnostics.some(({ severity }: JsonObject) => severity === 'error')).toBe(reason !== undefined);
-    expect((await runMinutehand(['validate', ...input])).code).toBe(validate);
-  });
+  ])(
+    'plans the expected Snapshots for the fixture $file',
+    async ({ file, created, reason, validate = 0 }) => {
+      const input = ['-f', `${import.meta.dirname}/../../fixtures/snapshot-schedule/${file}.yaml`];
+      const { stdout } = await runMinutehand([
+        'plan',
+        ...input,
+        '--now',
+        '2026-12-02T03:00:20Z',
+        '-o',
+        'json',
+      ]);
+      const {
+        schedules: [{ changes, verdict }],
+        diagnostics,
+      } = JSON.parse(stdout);
+      expect(
+        changes.flatMap(({ verb, body }: JsonObject) => (verb === 'create' ? [body] : [])),
+      ).toMatchObject(created);
+      expect(verdict.reason).toBe(reason);
+      expect(diagnostics.some(({ severity }: JsonObject) => severity === 'error')).toBe(reason !== undefined);
+      expect((await runMinutehand(['validate', ...input])).code).toBe(validate);
+    },
+  );
 
   const only = (disk: string): JsonObject => ({ pvcSelector: { labelSelector: { matchLabels: { disk } } } });
   test.each<[string, JsonObject[], number]>([
@@ -60,7 +70,7 @@ describe('fan-out', () => {
       2,
     ],
     ['its own namespace by name', [{ pvcSelector: { namespaceSelector: { matchNames: ['billing'] } } }], 2],
-  ])('a policy with %s', async (_name, sources, creates) => {
+  ])('creates the expected number of Snapshots for a policy with %s', async (_name, sources, creates) => {
     const objects = [
       schedule('nightly'),
       policy('pg', { sources }),

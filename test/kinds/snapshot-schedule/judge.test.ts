@@ -3,7 +3,10 @@ import type { Run, RunPhase } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
 import { isJudged, type Judgement, judge } from '#kinds/snapshot-schedule/judge.ts';
 
-/** `3f` is a failed run of slot 3; s succeeded, r running, p pending, u of an unknown phase, i inert, x stopped. */
+/**
+ * `3f` is a failed run of slot 3. Other letters: s succeeded, r running, p pending, u unknown, i inert, x
+ * terminating.
+ */
 function runsOf(text: string): readonly Run[] {
   const phases: Readonly<Record<string, RunPhase>> = {
     f: 'failed',
@@ -44,76 +47,136 @@ function record(success: number, failure: number, failures: number): Judgement {
   };
 }
 
-describe('what finished slots say', () => {
+describe('the last success, last failure and failure count of a SnapshotSchedule', () => {
   test.each([
-    ['nothing yet', '', FRESH, 'last success -, last failure -, 0 in a row'],
-    ['a success', '1s', FRESH, 'last success 1, last failure -, 0 in a row'],
-    ['a failure', '1f', FRESH, 'last success -, last failure 1, 1 in a row'],
-    ['three failures', '1f 2f 3f', FRESH, 'last success -, last failure 3, 3 in a row'],
-    ['failures before and behind a success', '1f 2s 3f', FRESH, 'last success 2, last failure 3, 1 in a row'],
-    ['a success resets', '1f 2f 3s', record(0, 2, 2), 'last success 3, last failure 2, 0 in a row'],
-    ['each counts once', '1f 2f', record(0, 2, 2), 'last success -, last failure 2, 2 in a row'],
-    ['also when history took it away', '', record(1, 3, 2), 'last success 1, last failure 3, 2 in a row'],
+    ['are empty without runs', '', FRESH, 'last success -, last failure -, 0 in a row'],
+    ['record a success', '1s', FRESH, 'last success 1, last failure -, 0 in a row'],
+    ['record a failure', '1f', FRESH, 'last success -, last failure 1, 1 in a row'],
+    ['count three consecutive failures', '1f 2f 3f', FRESH, 'last success -, last failure 3, 3 in a row'],
     [
-      'where the newest that was counted is not kept, none is counted again',
+      'count only the failures after a success',
+      '1f 2s 3f',
+      FRESH,
+      'last success 2, last failure 3, 1 in a row',
+    ],
+    [
+      'reset the count after a success',
+      '1f 2f 3s',
+      record(0, 2, 2),
+      'last success 3, last failure 2, 0 in a row',
+    ],
+    [
+      'do not count a recorded failure again',
+      '1f 2f',
+      record(0, 2, 2),
+      'last success -, last failure 2, 2 in a row',
+    ],
+    ['are kept after the runs are pruned', '', record(1, 3, 2), 'last success 1, last failure 3, 2 in a row'],
+    [
+      'do not recount failures if only their count was recorded',
       '1f 2f',
       record(0, 0, 2),
       'last success -, last failure 2, 2 in a row',
     ],
     [
-      'and what is found beyond that is new',
+      'add failures beyond the recorded count',
       '1f 2f 3f',
       record(0, 0, 2),
       'last success -, last failure 3, 3 in a row',
     ],
-    ['one failed member makes a failure', '1s 1f 1s', FRESH, 'last success -, last failure 1, 1 in a row'],
-    ['a member at work leaves it open', '1s 1r', FRESH, 'last success -, last failure -, 0 in a row'],
-    ['an inert member does not', '1s 1i', FRESH, 'last success 1, last failure -, 0 in a row'],
-    ['nor one that was stopped', '1s 1x', FRESH, 'last success 1, last failure -, 0 in a row'],
-    ['an inert run alone says nothing', '1i', FRESH, 'last success -, last failure -, 0 in a row'],
-    ['a failure waits for the slot before it', '1r 2f', FRESH, 'last success -, last failure -, 0 in a row'],
-    ['then both count', '1f 2f', FRESH, 'last success -, last failure 2, 2 in a row'],
-    ['or the older one is a success', '1s 2f', FRESH, 'last success 1, last failure 2, 1 in a row'],
-    ['three of them wait as well', '1r 2f 3f 4f', FRESH, 'last success -, last failure -, 0 in a row'],
     [
-      'four show that the older slot hangs',
+      'treat a slot with one failed run as failed',
+      '1s 1f 1s',
+      FRESH,
+      'last success -, last failure 1, 1 in a row',
+    ],
+    ['ignore a slot with a running run', '1s 1r', FRESH, 'last success -, last failure -, 0 in a row'],
+    ['ignore an inert run next to a success', '1s 1i', FRESH, 'last success 1, last failure -, 0 in a row'],
+    [
+      'ignore a terminating run next to a success',
+      '1s 1x',
+      FRESH,
+      'last success 1, last failure -, 0 in a row',
+    ],
+    ['ignore a slot with only an inert run', '1i', FRESH, 'last success -, last failure -, 0 in a row'],
+    [
+      'defer a failure while an earlier slot is running',
+      '1r 2f',
+      FRESH,
+      'last success -, last failure -, 0 in a row',
+    ],
+    [
+      'count both failures once the earlier slot fails',
+      '1f 2f',
+      FRESH,
+      'last success -, last failure 2, 2 in a row',
+    ],
+    [
+      'count the failure once the earlier slot succeeds',
+      '1s 2f',
+      FRESH,
+      'last success 1, last failure 2, 1 in a row',
+    ],
+    [
+      'defer three failures while an earlier slot is running',
+      '1r 2f 3f 4f',
+      FRESH,
+      'last success -, last failure -, 0 in a row',
+    ],
+    [
+      'count four failures although an earlier slot is running',
       '1r 2f 3f 4f 5f',
       FRESH,
       'last success -, last failure 5, 4 in a row',
     ],
     [
-      'whose own end then says nothing',
+      'ignore the late failure of a slot that was passed over',
       '1f 5f',
       record(0, 5, 4),
       'last success -, last failure 5, 4 in a row',
     ],
-    ['a newer success ends the wait', '1r 2f 3s', FRESH, 'last success 3, last failure -, 0 in a row'],
     [
-      'a failure before a success that is known says nothing',
+      'record a newer success although an earlier slot is running',
+      '1r 2f 3s',
+      FRESH,
+      'last success 3, last failure -, 0 in a row',
+    ],
+    [
+      'ignore a failure before the recorded success',
       '1f',
       record(2, 0, 0),
       'last success 2, last failure -, 0 in a row',
     ],
-    ['a success never moves back', '1s', record(2, 3, 1), 'last success 2, last failure 3, 1 in a row'],
     [
-      'a failure stays one when history has taken the run that failed',
+      'ignore a success before the recorded success',
+      '1s',
+      record(2, 3, 1),
+      'last success 2, last failure 3, 1 in a row',
+    ],
+    [
+      'keep a slot failed after its failed run is pruned',
       '1s',
       record(0, 1, 1),
       'last success -, last failure 1, 1 in a row',
     ],
-    ['an unknown phase is open', '1u 2f', FRESH, 'last success -, last failure -, 0 in a row'],
-  ])('%s: %s', (_name, runs, before, wanted) => {
+    [
+      'defer a failure while an earlier slot has an unknown phase',
+      '1u 2f',
+      FRESH,
+      'last success -, last failure -, 0 in a row',
+    ],
+  ])('%s (runs: %s)', (_name, runs, before, wanted) => {
     expect(shown(judge(runsOf(runs), before, undefined))).toBe(wanted);
   });
 
-  test('a slot for which runs are still to be created is no success yet, but a failure at once', () => {
+  test('a partly created slot can count as a failure, but not yet as a success', () => {
     expect(shown(judge(runsOf('1s'), FRESH, instant(1)))).toBe('last success -, last failure -, 0 in a row');
     expect(shown(judge(runsOf('1s 1f'), FRESH, instant(1)))).toBe(
       'last success -, last failure 1, 1 in a row',
     );
   });
 
-  test('a failed run that waits is not judged, so that history spares it', () => {
+  test('a deferred failure is not marked as judged, which protects it from pruning', () => {
     const runs = runsOf('1r 2f');
     const judged = (judgement: Judgement): readonly boolean[] => runs.map((run) => isJudged(run, judgement));
     expect(judged(judge(runs, FRESH, undefined))).toEqual([false, false]);

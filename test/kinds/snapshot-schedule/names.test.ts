@@ -17,20 +17,20 @@ function parts(more: Partial<RunNameParts> = {}): RunNameParts {
   return { schedule: 'postgres-data-nightly', slot: SLOT, policyNamespace: 'billing', ...more };
 }
 
-describe('the 64-bit hash of plain text', () => {
+describe('fnv1a64', () => {
   test.each([
-    ['nothing', '', 'cbf29ce484222325'],
+    ['an empty string', '', 'cbf29ce484222325'],
     ['one letter', 'a', 'af63dc4c8601ec8c'],
-    ['a leading zero is kept', '77kepQFQ8Kl', '0000000000000000'],
-    ['a name of the page', 'postgres-data', '7f5b8a145a5d7a49'],
-    ['a path of the page', '/pvc/data-a', '87e3ae7d6b672648'],
-    ['bytes of UTF-8, not code units', 'größe', 'b7450e1ef58140da'],
-  ])('%s', (_name, text, wanted) => {
+    ['a string whose hash has leading zeros', '77kepQFQ8Kl', '0000000000000000'],
+    ['a policy name', 'postgres-data', '7f5b8a145a5d7a49'],
+    ['a source path', '/pvc/data-a', '87e3ae7d6b672648'],
+    ['non-ASCII text, as UTF-8', 'größe', 'b7450e1ef58140da'],
+  ])('gives the known hash for %s', (_name, text, wanted) => {
     expect(fnv1a64(text)).toBe(wanted);
   });
 });
 
-describe('names that fit are those of upstream', () => {
+describe('Snapshot names of up to 63 characters', () => {
   test.each<readonly [string, RunNameParts, string]>([
     ['one policy', parts(), 'postgres-data-nightly-20260301021700'],
     [
@@ -38,25 +38,29 @@ describe('names that fit are those of upstream', () => {
       parts({ schedule: 'critical-nightly', policy: 'postgres-data' }),
       'critical-nightly-postgres-data-20260301021700',
     ],
-    ['one per PVC', parts({ claim: PGDATA }), 'postgres-data-nightly-20260301021700-pvc-pgdata-02f4d3bd'],
     [
-      'one per repository',
+      'a fan-out by PVC',
+      parts({ claim: PGDATA }),
+      'postgres-data-nightly-20260301021700-pvc-pgdata-02f4d3bd',
+    ],
+    [
+      'a fan-out by repository',
       parts({ repository: NAS }),
       'postgres-data-nightly-20260301021700-repo-nas-2d197205',
     ],
     [
-      'a PVC of another namespace has it in its slug',
+      'a PVC in another namespace',
       parts({ schedule: 'n', claim: { namespace: 'web', name: 'data' } }),
       'n-20260301021700-pvc-web-data-8279f37f',
     ],
     [
-      'both, with a selector',
+      'a policy selector, a PVC and a repository together',
       parts({ schedule: 'n', policy: 'p', claim: PGDATA, repository: OFFSITE }),
       'n-p-20260301021700-pvc-pgdata-repo-offsite-a9cbf67d',
     ],
-    ['dots stay in the schedule', parts({ schedule: 'db.eu.nightly' }), 'db.eu.nightly-20260301021700'],
+    ['a schedule name with dots', parts({ schedule: 'db.eu.nightly' }), 'db.eu.nightly-20260301021700'],
     [
-      'dots and capitals do not stay in slugs',
+      'PVC and repository names with dots and capitals',
       parts({
         schedule: 'n',
         claim: { namespace: 'billing', name: 'data.vol.0' },
@@ -65,7 +69,7 @@ describe('names that fit are those of upstream', () => {
       'n-20260301021700-pvc-data-vol-0-repo-my-nas-676c1a69',
     ],
     [
-      'a repository without any usable letter leaves no second dash',
+      'a repository name of only underscores',
       parts({ schedule: 'n', repository: { key: 'Repository/billing/__', name: '__' } }),
       'n-20260301021700-repo-d4695957',
     ],
@@ -75,13 +79,13 @@ describe('names that fit are those of upstream', () => {
       parts({ schedule: 's'.repeat(28), claim: PGDATA }),
       `${'s'.repeat(28)}-20260301021700-pvc-pgdata-540a7ad5`,
     ],
-  ])('%s', (_name, given, wanted) => {
+  ])('match the names of Kopiur for %s', (_name, given, wanted) => {
     expect(snapshotName(given)).toBe(wanted);
     expect(wanted.length).toBeLessThanOrEqual(63);
   });
 });
 
-describe('longer names are cut and keep the whole stamp', () => {
+describe('long Snapshot names', () => {
   test.each<readonly [string, RunNameParts, string]>([
     ['64 characters', parts({ schedule: 's'.repeat(49) }), `${'s'.repeat(39)}-caacf473-20260301021700`],
     [
@@ -110,22 +114,22 @@ describe('longer names are cut and keep the whole stamp', () => {
       `${'s'.repeat(19)}-1fb15ff6-20260301021700-pvc-pgdata-6d5a805a`,
     ],
     [
-      'a long PVC gets a third of the room, the schedule the rest',
+      'a long PVC name gets a third of the space',
       parts({ claim: { namespace: 'billing', name: 'a-very-long-pvc-name-that-does-not-fit' } }),
       'postgres-data-nig-9f9dd5dd-20260301021700-pvc-a-very-l-d1e0c991',
     ],
     [
-      'a long repository gets a third of the room, the schedule the rest',
+      'a long repository name gets a third of the space',
       parts({ repository: { key: 'Repository/billing/archive-in-frankfurt', name: 'archive-in-frankfurt' } }),
       'postgres-data-nig-9caed277-20260301021700-repo-archive-ce526f05',
     ],
     [
-      'with both, the repository gets a third and the PVC half of what is left',
+      'the repository gets a third of the space, and the PVC half of the rest',
       parts({ claim: PGDATA, repository: OFFSITE }),
       'postgre-1a15841c-20260301021700-pvc-pgdata-repo-offsit-724be8c8',
     ],
     [
-      'room that a short repository leaves goes to the PVC and the schedule',
+      'a short repository name leaves more space for the PVC and the schedule',
       parts({ claim: { namespace: 'web', name: 'data-of-the-shop' }, repository: NAS }),
       'postgres-42be1a80-20260301021700-pvc-web-data-repo-nas-bf6d7733',
     ],
@@ -148,7 +152,7 @@ describe('longer names are cut and keep the whole stamp', () => {
       }),
       'sssssss-055a0681-99991231235959-pvc-nnnnnn-repo-rrrrrr-2c2f3eaa',
     ],
-  ])('%s', (_name, given, wanted) => {
+  ])('are truncated and keep the timestamp: %s', (_name, given, wanted) => {
     expect(snapshotName(given)).toBe(wanted);
     expect(wanted.length).toBeLessThanOrEqual(63);
     expect(stampedSlot(wanted, given.schedule)).toBe(given.slot);
@@ -159,72 +163,77 @@ test.each([
   ['2026-03-01T02:17:00Z', '20260301021700'],
   ['0001-01-01T00:00:00Z', '00010101000000'],
   ['9999-12-31T23:59:59Z', '99991231235959'],
-])('the stamp of %s is %s', (slot, stamp) => {
+])('the timestamp in the Snapshot name for the slot %s is %s', (slot, stamp) => {
   expect(slotStamp(at(slot))).toBe(stamp);
 });
 
-describe('the slot read back out of a name', () => {
+describe('parsing the slot from a Snapshot name', () => {
   test.each<readonly [string, string, string, string | undefined]>([
-    ['plain', 'db-20260301021700', 'db', '2026-03-01T02:17:00Z'],
-    ['29 February of a leap year', 'db-20280229000000', 'db', '2028-02-29T00:00:00Z'],
-    ['with a policy', 'db-prod.eu-20260301021700', 'db', '2026-03-01T02:17:00Z'],
-    ['a policy that ends in a stamp', 'db-p-20250101000000-20260301021700', 'db', '2026-03-01T02:17:00Z'],
+    ['reads a plain name', 'db-20260301021700', 'db', '2026-03-01T02:17:00Z'],
+    ['reads 29 February of a leap year', 'db-20280229000000', 'db', '2028-02-29T00:00:00Z'],
+    ['reads a name that includes a policy', 'db-prod.eu-20260301021700', 'db', '2026-03-01T02:17:00Z'],
     [
-      'a schedule that ends in a stamp',
+      'ignores a timestamp in the policy name',
+      'db-p-20250101000000-20260301021700',
+      'db',
+      '2026-03-01T02:17:00Z',
+    ],
+    [
+      'ignores a timestamp in the schedule name',
       'db-20250101000000-20260301021700',
       'db-20250101000000',
       '2026-03-01T02:17:00Z',
     ],
     [
-      'a PVC that has a stamp',
+      'ignores a timestamp in the PVC name',
       'db-20260301021700-pvc-of-20250101000000-02f4d3bd',
       'db',
       '2026-03-01T02:17:00Z',
     ],
     [
-      'upstream, cut in the slug only',
+      'reads a Kopiur name with a truncated PVC',
       'db-20260301021700-pvc-a-very-long-pvc--c0993805',
       'db',
       '2026-03-01T02:17:00Z',
     ],
     [
-      'stamps that differ, either of which may be meant',
+      'finds no slot if two timestamps are possible',
       'db-20260301021700-pvc-20250101000000-pvc-x-02f4d3bd',
       'db',
       undefined,
     ],
     [
-      'of two stamps only one is a date',
+      'picks the only valid of two timestamps',
       'db-20260301021700-pvc-20250199000000-pvc-x-02f4d3bd',
       'db',
       '2026-03-01T02:17:00Z',
     ],
-    ['no stamp', 'db', 'db', undefined],
-    ['a name by hand', 'db-before-the-upgrade', 'db', undefined],
-    ['thirteen digits', 'db-2026030102170', 'db', undefined],
-    ['fifteen digits', 'db-202603010217000', 'db', undefined],
-    ['30 February', 'db-20260230021700', 'db', undefined],
-    ['29 February of another year', 'db-20270229000000', 'db', undefined],
-    ['hour 24', 'db-20260301240000', 'db', undefined],
-    ['year 0', 'db-00000301021700', 'db', undefined],
-    ['something behind the stamp', 'db-20260301021700-again', 'db', undefined],
-    ['a suffix without its hash', 'db-20260301021700-pvc-pgdata', 'db', undefined],
+    ['finds no slot without a timestamp', 'db', 'db', undefined],
+    ['finds no slot in a manually chosen name', 'db-before-the-upgrade', 'db', undefined],
+    ['rejects thirteen digits', 'db-2026030102170', 'db', undefined],
+    ['rejects fifteen digits', 'db-202603010217000', 'db', undefined],
+    ['rejects 30 February', 'db-20260230021700', 'db', undefined],
+    ['rejects 29 February of a common year', 'db-20270229000000', 'db', undefined],
+    ['rejects hour 24', 'db-20260301240000', 'db', undefined],
+    ['rejects year 0', 'db-00000301021700', 'db', undefined],
+    ['rejects an unknown suffix', 'db-20260301021700-again', 'db', undefined],
+    ['rejects a PVC suffix without a hash', 'db-20260301021700-pvc-pgdata', 'db', undefined],
     [
-      'upstream, cut in the stamp',
+      'rejects a Kopiur name with a truncated timestamp',
       'postgres-data-nightly-20260301021-pvc-a-very-long-pvc--c0993805',
       'postgres-data-nightly',
       undefined,
     ],
     [
-      'upstream, both slugs',
+      'rejects a Kopiur name whose timestamp is cut to the date',
       'postgres-data-nightly-20260301-pvc-pgdata-repo-offsite-724be8c8',
       'postgres-data-nightly',
       undefined,
     ],
-    ['another schedule', 'web-20260301021700', 'db', undefined],
-    ['a schedule that begins alike', 'dbx-20260301021700', 'db', undefined],
+    ['rejects the name of another schedule', 'web-20260301021700', 'db', undefined],
+    ['rejects a schedule with the same prefix', 'dbx-20260301021700', 'db', undefined],
     [
-      'a cut name of another schedule',
+      'rejects a truncated name of another schedule',
       `${'a'.repeat(39)}-caacf473-20260301021700`,
       'b'.repeat(60),
       undefined,
@@ -235,7 +244,7 @@ describe('the slot read back out of a name', () => {
   });
 });
 
-/** Names that often agree where they are cut, and some that look like the markers. */
+/** Names that often share a truncated prefix, and some that contain `pvc` or `repo`. */
 const label = fc.oneof(
   fc.stringMatching(/^[a-c]([a-c-]{0,8}[a-c])?$/),
   fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/),
@@ -270,7 +279,7 @@ const anyParts: fc.Arbitrary<RunNameParts> = fc.record(
   { requiredKeys: ['schedule', 'slot', 'policyNamespace'] },
 );
 
-/** `a-b` with policy `c` and `a` with policy `b-c` have one name upstream, and no more than that is told apart. */
+/** Kopiur gives schedule `a-b` with policy `c` the same name as `a` with `b-c`, so they share an identity. */
 function identity({ schedule, policy, slot, claim, repository }: RunNameParts): string {
   const owner = policy === undefined ? schedule : `${schedule}-${policy}`;
   return JSON.stringify([owner, slot, claim?.namespace, claim?.name, repository?.key]);
@@ -278,8 +287,8 @@ function identity({ schedule, policy, slot, claim, repository }: RunNameParts): 
 
 const RUNS = { seed: 20_260_610, numRuns: 2000 };
 
-describe('any valid names', () => {
-  test('give a valid name of at most 63 characters, always the same one', () => {
+describe('Snapshot names for random valid input', () => {
+  test('are valid, deterministic and at most 63 characters long', () => {
     fc.assert(
       fc.property(anyParts, (given) => {
         const made = snapshotName(given);
@@ -293,7 +302,7 @@ describe('any valid names', () => {
     );
   });
 
-  test('double no dash that was not doubled before', () => {
+  test('contain no double dash unless the input has one', () => {
     fc.assert(
       fc.property(anyParts, (given) => {
         fc.pre(!/-[-.]|\.-/.test(JSON.stringify(given)));
@@ -303,7 +312,7 @@ describe('any valid names', () => {
     );
   });
 
-  test('share a name with no other run', () => {
+  test('differ between different runs', () => {
     fc.assert(
       fc.property(fc.array(anyParts, { minLength: 2, maxLength: 12 }), (many) => {
         const seen = new Map<string, string>();
@@ -317,7 +326,7 @@ describe('any valid names', () => {
     );
   });
 
-  test('share a name with no run that differs in one part', () => {
+  test('differ between runs that differ in a single component', () => {
     fc.assert(
       fc.property(anyParts, anyParts, (given, other) => {
         const { schedule, policy, slot, claim, repository } = other;
@@ -336,7 +345,7 @@ describe('any valid names', () => {
     );
   });
 
-  test('give their slot back', () => {
+  test('can be parsed back to their slot', () => {
     fc.assert(
       fc.property(anyParts, (given) => {
         expect(stampedSlot(snapshotName(given), given.schedule)).toBe(given.slot);

@@ -89,20 +89,23 @@ test.each([
   ['a newer Snapshot in another repository', taken(1, 'restorable', 'a', 'offsite'), 1],
   ['an older Snapshot', taken(9, 'restorable'), 1],
   ['a newer Snapshot of the same source', taken(1, 'restorable'), 0],
-])('the self-check of a delete that leaves only %s', async (_name, remaining, problems) => {
-  const tick = await read(
-    memoryStore({ objects: [policy('pg'), taken(5, 'restorable'), remaining] }),
-    NOW,
-    MANAGING,
-    'whole',
-  );
-  const surplus: typeof retention.surplus = (_policy, runs) =>
-    runs.filter(({ metadata }) => metadata.name === 'run-5');
-  const { changeSet } = reconcile({
-    ...tick,
-    now: NOW,
-    kinds: [{ ...snapshotSchedule, retention: { ...retention, surplus } }],
-  });
-  expect(changeSet.counts.deletes).toBe(1);
-  expect(checkChangeSet(changeSet, tick)).toHaveLength(problems);
-});
+])(
+  'the self-check allows a retention delete only if a newer copy remains, given %s',
+  async (_name, remaining, problems) => {
+    const tick = await read(
+      memoryStore({ objects: [policy('pg'), taken(5, 'restorable'), remaining] }),
+      NOW,
+      MANAGING,
+      'whole',
+    );
+    const surplus: typeof retention.surplus = (_policy, runs) =>
+      runs.filter(({ metadata }) => metadata.name === 'run-5');
+    const { changeSet } = reconcile({
+      ...tick,
+      now: NOW,
+      kinds: [{ ...snapshotSchedule, retention: { ...retention, surplus } }],
+    });
+    expect(changeSet.counts.deletes).toBe(1);
+    expect(checkChangeSet(changeSet, tick)).toHaveLength(problems);
+  },
+);

@@ -3,7 +3,7 @@ import type { JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
 const API_VERSION = 'kopiur.home-operations.com/v1alpha1';
 const CREATED = '2026-01-01T00:00:00Z';
 
-/** An object of the group in the namespace billing; members of metadata are overridden one by one. */
+/** Returns a Kopiur object in the namespace billing. `more.metadata` overrides single fields. */
 function kopiur(
   kind: string,
   name: string,
@@ -27,7 +27,7 @@ function kopiur(
   };
 }
 
-/** Nightly at three, its slot of 10 June pinned. */
+/** A schedule for 03:00 daily, with the slot of 10 June pinned. */
 export function schedule(name: string, spec: JsonObject = {}, timetable: JsonObject = {}): KubeObject {
   return kopiur(
     'SnapshotSchedule',
@@ -50,7 +50,7 @@ export function policy(
   return kopiur('SnapshotPolicy', name, { ...base, ...spec }, { metadata: { labels } });
 }
 
-/** A run of the schedule's own. */
+/** A Snapshot that belongs to the schedule `owner`. */
 export function snapshot(name: string, slot: string, status: JsonObject, owner = 'nightly'): KubeObject {
   return kopiur(
     'Snapshot',
@@ -70,7 +70,7 @@ export function snapshot(name: string, slot: string, status: JsonObject, owner =
   );
 }
 
-/** What carries a run out. */
+/** The mover Job of a Snapshot. */
 export function mover(run: string, controller = `uid-${run}`): KubeObject {
   return {
     apiVersion: 'batch/v1',

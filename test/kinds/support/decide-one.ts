@@ -12,7 +12,7 @@ const SETTINGS: Settings = {
   retention: {},
 };
 
-/** One tick over these objects, whatever their kinds. */
+/** Runs one tick over objects of any kind. */
 export function decideOne(objects: readonly KubeObject[], now: string): Reconciliation {
   const types = KINDS.flatMap(({ resource, run }) => [resource, run]);
   const observed = new Map(
@@ -33,7 +33,7 @@ export function createdRun(objects: readonly KubeObject[], now: string): KubeObj
   return changes.flatMap((change) => (change.verb === 'create' ? [change.object] : []))[0];
 }
 
-/** `reason: note` of every event that a tick tells. */
+/** Returns `reason: note` for every event that a tick emits. */
 export function toldNotes(objects: readonly KubeObject[], now: string): readonly string[] {
   const changes = decideOne(objects, now).changeSet.schedules.flatMap((schedule) => schedule.changes);
   return changes.flatMap((change) =>
