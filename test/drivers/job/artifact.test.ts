@@ -28,26 +28,30 @@ function artifactFrom(pods: readonly KubeObject[]): unknown {
 
 const WHOLE = '{"sizeBytes": 4096, "checksum": "sha256:ab"}';
 
-describe('the artifact of a Backup', () => {
+describe('the artifact in a Backup, read from the termination message of its pod', () => {
   it.each<[name: string, pods: readonly KubeObject[], want: unknown]>([
-    ['size and checksum', [pod(WHOLE)], { uri: URI, sizeBytes: 4096, checksum: 'sha256:ab' }],
-    ['a size alone', [pod('{"sizeBytes": 0}')], { uri: URI, sizeBytes: 0 }],
     [
-      'a checksum beside an odd size',
+      'has the reported size and checksum',
+      [pod(WHOLE)],
+      { uri: URI, sizeBytes: 4096, checksum: 'sha256:ab' },
+    ],
+    ['has a size without a checksum', [pod('{"sizeBytes": 0}')], { uri: URI, sizeBytes: 0 }],
+    [
+      'keeps the checksum if the size is not a number',
       [pod('{"sizeBytes": "4k", "checksum": "x"}')],
       { uri: URI, checksum: 'x' },
     ],
-    ['a size below zero', [pod('{"sizeBytes": -1}')], { uri: URI }],
-    ['a fraction of a byte', [pod('{"sizeBytes": 1.5}')], { uri: URI }],
-    ['other keys are left alone', [pod('{"sizeBytes": 1, "secret": "x"}')], { uri: URI, sizeBytes: 1 }],
-    ['words', [pod('done')], { uri: URI }],
-    ['a list', [pod('[1]')], { uri: URI }],
-    ['nothing', [pod('')], { uri: URI }],
-    ['no pod is left', [], { uri: URI }],
-    ['a pod that failed', [pod(WHOLE, { phase: 'Failed', exitCode: 1 })], { uri: URI }],
-    ['a pod of another Job', [pod(WHOLE, { owner: 'uid-of-another' })], { uri: URI }],
+    ['ignores a negative size', [pod('{"sizeBytes": -1}')], { uri: URI }],
+    ['ignores a fractional size', [pod('{"sizeBytes": 1.5}')], { uri: URI }],
+    ['ignores unknown keys', [pod('{"sizeBytes": 1, "secret": "x"}')], { uri: URI, sizeBytes: 1 }],
+    ['ignores plain text', [pod('done')], { uri: URI }],
+    ['ignores a JSON list', [pod('[1]')], { uri: URI }],
+    ['ignores an empty message', [pod('')], { uri: URI }],
+    ['has only the URI if the pod is gone', [], { uri: URI }],
+    ['ignores a failed pod', [pod(WHOLE, { phase: 'Failed', exitCode: 1 })], { uri: URI }],
+    ['ignores a pod of another Job', [pod(WHOLE, { owner: 'uid-of-another' })], { uri: URI }],
     [
-      'the first of several pods that says so',
+      'comes from the first pod, by name, with a valid message',
       [pod('{"sizeBytes": 2}', { name: 'b' }), pod('done', { name: 'a' }), pod(WHOLE, { name: 'c' })],
       { uri: URI, sizeBytes: 2 },
     ],
@@ -55,7 +59,7 @@ describe('the artifact of a Backup', () => {
     expect(artifactFrom(pods)).toEqual(want);
   });
 
-  it('goes into the body and into the status after it', () => {
+  it('is set in the created Backup and in the status write that follows', () => {
     const work = workOn({
       objects: [backupJob(created()), JOB],
       pods: { state: 'read', objects: [pod(WHOLE)] },
@@ -65,7 +69,7 @@ describe('the artifact of a Backup', () => {
     expect(work.steps[1]).toMatchObject({ verb: 'apply', change: { fields: status } });
   });
 
-  it('is waited for where pods cannot be read', () => {
+  it('is not recorded, and nothing is written, while pods are unreadable', () => {
     const pods = { state: 'unreadable', reason: 'timeout' } as const;
     const work = workOn({ objects: [backupJob(created()), JOB], pods });
     expect([work.state, work.detail, work.steps]).toEqual(['unreadable', 'pods: timeout', []]);

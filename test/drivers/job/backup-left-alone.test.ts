@@ -14,51 +14,69 @@ const MANAGER = {
   ],
 };
 
-describe('a BackupJob that is left alone', () => {
+describe('a BackupJob gets no writes or events', () => {
   testStates([
-    ['the strategy is another driver’s', { objects: [backupJob(), backupClass(FOREIGN)] }, 'foreign', [], []],
     [
-      'another driver’s entry is odd',
+      'if its strategy belongs to another driver',
+      { objects: [backupJob(), backupClass(FOREIGN)] },
+      'foreign',
+      [],
+      [],
+    ],
+    [
+      'if the class entry of another driver is invalid',
       { objects: [backupJob(), backupClass({ ...FOREIGN, parameters: { port: 5 } })] },
       'foreign',
       [],
       [],
     ],
     [
-      'another driver’s has a long name',
+      'if it belongs to another driver and has a long name',
       { objects: [backupJob({}, { metadata: { name: 'n'.repeat(60) } }), backupClass(FOREIGN)] },
       'foreign',
       [],
       [],
     ],
-    ['it succeeded', { objects: [backupJob({ phase: 'Succeeded' }), ...READY] }, 'finished', [], []],
-    ['it failed', { objects: [backupJob({ phase: 'Failed' }), ...READY] }, 'finished', [], []],
-    ['its phase is unknown', { objects: [backupJob({ phase: 'Cancelled' }), ...READY] }, 'invalid', [], []],
-    ['it is being deleted', { objects: [backupJob({}, { metadata: GONE }), ...READY] }, 'deleting', [], []],
+    ['if it has succeeded', { objects: [backupJob({ phase: 'Succeeded' }), ...READY] }, 'finished', [], []],
+    ['if it has failed', { objects: [backupJob({ phase: 'Failed' }), ...READY] }, 'finished', [], []],
     [
-      'its name is too long',
+      'if its phase is unknown',
+      { objects: [backupJob({ phase: 'Cancelled' }), ...READY] },
+      'invalid',
+      [],
+      [],
+    ],
+    [
+      'if it is being deleted',
+      { objects: [backupJob({}, { metadata: GONE }), ...READY] },
+      'deleting',
+      [],
+      [],
+    ],
+    [
+      'if its name is too long',
       { objects: [backupJob({}, { metadata: { name: 'n'.repeat(57) } }), ...READY] },
       'invalid',
       [],
       [],
     ],
-    ['invalid spec', { objects: [backupJob({}, { spec: {} }), ...READY] }, 'invalid', [], []],
+    ['if its spec is invalid', { objects: [backupJob({}, { spec: {} }), ...READY] }, 'invalid', [], []],
     [
-      'somebody else writes its status',
+      'if another controller writes its status',
       { objects: [backupJob({ phase: 'Running' }, { metadata: MANAGER }), ...READY] },
       'observed',
       [],
       [],
     ],
     [
-      'somebody else writes the status of one whose class is missing',
+      'if another controller writes its status and its class is missing',
       { objects: [backupJob({ phase: 'Running' }, { metadata: MANAGER })] },
       'observed',
       [],
       [],
     ],
     [
-      'the configuration observes',
+      'if the driver is configured to observe',
       { objects: [backupJob(), ...READY], writer: 'observe' },
       'observed',
       [],
@@ -67,11 +85,11 @@ describe('a BackupJob that is left alone', () => {
   ]);
 });
 
-describe('a name that is too long', () => {
+describe('a BackupJob name that is too long', () => {
   it.each([
     [57, 'shorten the name by 1'],
     [60, 'shorten the name by 4'],
-  ])('of %d characters', (length, fix) => {
+  ])('with %d characters gets NameTooLong and the number to shorten it by', (length, fix) => {
     const order = backupJob({}, { metadata: { name: 'n'.repeat(length) } });
     expect(workOn({ objects: [order, ...READY] }).findings).toMatchObject([{ code: 'NameTooLong', fix }]);
   });

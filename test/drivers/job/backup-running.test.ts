@@ -5,25 +5,25 @@ import { FAILED, GONE, READY, testStates } from './support/states.ts';
 const FOREIGN = { strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } };
 const DONE = ['create Backup nightly-1', 'status Backup Ready', 'status BackupJob Succeeded BackupCompleted'];
 
-describe('a BackupJob whose Job is there, or was', () => {
+describe('a BackupJob after its Job was created', () => {
   testStates([
     [
-      'it was killed between the Job and its record',
+      'records the Job after a crash that followed its creation',
       { objects: [backupJob(), batchJob()] },
       'running',
       ['status BackupJob Running JobCreated'],
       ['Normal BackupStarted'],
     ],
-    ['the Job runs', { objects: [backupJob(created()), batchJob()] }, 'running', [], []],
+    ['gets no writes while the Job runs', { objects: [backupJob(created()), batchJob()] }, 'running', [], []],
     [
-      'the Job is suspended',
+      'reports JobSuspended while the Job is suspended',
       { objects: [backupJob(created()), batchJob({ conditions: [{ type: 'Suspended', status: 'True' }] })] },
       'running',
       ['status BackupJob Running JobSuspended'],
       [],
     ],
     [
-      'the Job is about to fail',
+      'keeps running while the Job has only FailureTarget',
       {
         objects: [
           backupJob(created()),
@@ -35,42 +35,42 @@ describe('a BackupJob whose Job is there, or was', () => {
       [],
     ],
     [
-      'the status of the Job is odd',
+      'keeps running if the Job status is malformed',
       { objects: [backupJob(created()), batchJob({ conditions: [{ type: 'Complete', status: true }] })] },
       'running',
       [],
       [],
     ],
     [
-      'the Job vanished',
+      'fails if the Job was deleted',
       { objects: [backupJob(created()), ...READY] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],
     ],
     [
-      'the Job is complete',
+      'creates a Backup and succeeds when the Job completes',
       { objects: [backupJob(created()), batchJob(jobEnd('Complete'))] },
       'succeeded',
       DONE,
       ['Normal BackupCompleted'],
     ],
     [
-      'it was killed between the Backup and its record',
+      'succeeds after a crash that left a Ready Backup',
       { objects: [backupJob(created()), batchJob(jobEnd('Complete')), backup()] },
       'succeeded',
       ['status BackupJob Succeeded BackupCompleted'],
       ['Normal BackupCompleted'],
     ],
     [
-      'it was killed between the Backup and the status of that',
+      'succeeds after a crash that left a Backup without a status',
       { objects: [backupJob(created()), batchJob(jobEnd('Complete')), backup({})] },
       'succeeded',
       DONE,
       ['Normal BackupCompleted'],
     ],
     [
-      'the name of the Backup belongs to somebody else',
+      'fails if the Backup name is taken by another owner',
       {
         objects: [
           backupJob(created()),
@@ -83,7 +83,7 @@ describe('a BackupJob whose Job is there, or was', () => {
       ['Warning BackupFailed'],
     ],
     [
-      'the Backup of an earlier order is being deleted',
+      'waits while an older Backup of the same name is being deleted',
       {
         objects: [
           backupJob(created()),
@@ -96,28 +96,28 @@ describe('a BackupJob whose Job is there, or was', () => {
       [],
     ],
     [
-      'backups cannot be read',
+      'is unreadable if Backups cannot be listed',
       { objects: [backupJob(created()), batchJob(jobEnd('Complete'))], unreadable: [`${GROUP}/Backup`] },
       'unreadable',
       [],
       [],
     ],
     [
-      'the Job failed',
+      'fails if the Job failed',
       { objects: [backupJob(created()), batchJob(jobEnd('Failed'))] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],
     ],
     [
-      'the class changed hands meanwhile',
+      'keeps running if its class switches to another driver',
       { objects: [backupJob(created()), batchJob(), backupClass(FOREIGN)] },
       'running',
       [],
       [],
     ],
     [
-      'somebody changed what its Job was made from',
+      'fails if the pinned-strategy annotation of the Job is corrupt',
       { objects: [backupJob(created()), ...READY, batchJob({}, { pinned: '{' })] },
       'failed',
       FAILED,

@@ -13,8 +13,8 @@ import {
 } from './support/given.ts';
 import { NOT_OURS, READY, RUNNING } from './support/states.ts';
 
-describe('what the status tells', () => {
-  it('a start has a time, and the Job by its name', () => {
+describe('the status of a BackupJob', () => {
+  it('has the start time and the Job name after the start', () => {
     expect(lastStatus(workOn({ objects: [backupJob(), ...READY] }))).toEqual({
       phase: 'Running',
       startedAt: '2026-11-29T03:00:30Z',
@@ -30,13 +30,13 @@ describe('what the status tells', () => {
     });
   });
 
-  it('a wait that began is not told again', () => {
+  it('is not written again while the same wait continues', () => {
     const status = lastStatus(workOn({ objects: [backupJob(), backupClass()] }));
     const again = workOn({ objects: [backupJob(status), backupClass()], now: '2026-11-29T03:10:00Z' });
     expect([again.state, again.steps, again.events]).toEqual(['waiting', [], []]);
   });
 
-  it('a failure of the Job is told in the Job’s own words, at its own time', () => {
+  it('has the reason, message and failure time of a failed Job', () => {
     const failed = jobEnd('Failed', { reason: 'BackoffLimitExceeded', message: 'too many retries' });
     const work = workOn({ objects: [backupJob(created()), batchJob(failed)] });
     expect(lastStatus(work)).toEqual({
@@ -57,14 +57,14 @@ describe('what the status tells', () => {
     expect(work.events[0]?.note).toBe('BackoffLimitExceeded: too many retries');
   });
 
-  it('a failure without a start has no start', () => {
+  it('has no startedAt if it failed before starting', () => {
     const work = workOn({ objects: [backupJob(), backupClass({ application: { kind: 'Postgres' } })] });
     const message = 'BackupClass silver has no strategy for Redis of apps.cozystack.io';
     expect(lastStatus(work)).toMatchObject({ phase: 'Failed', completedAt: '2026-11-29T03:00:30Z', message });
     expect(lastStatus(work)).not.toHaveProperty('startedAt');
   });
 
-  it('a success points to the Backup, at the time of the Job', () => {
+  it('has a backupRef and the completion time of the Job after a success', () => {
     const work = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete'))] });
     expect(lastStatus(work)).toMatchObject({
       phase: 'Succeeded',
@@ -74,7 +74,7 @@ describe('what the status tells', () => {
     });
   });
 
-  it('conditions of others are sent along', () => {
+  it('keeps the conditions of other controllers', () => {
     const other = { type: 'Seen', status: 'True', reason: 'Seen', message: '', lastTransitionTime: LONG_AGO };
     const work = workOn({ objects: [backupJob({ conditions: [other] })] });
     expect(lastStatus(work).conditions).toMatchObject([other, { type: 'Ready' }]);
@@ -82,12 +82,12 @@ describe('what the status tells', () => {
 
   it.each([
     [
-      'a template that fails names the field',
+      'names the field of a failing template',
       { objects: [backupJob(), backupClass({ parameters: {} }), strategy()] },
       'JobBackupStrategy dump: spec.template.spec.containers[0].args[1]: undefined variable: Parameters.bucket, line:1, col:13',
     ],
     [
-      'an unknown kind names those that are known',
+      'lists the supported kinds for an unknown strategy kind',
       {
         objects: [
           backupJob(),
@@ -97,34 +97,34 @@ describe('what the status tells', () => {
       `strategy Other x of ${OUR_GROUP} is not supported; supported kinds: JobBackupStrategy`,
     ],
     [
-      'a wait that is over names what was missing',
+      'names what was missing after a timeout',
       { objects: [backupJob(RUNNING), backupClass()] },
       'StrategyNotReady: JobBackupStrategy dump does not exist, for more than 30 minutes',
     ],
     [
-      'a Job that vanished is not started again',
+      'says that a deleted Job is not recreated',
       { objects: [backupJob(created()), ...READY] },
       'Job nightly-1-backup was deleted before its result was recorded and will not be recreated',
     ],
     [
-      'a name that is taken is a conflict',
+      'reports a taken Job name as NameConflict',
       { objects: [backupJob(), ...READY, batchJob({}, NOT_OURS)] },
       'NameConflict: Job nightly-1-backup already exists and has a different owner',
     ],
-  ])('%s', (_name, given, message) => {
+  ])('has a message that %s', (_name, given, message) => {
     expect(lastStatus(workOn(given)).message).toBe(message);
   });
 
-  it('thirty minutes to the second are still a wait', () => {
+  it('is still waiting after exactly 30 minutes', () => {
     const objects = [backupJob({ ...RUNNING, startedAt: '2026-11-29T02:30:30Z' }), backupClass()];
     expect(workOn({ objects }).state).toBe('waiting');
   });
 });
 
-describe('a start in the future, from which the half hour would count', () => {
+describe('the warning about a BackupJob with startedAt in the future', () => {
   const future = backupJob({ phase: 'Running', startedAt: '2026-11-29T04:00:00Z' });
 
-  it('is told while something is waited for', () => {
+  it('is reported while the BackupJob waits for its strategy', () => {
     const work = workOn({ objects: [future, backupClass()] });
     expect(work.state).toBe('waiting');
     expect(work.findings).toEqual([
@@ -140,10 +140,13 @@ describe('a start in the future, from which the half hour would count', () => {
   });
 
   it.each([
-    ['of now', [backupJob({ phase: 'Running', startedAt: '2026-11-29T03:00:30Z' }), backupClass()]],
-    ['of this tick', [backupJob(), backupClass()]],
-    ['of an order that lacks nothing', [future, ...READY]],
-  ])('one %s is not', (_name, objects) => {
+    [
+      'started exactly now',
+      [backupJob({ phase: 'Running', startedAt: '2026-11-29T03:00:30Z' }), backupClass()],
+    ],
+    ['starts in this tick', [backupJob(), backupClass()]],
+    ['is not waiting for anything', [future, ...READY]],
+  ])('is not reported for a BackupJob that %s', (_name, objects) => {
     expect(workOn({ objects }).findings).toEqual([]);
   });
 });

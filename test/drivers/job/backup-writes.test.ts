@@ -13,11 +13,11 @@ import {
 } from './support/given.ts';
 import { GONE, NOT_OURS, READY } from './support/states.ts';
 
-describe('a write that is refused, or meets a name that is taken', () => {
+describe('a BackupJob whose create is rejected or finds an existing object', () => {
   const start = workOn({ objects: [backupJob(), ...READY] }).steps[1];
   const done = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete'))] }).steps[0];
 
-  it('an invalid Job fails the order, which stays started', () => {
+  it('fails and keeps startedAt if its Job is rejected as invalid', () => {
     expect(start?.verb === 'create' && start.refused('no image', 'invalid')).toMatchObject({
       state: 'failed',
       detail: 'creating Job nightly-1-backup was rejected: no image',
@@ -26,21 +26,25 @@ describe('a write that is refused, or meets a name that is taken', () => {
     });
   });
 
-  it('an invalid Backup fails the order', () => {
+  it('fails if its Backup is rejected as invalid', () => {
     expect(done?.verb === 'create' && done.refused('no', 'invalid')).toMatchObject({
       status: { phase: 'Failed', message: 'creating Backup nightly-1 was rejected: no' },
     });
   });
 
   it.each([
-    ['its own Job is what is wanted', batchJob(), true],
-    ['its own Job under deletion is not', batchJob({}, { metadata: { ...GONE } }), false],
-    ['a stranger’s Job is not', batchJob({}, NOT_OURS), false],
+    ['accepts its own existing Job', batchJob(), true],
+    [
+      'does not accept its own Job while that is being deleted',
+      batchJob({}, { metadata: { ...GONE } }),
+      false,
+    ],
+    ['does not accept the Job of another owner', batchJob({}, NOT_OURS), false],
   ])('%s', (_name, existing, isWanted) => {
     expect(start?.verb === 'create' && start.isWanted(existing)).toBe(isWanted);
   });
 
-  it('a stranger’s Job ends the order, and one that is being deleted is waited for', () => {
+  it('fails on the Job of another owner, but waits if that Job is being deleted', () => {
     if (start?.verb !== 'create') throw new Error('no Job is made');
     const leaving = batchJob({}, { ...NOT_OURS, metadata: { ...GONE } });
     expect(start.taken(batchJob({}, NOT_OURS))?.status).toMatchObject({ phase: 'Failed' });
@@ -48,15 +52,19 @@ describe('a write that is refused, or meets a name that is taken', () => {
   });
 
   it.each([
-    ['its own Backup', backup(), true],
-    ['its own Backup under deletion', backup({}, { metadata: { ...GONE } }), false],
-    ['a stranger’s Backup', backup({}, { metadata: { annotations: {} } }), false],
+    ['accepts its own existing Backup', backup(), true],
+    [
+      'does not accept its own Backup while that is being deleted',
+      backup({}, { metadata: { ...GONE } }),
+      false,
+    ],
+    ['does not accept the Backup of another owner', backup({}, { metadata: { annotations: {} } }), false],
   ])('%s', (_name, existing, isWanted) => {
     expect(done?.verb === 'create' && done.isWanted(existing)).toBe(isWanted);
   });
 });
 
-describe('what is read for it alone', () => {
+describe('the extra reads for a BackupJob', () => {
   const redis = { group: 'apps.cozystack.io', kind: 'Redis', namespace: 'shop', name: 'sessions' };
   const withArtifact = {
     pinned: JSON.stringify({
@@ -66,25 +74,25 @@ describe('what is read for it alone', () => {
     }),
   };
   it.each([
-    ['the application, to start', [backupJob(), ...READY], [redis], 0],
+    ['the application before the start', [backupJob(), ...READY], [redis], 0],
     ['nothing while the class is missing', [backupJob(), strategy()], [], 0],
     ['nothing while the strategy is missing', [backupJob(), backupClass()], [], 0],
     ['nothing while the Job runs', [backupJob(created()), batchJob({}, withArtifact)], [], 0],
     [
-      'pods of a Job that is complete',
+      'the pods of a completed Job',
       [backupJob(created()), batchJob(jobEnd('Complete'), withArtifact)],
       [],
       1,
     ],
     ['no pods without an artifact', [backupJob(created()), batchJob(jobEnd('Complete'))], [], 0],
     [
-      'no pods once the Backup stands',
+      'no pods once the Backup exists',
       [backupJob(created()), batchJob(jobEnd('Complete'), withArtifact), backup()],
       [],
       0,
     ],
-    ['nothing for what is over', [backupJob({ phase: 'Failed' }), ...READY], [], 0],
-  ])('%s', (_name, objects, applications, pods) => {
+    ['nothing once it has finished', [backupJob({ phase: 'Failed' }), ...READY], [], 0],
+  ])('include %s', (_name, objects, applications, pods) => {
     const wanted = wantsOf({ objects });
     expect([wanted.objects, wanted.labelled.length]).toEqual([applications, pods]);
   });

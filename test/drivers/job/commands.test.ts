@@ -17,7 +17,7 @@ const json = async (line: string) => JSON.parse((await run(`${line} -o json`)).s
 test.each([
   ['restored-restorejob', 'RestoreHeld'],
   ['cozystack-restore', 'RestoreUnsupported'],
-])('%s starts no Job and warns with %s', async (name, code) => {
+])('plan starts no Job for the fixture %s and warns with %s', async (name, code) => {
   write('case.yaml', caseText(name));
   expect(await json('plan -f case.yaml --now 2026-12-02T03:01:00Z')).toMatchObject({
     counts: { works: { creates: 0 } },
@@ -69,7 +69,7 @@ test('plan, diff and simulate show what a retention change deletes', async () =>
 });
 
 test.each(['retention: daily=0', 'failedHistoryLimit: -1', 'concurrencyPolicy: Replace'])(
-  'rejects the default %s',
+  'the configuration rejects the Plan default %s',
   async (setting) => {
     write('case.yaml', caseText('restored-backup'));
     write('config.yaml', `plan: { ${setting} }`);
@@ -99,7 +99,7 @@ test.each(['restoreTemplate', 'deleteTemplate', 'verifyTemplate', 'checkTemplate
   },
 );
 
-test('verify requests a test in a state directory, and a dry run does not', async () => {
+test('the verify command requests a restore test in a state directory, unless it is a dry run', async () => {
   const site = await new Site().days(1);
   write('site.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: site.store.objects() }));
   const flags = '-f site.json --state verified --now 2026-01-02T01:00:00Z';

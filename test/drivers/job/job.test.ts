@@ -18,7 +18,7 @@ function jobFrom(more: JsonObject = {}, order: KubeObject = backupJob()): KubeOb
 }
 
 describe('the Job of a BackupJob', () => {
-  it('has name, labels, marks, owner, and the rendered template', () => {
+  it('has the expected name, labels, annotations, owner and rendered template', () => {
     expect(jobFrom()).toEqual({
       apiVersion: 'batch/v1',
       kind: 'Job',
@@ -72,7 +72,7 @@ describe('the Job of a BackupJob', () => {
     expect(jobFrom(limits).spec).toMatchObject(limits);
   });
 
-  it('keeps a restart policy, and its own labels whatever the template says', () => {
+  it('keeps the restart policy of the template, but overrides the driver labels', () => {
     const template = {
       metadata: { labels: { [`${OUR_GROUP}/mode`]: 'mine' }, annotations: { a: '{{ BackupJob.Name }}' } },
       spec: {
@@ -88,12 +88,12 @@ describe('the Job of a BackupJob', () => {
     });
   });
 
-  it('leaves keys, numbers and booleans as they are', () => {
+  it('does not render keys, numbers or booleans', () => {
     const spec = { containers: [{ name: 'c', image: 'i' }], '{{ Mode }}': 1, hostNetwork: true };
     expect(jobFrom({ template: { spec } }).spec).toMatchObject({ template: { spec } });
   });
 
-  it('has the slot of the order, and where the artifact will be', () => {
+  it('is annotated with the slot and the rendered artifact URI', () => {
     const annotations = { 'minutehand.dev/slot': '2026-11-29T03:00:00Z' };
     const order = backupJob({}, { metadata: { annotations } });
     const job = jobFrom({ artifact: { uri: 's3://{{ Parameters.bucket }}/{{ BackupJob.Name }}' } }, order);
@@ -114,7 +114,7 @@ describe('the Job of a BackupJob', () => {
       'spec.template.spec.containers[1].env[0].value',
       { template: { spec: { containers: [{}, { env: [{ value: '{{ Nope }}' }] }] } } },
     ],
-  ])('a fault is told at %s', (field, more) => {
+  ])('is not created if a template fails, and the error names %s', (field, more) => {
     const work = workOn({ objects: [backupJob(), backupClass(), strategy(more)] });
     expect([work.state, work.detail]).toEqual([
       'failed',
@@ -122,7 +122,7 @@ describe('the Job of a BackupJob', () => {
     ]);
   });
 
-  it('a template that is too large in all is refused', () => {
+  it('is not created if the rendered template exceeds 262,144 characters', () => {
     const value =
       '{% for i in (1..600) %}xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx{% endfor %}';
     const template = { spec: { containers: [{ args: [value, value, value, value, value] }] } };
@@ -131,7 +131,7 @@ describe('the Job of a BackupJob', () => {
     );
   });
 
-  it('the texts of one order share what they may do', () => {
+  it('is not created if all templates together exceed the step limit', () => {
     const much = '{% for i in (1..1500) %}{% if Mode == "x" %}{% endif %}{% endfor %}';
     const template = { spec: { containers: [{ args: [much] }] } };
     const start = (containers: Json): string | undefined =>
@@ -146,7 +146,7 @@ describe('the Job of a BackupJob', () => {
     expect(work.detail).toContain('spec.artifact.uri: the templates take more than 10000 steps');
   });
 
-  it('a template with too many texts is refused', () => {
+  it('is not created if the strategy has more than 500 templates', () => {
     const template = { spec: { containers: [{ args: Array.from({ length: 501 }, () => '{{ Mode }}') }] } };
     expect(workOn({ objects: [backupJob(), backupClass(), strategy({ template })] }).detail).toContain(
       'args[500]: more than 500 templates in one value',
@@ -154,8 +154,8 @@ describe('the Job of a BackupJob', () => {
   });
 });
 
-describe('the Backup of a Job that is complete', () => {
-  it('tells what really ran, and when it was done', () => {
+describe('the Backup of a completed Job', () => {
+  it('records the parameters that the Job used and its completion time', () => {
     const changed = backupClass({ parameters: { bucket: 'gold' } });
     const work = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete')), changed] });
     expect(made(work, 'Backup')).toEqual({
@@ -183,7 +183,7 @@ describe('the Backup of a Job that is complete', () => {
     });
   });
 
-  it('is of now where the Job does not say when it was done', () => {
+  it('uses the current time if the Job has no completion time', () => {
     const done = { conditions: [{ type: 'Complete', status: 'True' }] };
     const work = workOn({ objects: [backupJob(created()), batchJob(done)] });
     expect(made(work, 'Backup').spec).toMatchObject({ takenAt: '2026-11-29T03:00:30Z' });

@@ -29,7 +29,7 @@ test.each([
   { sizes: [9000, 7000, 5000, 4000], kept: [4000], warnings: 0 },
   { sizes: [865_280, null, null], kept: [865_280, null], warnings: 0 },
   { sizes: [300, 88], kept: [88], warnings: 0 },
-])('of the sizes $sizes, latest=1 keeps $kept', async ({ sizes, kept, warnings }) => {
+])('with the Backup sizes $sizes, latest=1 keeps $kept', async ({ sizes, kept, warnings }) => {
   const site = await withSizes(sizes);
   expect(sizesOf(site)).toEqual(kept);
   expect(await codesOf(site)).toEqual(Array(warnings).fill('BackupShrank'));
@@ -39,7 +39,7 @@ test.each([
   });
 });
 
-test('the annotation in the warning accepts the new size', async () => {
+test('the accept-size annotation from a BackupShrank warning lets retention delete the larger Backup', async () => {
   const site = await withSizes([865_280, 826]);
   const fix = (await site.tick())?.changeSet.diagnostics[0]?.fix ?? '';
   site.annotate(site.first('Plan'), { 'accept-size': fix.split('accept-size=')[1] ?? '' });
@@ -63,7 +63,7 @@ test('retention ignores an imported Backup', async () => {
   expect((await site.days(2)).dates()).toEqual(['01-02', '01-04']);
 });
 
-test('an unknown key on the Plan stops the retry of a deletion', async () => {
+test('an unknown annotation on the Plan stops the retry of a failed deletion', async () => {
   const site = await new Site({ retention: 'latest=1' }).days(2, 'delete');
   site.annotate(site.first('Plan'), { retain: 'daily=30' });
   expect((await site.days(1)).bucket.size).toBe(3);
@@ -80,7 +80,7 @@ const onOldest = (values: Record<string, string>) => (site: Site) =>
   site.annotate(site.first('Backup'), values);
 const AT = '2026-01-02T01:00:00Z';
 
-// The decision comes from other input than the check sees, as it would from a broken rule.
+// Check the change set against different input, which imitates a broken retention rule.
 test.each<[string, (site: Site) => unknown]>([
   ['the newest Backup', (site) => site.store.remove(keyOf(site.all('Backup').at(-1) as KubeObject))],
   [
@@ -93,7 +93,7 @@ test.each<[string, (site: Site) => unknown]>([
   ['its retention keeps', onPlan({ retention: 'weekly=2' })],
   ['without an active retention', onPlan({ retention: 'keep-all' })],
   ['existing Plan', (site) => site.store.remove(keyOf(site.first('Plan')))],
-])('the self-check holds all deletions back: %s', async (what, change) => {
+])('the self-check blocks all deletions if one is unsafe (problem: "%s")', async (what, change) => {
   const site = await new Site().days(4);
   onPlan({ retention: 'latest=1' })(site);
   const decided = await read(site.store, site.now, site.settings, 'whole');

@@ -67,7 +67,7 @@ test('get backups and run restorejob show a lost Backup', async () => {
   );
 });
 
-test('a lost older Backup leaves the Plan healthy, and an artifact that is put back clears the loss', async () => {
+test('a lost older Backup does not fail the Plan, and restoring the artifact clears the loss', async () => {
   const site = await new StorageSite().backUp(2);
   await site.damage(site.backups()[0], 'missing');
   await site.hours(21);
@@ -76,7 +76,7 @@ test('a lost older Backup leaves the Plan healthy, and an artifact that is put b
   expect(statesOf(await site.hours(21))).toEqual(['1 Present', '2 Ready']);
 });
 
-test('a delete Job confirms the newest Backup and the one that replaces it in its period', async () => {
+test('a delete Job keeps a Backup if the artifact that replaces it in its period is missing', async () => {
   const site = await new StorageSite().backUp(2);
   await site.hours(24);
   await site.backUp();
@@ -86,7 +86,7 @@ test('a delete Job confirms the newest Backup and the one that replaces it in it
   expect(statesOf(site)).toEqual(['1 Ready', '2 Missing', '3 Ready']);
 });
 
-test('an unreachable storage marks nothing as lost, is retried hourly, and fails the Plan after a day', async () => {
+test('unreachable storage marks nothing as lost, is retried hourly, and fails the Plan after a day', async () => {
   const site = await new StorageSite().backUp();
   site.isReachable = false;
   expect(await reasonOf(await site.hours(22))).toBe('NoOutcome');
@@ -99,7 +99,7 @@ test('an unreachable storage marks nothing as lost, is retried hourly, and fails
   expect(await reasonOf(await site.hours(2))).toBe('NoOutcome');
 });
 
-test('a replaced passphrase is a warning for older Backups until it is put back', async () => {
+test('a changed passphrase causes a warning about older Backups until it is changed back', async () => {
   const site = await new StorageSite().backUp(2);
   site.passphrase = 'second';
   await site.backUp();
@@ -146,7 +146,7 @@ test('450 Backups with two sets of parameters are each checked once, in Jobs of 
   expect(sizes.sort((a, b) => a - b)).toEqual([10, 40, 200, 200]);
 });
 
-test('a check whose pod is gone is repeated, and clears or records nothing', async () => {
+test('a storage check whose pod is gone records no result and is repeated', async () => {
   const site = await new StorageSite().backUp();
   await site.damage(site.first('Backup'), 'missing');
   site.now = instant(site.now + 25 * 3600);

@@ -13,7 +13,7 @@ const lastJob = (site: StorageSite, mode: string) => site.all('Job').findLast((j
 const imageOf = (job) => job && containersOf(job).at(-1).image;
 const keySecretOf = (job) => variablesOf(job).KEY_SECRET;
 
-/** A Backup that was taken with one set of class parameters, in a cluster whose class now has another. */
+/** Returns a cluster with a Backup taken with `recorded` parameters, whose class now has `today`. */
 async function siteWith(recorded: object, today: object) {
   const site = new StorageSite();
   site.setParameters({ claim: 'backups', ...recorded });
@@ -82,15 +82,12 @@ test('a strategy without overridableParameters keeps its default Secret when the
 test.each([
   ['new', 'new'],
   ['other', 'docker.io/library/postgres:17'],
-])(
-  'without its Plan, and with a second class that has the image %s, a Backup gets %s',
-  async (second, image) => {
-    const site = await siteWith({}, { image: 'new' });
-    site.store.remove(keyOf(site.first('Plan')));
-    site.put({ ...backupClass({ parameters: { image: second } }), metadata: { name: 'gold' } });
-    expect(imageOf(await restore(site))).toBe(image);
-  },
-);
+])('if the Plan is gone and a second class has the image %s, a restore uses %s', async (second, image) => {
+  const site = await siteWith({}, { image: 'new' });
+  site.store.remove(keyOf(site.first('Plan')));
+  site.put({ ...backupClass({ parameters: { image: second } }), metadata: { name: 'gold' } });
+  expect(imageOf(await restore(site))).toBe(image);
+});
 
 test('a later restore test does not inherit the overrides of an earlier one', async () => {
   const site = await siteWith({}, {});

@@ -25,7 +25,7 @@ test.each([
   ],
   [[{ exitCode: 137, reason: 'OOMKilled' }], 'container load exited with 137 (OOMKilled)', true],
   [[], 'gave up', true],
-])('describes the attempts %j', (ends, text, interrupted) => {
+])('summarizes the failed attempts %j of a Job', (ends, text, interrupted) => {
   const failed = job(Math.max(1, ends.length));
   expect([failureOf(pods(ends), failed), wasInterrupted(pods(ends), failed)]).toEqual([
     `BackoffLimitExceeded: ${text}${ends.length > 0 ? `; see kubectl logs -n shop pod-${ends.length - 1} -c load` : ''}`,
@@ -33,7 +33,7 @@ test.each([
   ]);
 });
 
-test('masks and shortens a log, and ignores the pods of another Job', () => {
+test('the failure message masks and shortens a log, and ignores the pods of another Job', () => {
   const ends = [exit(`${'noise '.repeat(600)}postgres://app:hunter2@db refused`)];
   expect(failureOf(pods(ends), job(1))).toMatch(/^(?!.*hunter2).{700,780}@db refused; see /);
   expect(failureOf(pods(ends, 'Failed', 'other'), job(1))).toBe('BackoffLimitExceeded: gave up');

@@ -26,7 +26,7 @@ async function restoredOnce(annotations = {}): Promise<Site> {
   return site;
 }
 
-describe.each([true, false])('an import (with status: %s)', (withStatus) => {
+describe.each([true, false])('importing objects into a new cluster (with status: %s)', (withStatus) => {
   test('keeps all results, starts nothing, and allows a new restore', async () => {
     const site = await (await restoredOnce()).days(1, 'backup');
     const { status } = site.first('Backup');
@@ -60,7 +60,7 @@ describe.each([true, false])('an import (with status: %s)', (withStatus) => {
   });
 });
 
-test('holds a pruned RestoreJob that is re-created, and keeps taking backups', async () => {
+test('a pruned RestoreJob that is recreated does not run again, and backups continue', async () => {
   const site = await restoredOnce({ 'restore-history-limit': '0' });
   expect(site.all('RestoreJob')).toEqual([]);
   site.restore('undo');
@@ -94,7 +94,7 @@ test('recovers the objects of version 0.1.0 that were exported after an upgrade'
   ]);
 });
 
-test('holds a RestoreJob without a record that kubectl applied from an export', async () => {
+test('a RestoreJob that kubectl applied from a 0.1.0 export waits with RestoreInDoubt', async () => {
   const site = await restoredOnce();
   asReleased(site, { 'kubectl.kubernetes.io/last-applied-configuration': '{"metadata":{"uid":"old"}}' });
   site.migrate(false);
@@ -125,7 +125,7 @@ function denyAnnotations(site: Site, ...kinds: string[]): Site {
   return site;
 }
 
-test('backs up and restores once if older policies deny the records', async () => {
+test('backs up and restores only once if admission denies annotating BackupJobs and RestoreJobs', async () => {
   const site = await denyAnnotations(new Site(), 'BackupJob', 'RestoreJob').days(1);
   site.restore('undo');
   expect((await site.tick())?.report.diagnostics).toMatchObject([
@@ -139,7 +139,7 @@ test('backs up and restores once if older policies deny the records', async () =
   expect([reason(site), site.restored]).toEqual(['RestoreAlreadyRequested', ['undo-restore']]);
 });
 
-test('starts no restore that it cannot record on the Backup', async () => {
+test('a restore does not start if it cannot be recorded on the Backup', async () => {
   const site = denyAnnotations(await new Site().days(1), 'Backup');
   site.restore('undo');
   await site.tick();

@@ -44,45 +44,55 @@ function args(job: KubeObject): unknown {
   return spec.template.spec.containers[0]?.args;
 }
 
-describe('a RestoreJob goes from state to state', () => {
+describe('a RestoreJob', () => {
   test.each<[name: string, given: Given, state: OrderState, steps: readonly string[]]>([
-    ['the Backup is ready', { objects: [restoreJob(), ...READY] }, 'started', START],
-    ['the Backup is missing', { objects: [restoreJob()] }, 'pending', NOT_READY],
+    ['starts if the Backup is ready', { objects: [restoreJob(), ...READY] }, 'started', START],
+    ['is pending if the Backup is missing', { objects: [restoreJob()] }, 'pending', NOT_READY],
     [
-      'the Backup is pending',
+      'is pending if the Backup is pending',
       { objects: [restoreJob(), backup({ phase: 'Pending' })] },
       'pending',
       NOT_READY,
     ],
-    ['the Backup has no phase', { objects: [restoreJob(), backup({})] }, 'pending', NOT_READY],
+    ['is pending if the Backup has no phase', { objects: [restoreJob(), backup({})] }, 'pending', NOT_READY],
     [
-      'the Backup is being deleted',
+      'is pending if the Backup is being deleted',
       { objects: [restoreJob(), backup({ phase: 'Ready' }, { metadata: GONE })] },
       'pending',
       NOT_READY,
     ],
-    ['the Backup is missing for half an hour', { objects: [restoreJob()], now: LATE }, 'failed', FAILED],
-    ['the Backup failed', { objects: [restoreJob(), backup({ phase: 'Failed' })] }, 'failed', FAILED],
     [
-      'backups cannot be read',
+      'fails if the Backup is missing for 30 minutes',
+      { objects: [restoreJob()], now: LATE },
+      'failed',
+      FAILED,
+    ],
+    [
+      'fails if the Backup failed',
+      { objects: [restoreJob(), backup({ phase: 'Failed' })] },
+      'failed',
+      FAILED,
+    ],
+    [
+      'is unreadable if Backups cannot be listed',
       { objects: [restoreJob()], unreadable: [`${GROUP}/Backup`] },
       'unreadable',
       [],
     ],
     [
-      'the strategy of the Backup is another driver’s, which failed it',
+      'is ignored if its failed Backup belongs to another driver',
       { objects: [restoreJob(), backup({ phase: 'Failed' }, { spec: { strategyRef: VELERO } })] },
       'foreign',
       [],
     ],
     [
-      'the strategy of the Backup has no group',
+      'fails if the strategyRef of the Backup has no group',
       { objects: [restoreJob(), backup(undefined, { spec: { strategyRef: { kind: 'X', name: 'x' } } })] },
       'failed',
       FAILED,
     ],
     [
-      'the kind of the strategy is unknown',
+      'fails if the strategy kind is unknown',
       {
         objects: [
           restoreJob(),
@@ -93,54 +103,79 @@ describe('a RestoreJob goes from state to state', () => {
       FAILED,
     ],
     [
-      'the strategy is missing',
+      'waits if the strategy is missing',
       { objects: [restoreJob(), backup()] },
       'waiting',
       ['status RestoreJob Running StrategyNotReady'],
     ],
     [
-      'the target is missing',
+      'waits if the target is missing',
       { objects: [restoreJob(), ...READY], live: { state: 'missing' } },
       'waiting',
       ['status RestoreJob Running ApplicationNotReady'],
     ],
     [
-      'the longest name',
+      'starts with a name of 55 characters',
       { objects: [restoreJob({}, { metadata: { name: LONGEST } }), ...READY] },
       'started',
       START.map((line) => line.replace('back-restore', `${LONGEST}-restore`)),
     ],
     [
-      'a name that leaves no room for that of its Job',
+      'is invalid if its Job name would exceed 63 characters',
       { objects: [restoreJob({}, { metadata: { name: `${LONGEST}n` } }), ...READY] },
       'invalid',
       [],
     ],
-    ['the Job runs', { objects: [restoreJob(created('back-restore')), ownJob()] }, 'running', []],
-    ['the Job vanished', { objects: [restoreJob(created('back-restore')), ...READY] }, 'failed', FAILED],
     [
-      'the Job is complete, and the Backup is gone',
+      'gets no writes while its Job runs',
+      { objects: [restoreJob(created('back-restore')), ownJob()] },
+      'running',
+      [],
+    ],
+    [
+      'fails if its Job was deleted',
+      { objects: [restoreJob(created('back-restore')), ...READY] },
+      'failed',
+      FAILED,
+    ],
+    [
+      'succeeds when its Job completes, even if the Backup is gone',
       { objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Complete'))] },
       'succeeded',
       ['status RestoreJob Succeeded RestoreCompleted'],
     ],
     [
-      'the Job failed',
+      'fails if its Job failed',
       { objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Failed'))] },
       'failed',
       FAILED,
     ],
-    ['it is over', { objects: [restoreJob({ phase: 'Succeeded' })] }, 'finished', []],
     [
-      'its name is too long',
+      'gets no writes once it has finished',
+      { objects: [restoreJob({ phase: 'Succeeded' })] },
+      'finished',
+      [],
+    ],
+    [
+      'is invalid with a name of 56 characters',
       { objects: [restoreJob({}, { metadata: { name: 'n'.repeat(56) } }), ...READY] },
       'invalid',
       [],
     ],
-    ['invalid spec', { objects: [restoreJob({}, { spec: { backupRef: {} } })] }, 'invalid', []],
-    ['it is being deleted', { objects: [restoreJob({}, { metadata: GONE }), ...READY] }, 'deleting', []],
     [
-      'it is being deleted and waits for its finalizer',
+      'is invalid without a Backup name',
+      { objects: [restoreJob({}, { spec: { backupRef: {} } })] },
+      'invalid',
+      [],
+    ],
+    [
+      'gets no writes while it is being deleted',
+      { objects: [restoreJob({}, { metadata: GONE }), ...READY] },
+      'deleting',
+      [],
+    ],
+    [
+      'loses only its cleanup finalizer when it is deleted',
       {
         objects: [
           restoreJob({}, { metadata: { ...GONE, finalizers: [CLEANUP, 'example.org/mine'] } }),
@@ -151,7 +186,7 @@ describe('a RestoreJob goes from state to state', () => {
       [`release ${CLEANUP}`],
     ],
     [
-      'it is being deleted and waits for another driver',
+      'keeps its finalizer on deletion if it belongs to another driver',
       {
         objects: [
           restoreJob({}, { metadata: { ...GONE, finalizers: [CLEANUP] } }),
@@ -167,19 +202,19 @@ describe('a RestoreJob goes from state to state', () => {
   });
 });
 
-describe('what is restored', () => {
-  it('parameters come from the keys of this driver in the Backup', () => {
+describe('the inputs and result of a restore', () => {
+  it('parameters come from the driverMetadata of the Backup', () => {
     const work = workOn({ objects: [restoreJob(), ...READY] });
     expect(args(made(work, 'Job'))).toEqual(['--host=sessions', '--bucket=silver']);
   });
 
-  it('a success has no Backup to point to', () => {
+  it('a succeeded RestoreJob has completedAt, but no backupRef', () => {
     const work = workOn({ objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Complete'))] });
     expect(lastStatus(work)).not.toHaveProperty('backupRef');
     expect(lastStatus(work)).toMatchObject({ completedAt: '2026-11-29T03:00:20Z' });
   });
 
-  it('the template for restores goes before the other one', () => {
+  it('restoreTemplate takes precedence over template', () => {
     const text = '{{ Backup.Name }} {{ Backup.ApplicationRef.Kind }} {{ RestoreJob.Name }} {{ Mode }}';
     const restoreTemplate = { spec: { containers: [{ name: 'r', image: 'i', args: [text] }] } };
     const work = workOn({ objects: [restoreJob(), backup(), strategy({ restoreTemplate })] });
@@ -188,15 +223,27 @@ describe('what is restored', () => {
 
   it.each([
     ['the application of the Backup', undefined, 'apps.cozystack.io', 'Redis', 'sessions'],
-    ['another name', { kind: 'Redis', name: 'staging' }, 'apps.cozystack.io', 'Redis', 'staging'],
-    ['another group', { apiGroup: 'x.org', kind: 'Cache', name: 's' }, 'x.org', 'Cache', 's'],
+    [
+      'the named application, if one is given',
+      { kind: 'Redis', name: 'staging' },
+      'apps.cozystack.io',
+      'Redis',
+      'staging',
+    ],
+    [
+      'in the given API group, if there is one',
+      { apiGroup: 'x.org', kind: 'Cache', name: 's' },
+      'x.org',
+      'Cache',
+      's',
+    ],
   ])('the target is %s', (_name, target, group, kind, name) => {
     const spec = { backupRef: { name: 'nightly-1' }, ...(target ? { targetApplicationRef: target } : {}) };
     const { objects } = wantsOf({ objects: [restoreJob({}, { spec }), ...READY] });
     expect(objects).toEqual([{ group, kind, namespace: 'shop', name }]);
   });
 
-  it('a group of the Backup holds where the target has none', () => {
+  it('a target without a group uses the group of the Backup', () => {
     const taken = backup(undefined, {
       spec: { applicationRef: { apiGroup: 'x.org', kind: 'Cache', name: 'a' } },
     });
@@ -206,28 +253,28 @@ describe('what is restored', () => {
   });
 });
 
-describe('a Backup that is being deleted', () => {
+describe('the finalizers of a Backup', () => {
   const finalizers = [CLEANUP, `${GROUP}/cleanup-velero`, 'example.org/mine'];
   it.each<[name: string, object: KubeObject, state: OrderState, steps: readonly string[]]>([
     [
-      'is let go by both known finalizers',
+      'both cleanup finalizers are removed on deletion',
       backup({}, { metadata: { ...GONE, finalizers } }),
       'releasing',
       [`release ${CLEANUP} ${GROUP}/cleanup-velero`],
     ],
     [
-      'waits for others',
+      'an unknown finalizer is kept',
       backup({}, { metadata: { ...GONE, finalizers: ['example.org/mine'] } }),
       'deleting',
       [],
     ],
     [
-      'of another driver is left to it',
+      'they are kept if the Backup belongs to another driver',
       backup({}, { metadata: { ...GONE, finalizers }, spec: { strategyRef: VELERO } }),
       'deleting',
       [],
     ],
-    ['is not let go before that', backup({}, { metadata: { finalizers } }), 'finished', []],
+    ['they are kept until the Backup is deleted', backup({}, { metadata: { finalizers } }), 'finished', []],
   ])('%s', (_name, object, state, steps) => {
     const [work] = JOB_DRIVER.works(inputOf({ objects: [object] }));
     if (work === undefined) throw new Error('a Backup is not looked at');
@@ -235,10 +282,10 @@ describe('a Backup that is being deleted', () => {
   });
 });
 
-describe('a creation in the future, from which the half hour would count', () => {
+describe('the warning about a RestoreJob created in the future', () => {
   const creationTimestamp = '2026-11-29T04:00:00Z';
 
-  it('is told while the Backup is waited for', () => {
+  it('is reported while the Backup is missing', () => {
     const work = workOn({ objects: [restoreJob({}, { metadata: { creationTimestamp } })] });
     expect(work.state).toBe('pending');
     expect(work.findings).toMatchObject([
@@ -246,7 +293,7 @@ describe('a creation in the future, from which the half hour would count', () =>
     ]);
   });
 
-  it('is nothing to tell once the Backup is there', () => {
+  it('is not reported once the Backup exists', () => {
     const objects = [restoreJob({}, { metadata: { creationTimestamp } }), ...READY];
     expect(workOn({ objects }).findings).toEqual([]);
   });

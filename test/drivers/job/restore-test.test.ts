@@ -26,13 +26,16 @@ test.each<[Record<string, string>, string, string]>([
   [{ verify: 'true' }, '-----', 'Misconfigured'],
   [{ verify: '0 0 31 2 *' }, '-----', 'Misconfigured'],
   [{ verfy: 'each' }, '-----', 'Misconfigured'],
-])('%j tests the Backups %s from Friday on', async (annotations, expected, reason) => {
-  const site = await new Site(annotations).days(5);
-  expect([results(site), (await site.health())?.reason]).toEqual([expected, reason]);
-  expect(site.verified).toHaveLength(expected.replaceAll('-', '').length);
-});
+])(
+  'the Plan annotations %j give five daily Backups the test results %s (P: passed)',
+  async (annotations, expected, reason) => {
+    const site = await new Site(annotations).days(5);
+    expect([results(site), (await site.health())?.reason]).toEqual([expected, reason]);
+    expect(site.verified).toHaveLength(expected.replaceAll('-', '').length);
+  },
+);
 
-test('a cron schedule tests the same Backup again, once per slot', async () => {
+test('a verify cron schedule tests the same Backup again, once per slot', async () => {
   const site = await new Site({ verify: '0 */6 * * *' }).days(1);
   await wait(site, 13).settle();
   expect(site.verified).toHaveLength(2);
@@ -56,7 +59,7 @@ test('a failed manual test of an older Backup makes the Plan unhealthy', async (
 test.each([
   ['never starts', async () => {}],
   ['never ends', (site: Site) => site.tick()],
-])('a test that %s is unknown at first and then overdue', async (_name, act) => {
+])('a restore test that %s is NotVerified at first, then VerificationOverdue', async (_name, act) => {
   const site = await new Site().days(1);
   site.annotate(site.first('Plan'), { verify: 'each' });
   await act(site);
@@ -64,7 +67,7 @@ test.each([
   expect((await wait(site, 3).health())?.reason).toBe('VerificationOverdue');
 });
 
-test('a passed test does not cover a later slot', async () => {
+test('a passed restore test does not satisfy a later verify slot', async () => {
   const site = await new Site({ verify: '0 6 * * *' }).days(1);
   expect((await wait(site, 7).health())?.reason).toBe('Succeeded');
   expect((await wait(site, 2).health())?.reason).toBe('VerificationOverdue');
@@ -76,7 +79,7 @@ test.each([
     { spec: { containers: [{ name: 'a', image: '{{ Application.metadata.name }}' }] } },
     'undefined variable: Application',
   ],
-])('an unusable template fails the test: %j', async (verifyTemplate, cause) => {
+])('the unusable verifyTemplate %j fails the restore test', async (verifyTemplate, cause) => {
   const site = await new Site({ verify: 'each' }, { verifyTemplate }).days(1);
   expect(await site.health()).toMatchObject({
     reason: 'VerificationFailed',
@@ -84,7 +87,7 @@ test.each([
   });
 });
 
-test('a Job that is deleted before its result is seen runs again', async () => {
+test('a restore test runs again if its Job is deleted before the result is read', async () => {
   const site = await new Site().days(1);
   request(site);
   await site.tick();
@@ -94,7 +97,7 @@ test('a Job that is deleted before its result is seen runs again', async () => {
   expect(results(site)).toBe('F');
 });
 
-test('with many Backups, sweeps run the scheduled tests, and a manual one starts at once', async () => {
+test('in a large cluster, a manual restore test starts at once and scheduled ones within two hours', async () => {
   const site = await new Site().days(2);
   site.store = largeStore(site.store);
   site.reading = 'needed';
@@ -110,7 +113,7 @@ test('with many Backups, sweeps run the scheduled tests, and a manual one starts
 test.each([
   [undefined, ['passed 1', 'timestamp_seconds 1767312240', 'restore_duration_seconds 0']],
   ['verify', ['passed 0', 'timestamp_seconds 1767312240']],
-])('the metrics show the result (failing: %s)', async (failing, expected) => {
+])('the metrics show the result of a restore test (failing mode: %s)', async (failing, expected) => {
   const site = await new Site({ verify: 'each' }).days(1, failing);
   const text = expositionText(tickMetrics({ exitCode: 0, durations: {}, health: [await site.health()] }, 0));
   expect(text.replace(/\{.*\}/g, '').match(/(?<=^minutehand_health_verification_).*/gm)).toEqual(expected);

@@ -14,7 +14,7 @@ async function expiring(strategy: JsonObject = {}): Promise<Site> {
   return site;
 }
 
-test('deletes nothing by default', async () => {
+test('retention deletes nothing by default', async () => {
   const site = await new Site().days(3);
   expect(['Backup', 'BackupJob', 'Job'].map((kind) => site.all(kind).length)).toEqual([3, 3, 3]);
 });
@@ -23,12 +23,15 @@ test.each([
   [{}, ['01-04']],
   [{ retention: 'daily=2' }, ['01-03', '01-04']],
   [{ retention: 'keep-all' }, ALL],
-])('the annotations %j override a default of latest=1', async (annotations, dates) => {
-  const site = new Site(annotations);
-  site.settings = { ...site.settings, kindDefaults: { 'backup-plan': { retention: 'latest=1' } } };
-  expect((await site.days(3)).dates()).toEqual(dates);
-  expect(site.orphans()).toEqual([]);
-});
+])(
+  'the Plan annotations %j give the expected Backups with a default retention of latest=1',
+  async (annotations, dates) => {
+    const site = new Site(annotations);
+    site.settings = { ...site.settings, kindDefaults: { 'backup-plan': { retention: 'latest=1' } } };
+    expect((await site.days(3)).dates()).toEqual(dates);
+    expect(site.orphans()).toEqual([]);
+  },
+);
 
 test.each<Record<string, string>>([
   ...['', '7', 'latest=0', 'latest=-1', 'latest=1,dayly=7', 'latest=9,latest=1'].map((retention) => ({
@@ -37,7 +40,7 @@ test.each<Record<string, string>>([
   { retension: 'daily=30' },
   { 'keep-daily': '30' },
   { 'failed-history-limit': 'few' },
-])('%j is an error that deletes nothing and stops no backup', async (bad) => {
+])('the invalid Plan annotation %j is an error that deletes nothing and stops no backup', async (bad) => {
   const site = await new Site({ retention: 'latest=1', 'successful-history-limit': '1', ...bad }).days(3);
   expect(site.dates()).toEqual(ALL);
   expect(site.all('BackupJob')).toHaveLength(3);
@@ -63,7 +66,7 @@ test.each<[string, (site: Site) => void]>([
   ['is the newest of its application', editSpec({ applicationRef: { kind: 'Redis', name: 'carts' } })],
   ['is dated in the future', editSpec({ takenAt: '2036-01-02T00:00:00Z' })],
   ['has an invalid date', editSpec({ takenAt: '2026-01-02 or so' })],
-])('keeps a Backup that %s', async (_name, protect) => {
+])('retention keeps an expired Backup that %s', async (_name, protect) => {
   const site = await expiring();
   protect(site);
   await site.tick();
@@ -88,7 +91,7 @@ test.each<[string, (site: Site) => unknown]>([
     (site) => Object.assign(site.settings, { writers: { 'job-driver': 'observe' } }),
   ],
   ['the delete budget is 0', (site) => Object.assign(site.settings, { maxDeletes: 0 })],
-])('deletes nothing if %s', async (_name, change) => {
+])('retention deletes nothing if %s', async (_name, change) => {
   const site = await expiring();
   change(site);
   await site.settle();
@@ -98,14 +101,14 @@ test.each<[string, (site: Site) => unknown]>([
 test.each<[JsonObject, string[]]>([
   [{ deleteTemplate: null }, ['RetentionBlocked']],
   [{ artifact: { uri: 'the-same-key' } }, []],
-])('deletes nothing with the strategy %j', async (strategy, codes) => {
+])('retention deletes nothing with the strategy %j', async (strategy, codes) => {
   const site = await expiring(strategy);
   await site.settle();
   expect(site.dates()).toEqual(ALL);
   expect(await codesOf(site)).toEqual(codes);
 });
 
-test('a pin that arrives during the tick wins', async () => {
+test('retention keeps a Backup that is pinned during the tick', async () => {
   const site = await expiring();
   site.store.beforeWrite(site.store.writes().length + 1, () =>
     site.annotate(site.first('Backup'), { pinned: 'true' }),
@@ -114,7 +117,7 @@ test('a pin that arrives during the tick wins', async () => {
   expect(site.dates()).toEqual(['01-02', '01-04']);
 });
 
-test('keeps the record of a failed deletion, does not restore from it, and retries', async () => {
+test('after a failed deletion, the Backup remains, cannot be restored, and is deleted on a retry', async () => {
   const site = await expiring();
   await site.settle('delete');
   expect(site.dates()).toEqual(ALL);
@@ -125,7 +128,7 @@ test('keeps the record of a failed deletion, does not restore from it, and retri
   expect(statusField(site.first('RestoreJob'), 'phase')).toBe('Failed');
 });
 
-test('spreads a backlog over several ticks', async () => {
+test('retention spreads a backlog of deletions over several ticks', async () => {
   const site = await new Site().days(15);
   site.annotate(site.first('Plan'), { retention: 'latest=1' });
   await site.tick();

@@ -16,25 +16,25 @@ const CONTEXT: JsonObject = {
   Mode: 'backup',
 };
 
-/** A text twice as long with each round. */
+/** A template that doubles a string in each iteration. */
 const DOUBLED =
   '{% assign x = "0123456789" %}{% for i in (1..100) %}{% assign x = x | append: x %}{% endfor %}{{ x }}';
 const COMMAS = '{% assign a = "," %}{% for i in (1..12) %}{% assign a = a | append: a %}{% endfor %}';
 const STEPS = 'more than 10000 steps';
 const WORK = 'the templates process more than 524288 characters';
 
-describe('a template that grows without bound ends', () => {
+describe('template resource limits', () => {
   it.each([
-    ['a range', '{% for i in (1..9999999999) %}x{% endfor %}', WORK],
-    ['a range without numbers', '{% for i in (1..Mode) %}x{% endfor %}', WORK],
+    ['a huge range', '{% for i in (1..9999999999) %}x{% endfor %}', WORK],
+    ['a range with a non-numeric end', '{% for i in (1..Mode) %}x{% endfor %}', WORK],
     [
-      'a backward range gives nothing back',
+      'a huge range that follows a backward range',
       '{% for i in (9..-9999999) %}{% endfor %}{% for i in (1..9999999) %}{% endfor %}',
       WORK,
     ],
-    ['loops in loops', '{% for i in (1..1000) %}{% for j in (1..1000) %}{% endfor %}{% endfor %}', STEPS],
+    ['nested loops', '{% for i in (1..1000) %}{% for j in (1..1000) %}{% endfor %}{% endfor %}', STEPS],
     [
-      'loops over a list in loops',
+      'nested loops over a list',
       `${COMMAS}{% assign l = a | append: "x" | split: "," %}{% for i in l %}{% for j in l %}{% endfor %}{% endfor %}`,
       STEPS,
     ],
@@ -49,12 +49,12 @@ describe('a template that grows without bound ends', () => {
     ],
     ['a long output', `{% for i in (1..900) %}${'x'.repeat(100)}{% endfor %}`, 'more than 65536 characters'],
     ['a long template', 'x'.repeat(16 * 1024 + 1), 'parse length limit exceeded'],
-  ])('%s', (_name, template, problem) => {
+  ])('stop %s', (_name, template, problem) => {
     const rendered = renderTemplate(CONTEXT)(template);
     expect(rendered).toEqual({ ok: false, problem: expect.stringContaining(problem) });
   });
 
-  it('tags in tags without end', () => {
+  it('stop 1,200 nested tags', () => {
     expect(renderTemplate(CONTEXT)('{% if Mode %}'.repeat(1200)).ok).toBe(false);
   });
 });
@@ -63,7 +63,7 @@ function rounds(body: string): string {
   return `{% for i in (1..3000) %}${body}{% endfor %}`;
 }
 
-describe('looking through much, again and again, ends by what is counted', () => {
+describe('the template work limit', () => {
   it.each([
     ['has', '{% assign x = Application.list | has: "name", "none" %}'],
     ['find', '{% assign x = Application.list | find: "name", "none" %}'],
@@ -78,9 +78,9 @@ describe('looking through much, again and again, ends by what is counted', () =>
     ['compact', '{% assign x = Application.numbers | compact %}'],
     ['reverse', '{% assign x = Application.numbers | reverse %}'],
     ['concat', '{% assign x = Application.numbers | concat: Application.numbers %}'],
-    ['the end of a text', '{% assign x = Application.text | slice: -1 %}'],
+    ['slice', '{% assign x = Application.text | slice: -1 %}'],
     ['url_encode', '{% assign x = Application.text | url_encode %}'],
-    ['a number in a text', '{% assign x = Application.text | plus: 1 %}'],
+    ['plus on a long string', '{% assign x = Application.text | plus: 1 %}'],
     ['join of lists in lists', '{% assign x = Application.nested | join: "" %}'],
     ['json', '{% assign x = Application.list | json %}'],
     ['json with long keys', '{% assign x = Application.keys | json %}'],
@@ -89,21 +89,21 @@ describe('looking through much, again and again, ends by what is counted', () =>
     ['whether lists are equal', '{% if Application.numbers == Application.numbers %}{% endif %}'],
     ['which list is less', '{% if Application.numbers < Application.numbers %}{% endif %}'],
     ['whether a list contains it', '{% if Application.numbers contains "none" %}{% endif %}'],
-    ['the cases of a list', '{% case Application.numbers %}{% when Application.numbers %}{% endcase %}'],
-    ['the first of an object', '{% for pair in Application.map limit: 1 %}{% endfor %}'],
-    ['the first of a list', '{% for item in Application.list limit: 1 %}{% endfor %}'],
-    ['conditions without end', `{% if ${'1 and '.repeat(2000)} 1 %}{% endif %}`],
-    ['operators without end', `{{ ${'1 and '.repeat(2000)} nil }}`],
-    ['denials without end', `{{ ${'not '.repeat(2000)} true }}`],
-    ['arguments without end', `{% assign x = 1 | plus: ${'1, '.repeat(2000)} 1 %}`],
-    ['cases without end', `{% case 1 %}{% when ${'2, '.repeat(2000)} 3 %}{% endcase %}`],
-    ['a cycle without end', `{% cycle ${'"", '.repeat(2000)} "" %}`],
-  ])('%s', (_name, body) => {
+    ['case on a list', '{% case Application.numbers %}{% when Application.numbers %}{% endcase %}'],
+    ['for with limit over an object', '{% for pair in Application.map limit: 1 %}{% endfor %}'],
+    ['for with limit over a list', '{% for item in Application.list limit: 1 %}{% endfor %}'],
+    ['2,000 conditions', `{% if ${'1 and '.repeat(2000)} 1 %}{% endif %}`],
+    ['2,000 operators', `{{ ${'1 and '.repeat(2000)} nil }}`],
+    ['2,000 negations', `{{ ${'not '.repeat(2000)} true }}`],
+    ['2,000 filter arguments', `{% assign x = 1 | plus: ${'1, '.repeat(2000)} 1 %}`],
+    ['2,000 when values', `{% case 1 %}{% when ${'2, '.repeat(2000)} 3 %}{% endcase %}`],
+    ['2,000 cycle values', `{% cycle ${'"", '.repeat(2000)} "" %}`],
+  ])('stops a loop that repeats a costly operation: %s', (_name, body) => {
     const rendered = renderTemplate(CONTEXT)(rounds(body));
     expect(rendered).toEqual({ ok: false, problem: expect.stringContaining(WORK) });
   });
 
-  /** A list that tells how often something was read from it. */
+  /** Returns a list that counts its reads. */
   function watched(reads: { count: number }): unknown {
     return new Proxy(NUMBERS, {
       get(target, key, receiver): unknown {
@@ -114,7 +114,7 @@ describe('looking through much, again and again, ends by what is counted', () =>
   }
 
   it.each(['has: "x", 1', 'find: "x", 1', 'sum', 'where: "x"', 'map: "x"', 'sort', 'join', 'uniq', 'json'])(
-    '%s reads no more than what is counted',
+    'bounds the list reads of the filter %s',
     (filter) => {
       const reads = { count: 0 };
       const context = { list: watched(reads) } as JsonObject;
@@ -125,10 +125,10 @@ describe('looking through much, again and again, ends by what is counted', () =>
   );
 });
 
-describe('the templates of one order share what they may do', () => {
+describe('the template budget of a BackupJob', () => {
   const template = '{% for i in (1..1000) %}{% assign x = "0123456789" | upcase %}{% endfor %}';
 
-  it('a template that may be rendered once may not be rendered without end', () => {
+  it('runs out if one renderer renders a template repeatedly', () => {
     const render = renderTemplate(CONTEXT);
     expect(render(template).ok).toBe(true);
     const ends = Array.from({ length: 20 }, () => render(template)).filter(({ ok }) => !ok);
@@ -136,7 +136,7 @@ describe('the templates of one order share what they may do', () => {
     expect(ends[0]).toEqual({ ok: false, problem: expect.stringContaining('the templates ') });
   });
 
-  it('each order has its own', () => {
+  it('is separate for each renderer', () => {
     const ends = Array.from({ length: 20 }, () => renderTemplate(CONTEXT)(template));
     expect(ends.every(({ ok }) => ok)).toBe(true);
   });

@@ -34,7 +34,7 @@ function outcomes({ works }: ApplyReport): readonly string[] {
   );
 }
 
-/** A quota for so many pods. */
+/** Wraps the store with a pod quota. */
 function withQuota(store: Store, pods: number): Store {
   let made = 0;
   return {
@@ -47,7 +47,7 @@ function withQuota(store: Store, pods: number): Store {
   };
 }
 
-test('at the end of a quota few creates are tried, the status tells the truth, and an event the reason', async () => {
+test('an exceeded pod quota stops further creates, and the status and an event report it', async () => {
   const store = storeOf({ parallelism: 16, completions: 16 });
   const report = await tickJobs(withQuota(store, 2), NOW);
   expect(ofKind(store, 'Pod')).toHaveLength(2);
@@ -63,12 +63,12 @@ test('at the end of a quota few creates are tried, the status tells the truth, a
   expect(statusOf(store)).toMatchObject({ active: 16 });
 });
 
-test('a pod that another tick made is no failure; one of somebody else is', async () => {
+test('an existing pod from another tick is accepted, but one without the owner gives NameTaken', async () => {
   const store = storeOf({ parallelism: 1 });
   await tickJobs(store, NOW);
   const [pod] = ofKind(store, 'Pod');
   if (pod === undefined) throw new Error('no pod');
-  // It is hidden from the list, as one that was made a moment ago.
+  // Hide the pod from the list, as if it had just been created.
   const blind: Store = { ...store, listLabelled: async () => ({ state: 'read', objects: [] }) };
   expect(outcomes(await tickJobs(blind, NOW))).toContain('create Pod unnecessary');
   const { ownerReferences: _owners, ...metadata } = pod.metadata;
@@ -78,7 +78,7 @@ test('a pod that another tick made is no failure; one of somebody else is', asyn
   expect(statusOf(store)).not.toHaveProperty(['active']);
 });
 
-/** Somebody changes a pod between the read of a tick and its first write. */
+/** Changes the pods between the read of a tick and its first delete or finalizer removal. */
 function touching(store: MemoryStore, change: (pod: KubeObject) => KubeObject): Store {
   let touched = false;
   const touch = (): void => {
@@ -99,7 +99,7 @@ function touching(store: MemoryStore, change: (pod: KubeObject) => KubeObject): 
   };
 }
 
-test('a pod that only changed a little is released all the same', async () => {
+test('the finalizer is removed from a pod whose labels changed during the tick', async () => {
   const store = storeOf({});
   await tickJobs(store, NOW);
   live(store, ['succeeds'], 'nothing', LATER);
@@ -113,7 +113,7 @@ test('a pod that only changed a little is released all the same', async () => {
   expect(ofKind(store, 'Pod')[0]?.metadata.finalizers).toBeUndefined();
 });
 
-test('a pod that ends while the Job is being suspended is counted, not given up', async () => {
+test('a pod that succeeds while the Job is being suspended is still counted', async () => {
   const store = storeOf({});
   await tickJobs(store, NOW);
   live(store, ['runs'], 'suspend', LATER);
@@ -125,7 +125,7 @@ test('a pod that ends while the Job is being suspended is counted, not given up'
   expect(statusOf(store)).toMatchObject({ succeeded: 1 });
 });
 
-test('a finished Job goes when its TTL has expired, and not one that changed since', async () => {
+test('a finished Job is deleted after its TTL, unless it changed during the tick', async () => {
   const store = storeOf({ ttlSecondsAfterFinished: 60 });
   await tickJobs(store, NOW);
   live(store, ['succeeds'], 'nothing', LATER);
@@ -153,7 +153,7 @@ test('a finished Job goes when its TTL has expired, and not one that changed sin
   expect([...ofKind(store, 'Job'), ...ofKind(store, 'Pod')]).toEqual([]);
 });
 
-test('many pods are told of by one event', async () => {
+test('one event reports the creation of five pods', async () => {
   const store = storeOf({ parallelism: 5, completions: 5 });
   await tickJobs(store, NOW);
   const [event, ...more] = eventsOf(store);

@@ -7,7 +7,7 @@ const JOB_NAME = 'work';
 const UID = 'uid-job';
 const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 
-/** The containers that rules of a failure policy name, which the API wants to be there. */
+/** Returns the containers named in podFailurePolicy, which the API requires to exist. */
 function namedContainers({ spec }: CaseRow): readonly string[] {
   const { rules } = isObject(spec.podFailurePolicy) ? spec.podFailurePolicy : {};
   const codes = (Array.isArray(rules) ? rules : []).map((rule) => (isObject(rule) ? rule.onExitCodes : null));
@@ -15,7 +15,7 @@ function namedContainers({ spec }: CaseRow): readonly string[] {
   return [...new Set(names)].filter((name) => typeof name === 'string' && name !== 'main') as string[];
 }
 
-/** The rows leave out what has nothing to do with them: containers, and a restart policy of Never. */
+/** Adds the containers and the restart policy Never, which the cases omit. */
 function templateOf(row: CaseRow): JsonObject {
   const { spec } = row;
   const given = isObject(spec.template) ? spec.template : {};
@@ -45,7 +45,7 @@ function statusOf({ prior = {}, startTime }: CaseRow): JsonObject {
   };
 }
 
-/** @param managedBy written into the spec instead of what the row says, if given */
+/** @param managedBy overrides the value in the case */
 export function jobOf(row: CaseRow, managedBy?: string): KubeObject {
   const backoff = row.prior?.backoff;
   return {

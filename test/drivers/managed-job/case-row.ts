@@ -112,7 +112,7 @@ function unknownIn(what: keyof typeof KNOWN, value: object): readonly string[] {
     .map((key) => `${what}.${key}`);
 }
 
-/** Fields that the runner does not know: a row that has one is not understood, and fails. */
+/** Returns the fields of a case that the runner does not know. Any such field fails the test. */
 export function unknownFields(row: CaseRow): readonly string[] {
   return [
     ...unknownIn('row', row),

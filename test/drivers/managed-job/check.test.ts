@@ -21,9 +21,9 @@ const ofAnother: JsonObject = {
 };
 
 test.each<[string, KubeObject, readonly string[]]>([
-  ['a Job that the API takes', job({ managedBy: 'minutehand.dev/job' }), []],
+  ['a valid Job (none)', job({ managedBy: 'minutehand.dev/job' }), []],
   [
-    'Always',
+    'the restart policy Always',
     job({}, { restartPolicy: 'Always' }),
     ['spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'],
   ],
@@ -33,12 +33,12 @@ test.each<[string, KubeObject, readonly string[]]>([
     ['spec.backoffLimitPerIndex: Invalid value: 1: requires indexed completion mode'],
   ],
   [
-    'a manager without a domain',
+    'a managedBy without a domain',
     job({ managedBy: 'me' }),
     ['spec.managedBy: Invalid value: "me": must be a domain-prefixed path (such as "acme.io/foo")'],
   ],
   [
-    'dots before an index',
+    'an Indexed Job with a dot in its name',
     named(job({ completionMode: 'Indexed', completions: 2 }), { name: 'a.b' }),
     ['metadata.name: Invalid value: "a.b": will not able to create pod with invalid DNS label: a.b-1'],
   ],
@@ -50,11 +50,11 @@ test.each<[string, KubeObject, readonly string[]]>([
       'spec.template.metadata.labels.controller-uid: Invalid value: must be the uid of the Job',
     ],
   ],
-  ['its own labels', named(job(ofAnother), { name: 'other', uid: 'u' }), []],
-])('a Job is judged in the words of the API: %s', (_what, object, want) => {
+  ['labels that match the Job (none)', named(job(ofAnother), { name: 'other', uid: 'u' }), []],
+])('Job validation gives the messages of the API server for %s', (_what, object, want) => {
   expect(MANAGED_JOBS.check(object).map(({ what }) => what)).toEqual(want);
 });
 
-test('nothing but Jobs is judged', () => {
+test('Job validation ignores other kinds', () => {
   expect(MANAGED_JOBS.check({ ...job({}, { restartPolicy: 'Always' }), kind: 'CronJob' })).toEqual([]);
 });

@@ -11,7 +11,7 @@ const ROWS: readonly CaseRow[] = JSON.parse(
   readFileSync(new URL('../../fixtures/job-cases.json', import.meta.url), 'utf8'),
 );
 
-/** Events of pods are not in the rows. */
+/** The cases do not list pod events. */
 const POD_EVENTS = ['SuccessfulCreate', 'SuccessfulDelete'];
 
 function indexOf(pod: KubeObject): number {
@@ -27,7 +27,7 @@ function isDone(conditions: readonly ConditionRow[]): boolean {
   return conditions.some(({ type, status }) => status === undefined && ['Complete', 'Failed'].includes(type));
 }
 
-/** What came out, in the words of a row; zero and absent are one thing, as in the API. */
+/** Converts the result to the format of the cases. As in the API, zero equals absent. */
 function resultOf(row: CaseRow, evaluation: ByVerb): Required<ExpectRow> {
   const { status, creates, deletes, events, requeue, deleteJob } = evaluation;
   const list = Array.isArray(status.conditions) ? status.conditions : [];
@@ -55,8 +55,8 @@ function resultOf(row: CaseRow, evaluation: ByVerb): Required<ExpectRow> {
 }
 
 /**
- * What a row leaves out is what it does not have. Only of a finished Job it says nothing of the pods that are left,
- * nor of its times, and expects no events.
+ * Fills in the defaults for fields that a case omits. For a finished Job, active and terminating pods are not
+ * compared.
  */
 function expectedOf(row: CaseRow, result: Required<ExpectRow>): Required<ExpectRow> {
   const wasFinished = isDone(row.prior?.conditions ?? []);
@@ -91,18 +91,18 @@ function checkRow(row: CaseRow, managedBy?: string): void {
 
 const NAMED = ROWS.map((row) => [row.id, row] as const);
 
-describe('one pass over one Job as Kubernetes does it', () => {
-  test.each(NAMED)('%s', (_id, row) => {
+describe('one pass over a Job without managedBy', () => {
+  test.each(NAMED)('matches Kubernetes in the case %s', (_id, row) => {
     checkRow(row);
   });
 });
 
-describe('the same with managedBy, in the name that it has', () => {
-  test.each(NAMED)('%s', (_id, row) => {
+describe('one pass over a Job with managedBy set to Minutehand', () => {
+  test.each(NAMED)('matches Kubernetes in the case %s', (_id, row) => {
     checkRow(row, MANAGED_BY);
   });
 });
 
-test('the case file is whole', () => {
+test('job-cases.json has 98 distinct cases', () => {
   expect(new Set(ROWS.map(({ id }) => id)).size).toBe(98);
 });

@@ -43,7 +43,7 @@ function isMet({ status }: Release): boolean {
   return JSON.stringify(status.conditions ?? []).includes('SuccessCriteriaMet');
 }
 
-/** Pods that are over, lose their finalizer and are on no list, although nothing takes them out of the count. */
+/** Returns finished pods that lost their finalizer without being counted, although no rule exempts them. */
 function forgotten(spec: JsonObject, { released }: World): readonly string[] {
   return released
     .filter((one) => one.listed === 'nowhere')
@@ -54,19 +54,19 @@ function forgotten(spec: JsonObject, { released }: World): readonly string[] {
     .map(({ pod }) => pod.metadata.name);
 }
 
-/** The scenario with a tick that ends after so many writes in some of its minutes, while the pods go on. */
+/** A scenario in which some ticks crash after a random number of writes. */
 const killed = fc.record({
   scenario,
   kills: fc.array(fc.option(fc.nat({ max: 8 }), { nil: undefined }), { maxLength: 10 }),
 });
 
-test('whenever a tick ends, every pod is counted once', () => {
+test('every pod is counted exactly once, wherever a tick crashes', () => {
   fc.assert(
     fc.property(killed, ({ scenario: { spec, minutes }, kills }) => {
       let world = worldOf(spec);
       for (const [at, { fates, deed }] of minutes.entries()) {
         const now = minute(at);
-        // A shrunk Job drops what was done beyond its end: the pods of these indexes are in no count.
+        // Skip resizing: a shrunk Job no longer counts the pods of its removed indexes.
         const isResize = deed === 'shrink' || deed === 'grow';
         world = doDeed(movePods(world, fates, now), isResize ? 'nothing' : deed, now);
         const writes = writesOf(evaluate(world, now));

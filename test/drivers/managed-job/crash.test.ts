@@ -12,7 +12,7 @@ function minute(at: number): Instant {
   return (START + at * 60) as Instant;
 }
 
-/** What is left at rest: the counts, the conditions, and every pod with its finalizers. */
+/** Returns the final state: the Job status and annotations, and every pod. */
 function remains({ job, pods, problems, jobDeleted }: World): unknown {
   const sorted = [...pods].sort(([a], [b]) => (a < b ? -1 : 1));
   return {
@@ -24,7 +24,7 @@ function remains({ job, pods, problems, jobDeleted }: World): unknown {
   };
 }
 
-test('killed after every single write, the Job comes to the same rest', () => {
+test('a Job reaches the same final state after a crash at any write', () => {
   fc.assert(
     fc.property(scenario, ({ spec, minutes }) => {
       let world = worldOf(spec);

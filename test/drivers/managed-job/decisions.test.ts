@@ -17,12 +17,12 @@ function types(evaluation: Evaluation): readonly string[] {
   return conditions(evaluation).map((one) => (isObject(one) ? `${one.type}` : ''));
 }
 
-describe('whose Job it is', () => {
+describe('Jobs that are skipped or invalid', () => {
   test.each([
     ['another controller', { managedBy: 'example.com/other' }],
     ['the built-in controller', { managedBy: 'kubernetes.io/job-controller' }],
-    ['the built-in controller, as nobody is named', {}],
-  ])('one that belongs to %s is left alone, status included', (_name, part) => {
+    ['the built-in controller by default', {}],
+  ])('a Job managed by %s gets no writes or events', (_name, part) => {
     const job = givenJob({ spec: {} });
     const spec = isObject(job.spec) ? job.spec : {};
     const { managedBy: _ours, ...others } = spec;
@@ -36,7 +36,7 @@ describe('whose Job it is', () => {
     expect(evaluation).toMatchObject({ state: 'skipped', status, steps: [], events: [] });
   });
 
-  test('a status that the API could not have written decides nothing', () => {
+  test('a malformed status or spec makes the Job invalid', () => {
     for (const status of [
       { failed: '3' },
       { conditions: [{ type: 'Complete', status: true }] },
@@ -53,7 +53,7 @@ describe('whose Job it is', () => {
     expect(evaluateGiven({ spec: { ...INDEXED, parallelism: 2 } }).state).toBe('invalid');
   });
 
-  test('an unknown completion mode is told and nothing else', () => {
+  test('an unknown completion mode causes a warning event and no writes', () => {
     const evaluation = evaluateGiven({ spec: { completionMode: 'Shuffled' }, pods: [succeeded('a')] });
     expect(evaluation.events.map(({ type, reason }) => `${type} ${reason}`)).toEqual([
       'Warning UnknownCompletionMode',
@@ -62,8 +62,8 @@ describe('whose Job it is', () => {
   });
 });
 
-describe('suspension', () => {
-  test('a resumed Job starts anew even if its old start still stands', () => {
+describe('Job suspension and start time', () => {
+  test('a resumed Job gets a new startTime, even if the old one is still set', () => {
     const spec = { activeDeadlineSeconds: 60 };
     const evaluation = evaluateGiven({ spec, status: { conditions: [SUSPENDED] } });
     expect(evaluation.status.startTime).toBe('2026-10-28T08:00:00Z');
@@ -72,21 +72,21 @@ describe('suspension', () => {
     expect(evaluation.requeue).toEqual({ seconds: 60, reason: 'deadline' });
   });
 
-  test('a suspension that was never recorded leaves the start as it is', () => {
+  test('a Job with the condition Suspended=False keeps its startTime', () => {
     const conditions = [{ ...SUSPENDED, status: 'False', reason: 'JobResumed', message: 'by hand' }];
     const evaluation = evaluateGiven({ spec: {}, status: { conditions } });
     expect(evaluation.status.startTime).toBe('2026-10-28T07:30:00Z');
     expect(evaluation.events.map(({ reason }) => reason)).toEqual(['SuccessfulCreate']);
   });
 
-  test('a Job that is decided while it is suspended has a start', () => {
+  test('a Job that completes while suspended gets a startTime', () => {
     const status = { startTime: null, conditions: [SUSPENDED] };
     const evaluation = evaluateGiven({ spec: { suspend: true, completions: 0 }, status });
     expect(types(evaluation)).toEqual(['Suspended', 'SuccessCriteriaMet', 'Complete']);
     expect(evaluation.status.startTime).toBe('2026-10-28T08:00:00Z');
   });
 
-  test('a completion is never before a start that another clock wrote', () => {
+  test('completionTime is never before a startTime in the future', () => {
     const status = { startTime: '2026-10-28T08:00:30Z' };
     const evaluation = evaluateGiven({ spec: {}, status, pods: [succeeded('a')] });
     expect(evaluation.status.completionTime).toBe('2026-10-28T08:00:30Z');
@@ -94,7 +94,7 @@ describe('suspension', () => {
 });
 
 describe('a Job that is being deleted', () => {
-  test('takes the finalizer off pods that are active, without counting them', () => {
+  test('removes the finalizer from active pods without counting them as failed', () => {
     const spec = { completions: 3, parallelism: 3 };
     const evaluation = evaluateGiven({ spec, deleting: true, pods: [running('a'), succeeded('b')] });
     expect(writes(evaluation)).toEqual(['status', 'release a', 'release b', 'status']);
@@ -102,7 +102,7 @@ describe('a Job that is being deleted', () => {
     expect(evaluation.status.failed).toBeUndefined();
   });
 
-  test('stops no pod when it is decided, takes every finalizer off, and has not ended while one is active', () => {
+  test('deletes no pod when it fails, removes all finalizers, and stays unfinished while a pod is active', () => {
     const spec = { completions: 3, parallelism: 3, backoffLimit: 0 };
     const evaluation = evaluateGiven({ spec, deleting: true, pods: [failed('a'), running('b')] });
     expect(writes(evaluation)).toEqual(['status', 'release a', 'release b', 'status']);
@@ -111,7 +111,7 @@ describe('a Job that is being deleted', () => {
   });
 });
 
-describe('how many pods', () => {
+describe('the number of pods of a Job', () => {
   test('a work queue leaves the rest running after its first success', () => {
     const pods = [succeeded('a'), running('b'), running('c')];
     const evaluation = evaluateGiven({ spec: { parallelism: 3 }, pods });
@@ -120,14 +120,14 @@ describe('how many pods', () => {
     expect(evaluation.state).toBe('active');
   });
 
-  test('of an index that has several pods the most advanced one stays', () => {
+  test('of two pods with the same index, the ready one is kept', () => {
     const pods = [running('a', { index: 0 }), running('b', { index: 0, ready: true })];
     const evaluation = evaluateGiven({ spec: { ...INDEXED, completions: 2, parallelism: 2 }, pods });
     expect(names(evaluation.deletes)).toEqual(['a']);
     expect(evaluation.creates).toEqual([]);
   });
 
-  test('a pod without node goes first, whatever else is said for it', () => {
+  test('an unscheduled pod is deleted first, even if it is ready', () => {
     const given = {
       spec: { completions: 1 },
       pods: [running('a', { ready: true }), running('b', { restarts: 3 })],
@@ -138,17 +138,17 @@ describe('how many pods', () => {
   });
 });
 
-describe('limits of indexes', () => {
+describe('failed indexes', () => {
   const spec = { ...INDEXED, completions: 4, parallelism: 4, backoffLimitPerIndex: 0 };
 
-  test('as many failed indexes as are allowed do not end the Job', () => {
+  test('exactly maxFailedIndexes failed indexes do not end the Job', () => {
     const pods = [failed('a', { index: 0 }), running('b', { index: 1 }), running('c', { index: 2 })];
     const evaluation = evaluateGiven({ spec: { ...spec, maxFailedIndexes: 1 }, pods });
     expect(evaluation.state).toBe('active');
     expect(evaluation.status.failedIndexes).toBe('0');
   });
 
-  test('an index is never both: what came first stays', () => {
+  test('an index is never both completed and failed: the first result stays', () => {
     const late = evaluateGiven({
       spec,
       status: { failedIndexes: '0' },
@@ -170,7 +170,7 @@ describe('podFailurePolicy', () => {
     return evaluateGiven({ spec: { podFailurePolicy: { rules } }, pods }).verdict;
   }
 
-  test('tells which container failed how, and which rule it was', () => {
+  test('the failure message names the container, the exit code and the rule', () => {
     const rules = [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [42] } }];
     const pods = [failed('datacheck-h7pnp', { exitCode: 42, container: 'worker' })];
     expect(verdictOf(rules, pods)?.message).toBe(
@@ -178,7 +178,7 @@ describe('podFailurePolicy', () => {
     );
   });
 
-  test('tells which condition it was; a pattern without status means True', () => {
+  test('the failure message names the pod condition, and a pattern without a status matches True', () => {
     const rules = [{ action: 'FailJob', onPodConditions: [{ type: 'ConfigIssue' }] }];
     const with_ = (status: string): readonly PodRow[] => [
       failed('a', { conditions: [{ type: 'ConfigIssue', status }] }),
@@ -194,7 +194,7 @@ describe('podFailurePolicy', () => {
     expect(verdictOf(rules, [failed('a', { exitCode: 0 })])).toBeUndefined();
   });
 
-  test('init containers are looked at, behind the others', () => {
+  test('also matches the exit codes of init containers', () => {
     const rules = [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }];
     const { verdict } = evaluateGiven({
       spec: { podFailurePolicy: { rules } },
@@ -211,7 +211,7 @@ describe('podFailurePolicy', () => {
   });
 });
 
-test('restarts of sidecars count against the limit of OnFailure, as the built-in controller counts them', () => {
+test('sidecar restarts count towards backoffLimit with OnFailure', () => {
   const template = { spec: { restartPolicy: 'OnFailure' } };
   const evaluation = evaluateGiven({
     spec: { backoffLimit: 2, template },
@@ -228,13 +228,13 @@ test('restarts of sidecars count against the limit of OnFailure, as the built-in
   expect(evaluation.verdict?.reason).toBe('BackoffLimitExceeded');
 });
 
-test('a Job that ends in this pass says when its TTL has expired', () => {
+test('a Job that finishes in this pass is requeued for the end of its TTL', () => {
   const evaluation = evaluateGiven({ spec: { ttlSecondsAfterFinished: 3600 }, pods: [succeeded('a')] });
   expect(evaluation.state).toBe('finished');
   expect(evaluation.requeue).toEqual({ seconds: 3600, reason: 'ttl' });
 });
 
-test('events of pods name each pod', () => {
+test('the event for a deleted surplus pod names the pod', () => {
   const spec = { completions: 1 };
   const pods = [running('a'), running('b', { created: '2026-10-28T07:40:00Z' })];
   const notes = evaluateGiven({ spec, pods }).events.map(({ reason, note }) => `${reason}: ${note}`);

@@ -10,8 +10,8 @@ function condition(type: string, reason: string): { readonly [key: string]: stri
   return { type, status: 'True', reason, message: '' };
 }
 
-describe('what a tick left that ended between two writes', () => {
-  test('a listed pod without finalizer is counted, whether it still exists or not', () => {
+describe('recovery from a tick that crashed between two writes', () => {
+  test('a pod in uncountedTerminatedPods without a finalizer is counted, even if it is gone', () => {
     const status = {
       failed: 1,
       uncountedTerminatedPods: { failed: ['uid-b', 'uid-gone'], succeeded: ['uid-a'] },
@@ -22,7 +22,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(evaluation.releases).toEqual([]);
   });
 
-  test('a listed pod with finalizer is released first, and not listed again', () => {
+  test('a pod in uncountedTerminatedPods with a finalizer is counted only once', () => {
     const status = { uncountedTerminatedPods: { failed: ['uid-b'], succeeded: ['uid-a'] } };
     const evaluation = evaluateGiven({
       spec: { completions: 5 },
@@ -33,7 +33,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(evaluation.status).toMatchObject({ succeeded: 1, failed: 1, uncountedTerminatedPods: {} });
   });
 
-  test('a pod that was listed as failed and then succeeds is still one failure', () => {
+  test('a pod that was recorded as failed and then succeeds counts as one failure', () => {
     const spec = { ...INDEXED, completions: 2, parallelism: 2 };
     const status = {
       uncountedTerminatedPods: { failed: ['uid-c'] },
@@ -44,7 +44,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(evaluation.status.completedIndexes).toBeUndefined();
   });
 
-  test('a pod that was stopped for a failure does not fail its index', () => {
+  test('a pod stopped because the Job failed does not fail its index', () => {
     const spec = { ...INDEXED, completions: 2, parallelism: 2, backoffLimitPerIndex: 0 };
     const status = {
       failedIndexes: '',
@@ -56,9 +56,9 @@ describe('what a tick left that ended between two writes', () => {
   });
 
   test.each([
-    ['on its way out', running('c', { index: 1, ...GOING })],
-    ['over', failed('c', { index: 1, ...GOING })],
-  ])('a pod that was stopped for a success is no failure: %s', (_name, pod) => {
+    ['terminating', running('c', { index: 1, ...GOING })],
+    ['terminated', failed('c', { index: 1, ...GOING })],
+  ])('a pod stopped by the success policy is not a failure when it is %s', (_name, pod) => {
     const spec = {
       ...INDEXED,
       completions: 2,
@@ -78,7 +78,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(evaluation.releases).toHaveLength(1);
   });
 
-  test('an ignored failure enters the series once', () => {
+  test('an ignored failure counts towards the back-off only once', () => {
     const spec = { completions: 2, podFailurePolicy: IGNORE };
     const pods = [failed('a', { ...DISRUPTED, finishedAt: '2026-10-28T07:59:58Z' })];
     const first = evaluateGiven({ spec, pods });
@@ -94,7 +94,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(again.requeue).toEqual({ seconds: 8, reason: 'backoff' });
   });
 
-  test('a success that is recorded by its index does not end a series that came after it', () => {
+  test('an already recorded index success does not reset the back-off of a later failure', () => {
     const backoff = JSON.stringify({ failures: 1, lastFailureTime: '2026-10-28T07:59:55Z' });
     const spec = { ...INDEXED, completions: 3, parallelism: 3 };
     const evaluation = evaluateGiven({
@@ -107,7 +107,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(evaluation.requeue).toEqual({ seconds: 5, reason: 'backoff' });
   });
 
-  test('a Job that is decided keeps its series as it is until it has ended', () => {
+  test('a failing Job keeps its back-off annotation until it has finished', () => {
     const backoff = JSON.stringify({ failures: 1, lastFailureTime: '2026-10-28T07:59:55Z' });
     const spec = { completions: 2, activeDeadlineSeconds: 60, podFailurePolicy: IGNORE };
     const pods = [failed('a', DISRUPTED), running('b', GOING)];
@@ -117,7 +117,7 @@ describe('what a tick left that ended between two writes', () => {
     expect(ended.backoff).toBeUndefined();
   });
 
-  test('finalizers that are left on pods of a finished Job come off, and nothing else happens', () => {
+  test('leftover finalizers are removed from the pods of a finished Job, with no other write', () => {
     const conditions = [condition('SuccessCriteriaMet', ''), condition('Complete', '')];
     const evaluation = evaluateGiven({
       spec: { completions: 1 },

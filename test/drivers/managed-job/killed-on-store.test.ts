@@ -13,7 +13,7 @@ function storeOf({ spec }: Scenario): MemoryStore {
   return memoryStore({ objects: [worldOf(spec).job], now: instant(START), writesAtOnce: 16 });
 }
 
-/** The minutes up to one, each of them undisturbed to its end. */
+/** Returns the store just before the tick of this minute, with no earlier crashes. */
 async function arrived(given: Scenario, minute: number): Promise<MemoryStore> {
   const store = storeOf(given);
   for (const [at, { fates, deed }] of given.minutes.slice(0, minute + 1).entries()) {
@@ -24,7 +24,7 @@ async function arrived(given: Scenario, minute: number): Promise<MemoryStore> {
   return store;
 }
 
-test('killed after every single write of a tick, the store comes to the same rest', async () => {
+test('the store reaches the same final state after a crash at any write of a Job tick', async () => {
   await fc.assert(
     fc.asyncProperty(scenario, async (given) => {
       for (const at of given.minutes.keys()) {

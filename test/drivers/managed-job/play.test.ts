@@ -17,10 +17,10 @@ function firstStatus({ status }: KubeObject): unknown {
   return (status as { readonly containerStatuses: readonly unknown[] }).containerStatuses[0];
 }
 
-describe('a container that fails under OnFailure', () => {
+describe('a simulated container that fails with OnFailure', () => {
   const failed = PLAY.failed(podOf({ restartPolicy: 'OnFailure' }), instant(FROM + 50), FAILED);
 
-  test('waits in its pod, and does not count as restarted yet', () => {
+  test('waits in CrashLoopBackOff and is not yet counted as restarted', () => {
     expect(failed && firstStatus(failed)).toEqual({
       name: 'main',
       ready: false,
@@ -35,7 +35,7 @@ describe('a container that fails under OnFailure', () => {
     });
   });
 
-  test('counts once it runs again', () => {
+  test('is counted as restarted once it runs again', () => {
     const again = failed && PLAY.restarted(failed, instant(FROM + 60));
     expect(again && firstStatus(again)).toEqual({
       name: 'main',
@@ -46,7 +46,7 @@ describe('a container that fails under OnFailure', () => {
     expect(again && PLAY.read(again)).toMatchObject({ restarts: 1, runsSince: FROM + 60 });
   });
 
-  test('each time after twice the delay, at most five minutes', () => {
+  test('restarts with a doubling delay of at most five minutes', () => {
     let pod = podOf({ restartPolicy: 'OnFailure' });
     const delays = Array.from({ length: 8 }, (_, turn) => {
       const now = instant(FROM + turn * 1000);
@@ -60,14 +60,14 @@ describe('a container that fails under OnFailure', () => {
 });
 
 test.each([
-  ['under Never', { restartPolicy: 'Never' }, FAILED],
+  ['with the restart policy Never', { restartPolicy: 'Never' }, FAILED],
   ['after a success', { restartPolicy: 'OnFailure' }, { exitCode: 0 }],
-  ['where it was taken from its node', { restartPolicy: 'OnFailure' }, { exitCode: 143, disrupted: true }],
-] as const)('nothing is started anew %s', (_, spec, end) => {
+  ['after a disruption', { restartPolicy: 'OnFailure' }, { exitCode: 143, disrupted: true }],
+] as const)('a simulated container is not restarted %s', (_, spec, end) => {
   expect(PLAY.failed(podOf(spec), FROM, end)).toBeUndefined();
 });
 
-test('a pod that was taken from its node is told from one that ends with the same code', () => {
+test('a simulated disruption is distinguished from a failure with the same exit code', () => {
   const ended = (disrupted: boolean) =>
     PLAY.read(
       PLAY.ended(podOf({ restartPolicy: 'Never' }), FROM, {
@@ -82,11 +82,11 @@ test('a pod that was taken from its node is told from one that ends with the sam
 
 test.each([
   ['an Indexed Job', { completionMode: 'Indexed', completions: 3 }, 3],
-  ['one without any', { completionMode: 'Indexed', completions: 0 }, 0],
+  ['an Indexed Job with zero completions', { completionMode: 'Indexed', completions: 0 }, 0],
   ['a Job without indexes', { completions: 3 }, 0],
   ['a work queue', { parallelism: 3 }, 0],
-  ['a spec that the API refuses', { completionMode: 'Indexed', completions: '3' }, Number.POSITIVE_INFINITY],
-] as const)('the indexes that there can be: %s', (_, spec, wanted) => {
+  ['an invalid spec', { completionMode: 'Indexed', completions: '3' }, Number.POSITIVE_INFINITY],
+] as const)('the simulation computes the number of possible indexes for %s', (_, spec, wanted) => {
   const metadata = { name: 'j', namespace: 'work', uid: 'uid-j' };
   expect(PLAY.places({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec })).toBe(wanted);
 });

@@ -91,27 +91,27 @@ const REFUSED: readonly (readonly [what: string, job: KubeObject, code: string, 
   ],
   ['a name with an underscore', named(worldOf({}).job, { name: 'a_b' }), 'InvalidMetadata', 'metadata.name'],
   [
-    'a name that makes no label',
+    'a name too long for a label',
     named(worldOf({}).job, { name: 'x'.repeat(64) }),
     'InvalidField',
     'metadata.name',
   ],
   [
-    'a name that makes no host name',
+    'a name that is not a valid hostname',
     named(worldOf(INDEXED).job, { name: 'with.dots' }),
     'InvalidField',
     'metadata.name',
   ],
   [
-    'a label that is none',
+    'an invalid label',
     named(worldOf({}).job, { labels: { tier: 'a b' } }),
     'InvalidMetadata',
     'metadata.labels.tier',
   ],
 ];
 
-describe('a Job that the API would refuse', () => {
-  test.each(REFUSED)('%s: it is invalid, and nothing is made', (_what, job, code, field) => {
+describe('an invalid managed Job', () => {
+  test.each(REFUSED)('with %s is reported and gets no pods', (_what, job, code, field) => {
     const [work, ...others] = worksOf([job]);
     expect(others).toEqual([]);
     expect(work).toMatchObject({ state: 'invalid', reason: code, steps: [], events: [] });
@@ -120,19 +120,19 @@ describe('a Job that the API would refuse', () => {
     expect(work?.detail?.startsWith(`${field}: `)).toBe(true);
   });
 
-  test.each(REFUSED)('%s: validate says the same of its spec', (_what, job) => {
+  test.each(REFUSED)('with %s gets the same spec errors from validate', (_what, job) => {
     const [work] = worksOf([job]);
     const ofSpec = work?.findings.filter(({ code }) => code === 'InvalidField');
     expect(ofSpec).toEqual(MANAGED_JOBS.check(job));
   });
 
-  test.each(REFUSED)('%s: so it is where Jobs are only observed', (_what, job) => {
+  test.each(REFUSED)('with %s is also reported in observe mode', (_what, job) => {
     const [told] = worksOf([job]);
     const [observed] = worksOf([job], 'observe');
     expect(observed).toMatchObject({ state: 'invalid', steps: [], findings: told?.findings });
   });
 
-  test('does not keep others from their pods', () => {
+  test('does not keep other Jobs from starting', () => {
     const bad = named(worldOf({ backoffLimit: -1 }).job, { uid: 'uid-bad', name: 'bad' });
     const states = worksOf([bad, worldOf({}).job]).map(({ source, state, steps }) => [
       source.object.metadata.name,
@@ -145,14 +145,14 @@ describe('a Job that the API would refuse', () => {
     ]);
   });
 
-  test('is not looked at once it is over', () => {
+  test('is not reported once it has finished', () => {
     const conditions = [{ type: 'Complete', status: 'True', lastTransitionTime: '2026-10-28T07:59:00Z' }];
     const job = { ...worldOf({ backoffLimitPerIndex: 1 }).job, status: { conditions } };
     expect(worksOf([job])[0]).toMatchObject({ state: 'finished', outcome: 'succeeded', findings: [] });
     expect(worksOf([job], 'observe')[0]).toMatchObject({ state: 'finished', findings: [] });
   });
 
-  test('gives its pods free when it is deleted, and gets none', () => {
+  test('has its pod finalizers removed only when it is deleted', () => {
     const given = {
       spec: { backoffLimitPerIndex: 1, completions: 3, parallelism: 2 },
       pods: [succeeded('a')],
@@ -161,7 +161,7 @@ describe('a Job that the API would refuse', () => {
     expect(writes(evaluateGiven({ ...given, deleting: true }))).toEqual(['status', 'release a', 'status']);
   });
 
-  test('of an unknown completion mode has the event, and an error beside it', () => {
+  test('with an unknown completion mode gets an event and an error', () => {
     const [work] = worksOf([worldOf({ completionMode: 'Shuffled' }).job]);
     expect(work).toMatchObject({ state: 'invalid', reason: 'UnknownCompletionMode', steps: [] });
     expect(work?.events.map(({ reason }) => reason)).toEqual(['UnknownCompletionMode']);
@@ -170,7 +170,7 @@ describe('a Job that the API would refuse', () => {
     ]);
   });
 
-  test('a status that the API could not have written is named with its place', () => {
+  test('with a malformed status gets errors that name the fields', () => {
     const status = { uncountedTerminatedPods: { failed: 'all' }, conditions: [7] };
     const [work] = worksOf([{ ...worldOf({}).job, status }]);
     expect(work?.findings.map(({ path, what }) => ({ path, what }))).toEqual([
@@ -183,7 +183,7 @@ describe('a Job that the API would refuse', () => {
   });
 });
 
-describe('a Job of a newer API', () => {
+describe('a Job from a newer API version', () => {
   test.each<[string, JsonObject]>([
     ['a field of the spec', { scheduling: { gang: true } }],
     ['a field of the pod', template({ hibernation: 'Deep' })],
@@ -191,7 +191,7 @@ describe('a Job of a newer API', () => {
       'a field of a container',
       template({ containers: [{ name: 'main', image: 'busybox:1.37', warmth: 'Hot' }] }),
     ],
-  ])('%s that is not known does no harm', (_what, spec) => {
+  ])('starts although %s is unknown', (_what, spec) => {
     expect(worksOf([worldOf(spec).job])[0]).toMatchObject({ state: 'started', findings: [] });
   });
 });

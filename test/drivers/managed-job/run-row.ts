@@ -13,22 +13,22 @@ export function at(time: string): Instant {
   return read;
 }
 
-/** One pass of who has that name: the built-in controller, or whom `managedBy` says. */
+/** Evaluates a case as the controller `managedBy`, by default the built-in one. */
 export function evaluateRow(row: CaseRow, managedBy?: string): ByVerb {
   const settings = { managedBy: managedBy ?? 'kubernetes.io/job-controller' };
   const job = jobOf(row, managedBy);
   return byVerb(evaluateJob({ job, pods: podsOf(row), now: at(row.now), settings }));
 }
 
-/** A pass over a Job of ours at 08:00, which runs since 07:30. */
+/** The input for a pass at 08:00 over a managed Job that started at 07:30. */
 export interface Given {
   readonly spec: JsonObject;
   readonly pods?: readonly PodRow[];
-  /** Added to a status that has a start. */
+  /** Merged into a status that has a startTime. */
   readonly status?: JsonObject;
   readonly backoff?: string;
   readonly deleting?: boolean;
-  /** Changes the pods as they are made from their rows. */
+  /** Edits each pod after it is built from its row. */
   readonly pod?: (pod: KubeObject) => KubeObject;
 }
 
@@ -74,7 +74,7 @@ export function evaluateGiven(given: Given, takenNames?: ReadonlySet<string>): B
   return byVerb(evaluation);
 }
 
-/** The writes in short: `create 2`, `delete c`, `release c`, `status`. */
+/** Formats the writes as `create 2`, `delete c`, `release c` or `status`. */
 export function writes({ steps }: Evaluation): readonly string[] {
   return steps.map((step) => {
     if (step.verb === 'create') return `create ${step.pods.length}`;

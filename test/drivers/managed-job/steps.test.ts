@@ -8,8 +8,8 @@ function many(count: number, row: (name: string) => PodRow): readonly PodRow[] {
   return Array.from({ length: count }, (_, at) => row(`p${String(at).padStart(4, '0')}`));
 }
 
-describe('the order of writes', () => {
-  test('a verdict is written before pods are stopped, and counted once they are released', () => {
+describe('the order of writes for a Job', () => {
+  test('a failure is recorded before pods are deleted, and pods are counted after their finalizers are removed', () => {
     const pods = [succeeded('a', { index: 0 }), failed('b', { index: 1 }), running('c', { index: 2 })];
     const spec = { ...INDEXED, completions: 3, parallelism: 3, backoffLimit: 0 };
     const evaluation = evaluateGiven({ spec, pods });
@@ -38,13 +38,13 @@ describe('the order of writes', () => {
     expect(writes(evaluation)).toEqual(['release b', 'delete b', 'status']);
   });
 
-  test('a surplus pod whose finalizer a tick took off before it ended is the one that goes', () => {
+  test('a surplus pod that already lost its finalizer is the one that is deleted', () => {
     const pods = [running('a', { counted: true }), running('b', { created: '2026-10-28T07:40:00Z' })];
     const evaluation = evaluateGiven({ spec: { completions: 1 }, pods });
     expect(writes(evaluation)).toEqual(['delete a', 'status']);
   });
 
-  test('both steps of the end are one write where no finalizer has to come off', () => {
+  test('a Job finishes in one status write if no finalizer has to be removed', () => {
     const evaluation = evaluateGiven({ spec: { completions: 0 } });
     expect(writes(evaluation)).toEqual(['status']);
     expect(evaluation.state).toBe('finished');
@@ -66,12 +66,12 @@ describe('the order of writes', () => {
   });
 });
 
-describe('at most 500 in one pass', () => {
-  test('creates', () => {
+describe('the limit of 500 pods per pass', () => {
+  test('applies to creates', () => {
     expect(evaluateGiven({ spec: { parallelism: 700 } }).creates).toHaveLength(500);
   });
 
-  test('deletes, of surplus and of suspended pods', () => {
+  test('applies to deletes of surplus and suspended pods', () => {
     const pods = many(600, running);
     expect(evaluateGiven({ spec: { completions: 10, parallelism: 10 }, pods }).deletes).toHaveLength(500);
     const suspended = evaluateGiven({ spec: { parallelism: 600, suspend: true }, pods });
@@ -79,7 +79,7 @@ describe('at most 500 in one pass', () => {
     expect(suspended.status).toMatchObject({ active: 100, terminating: 500 });
   });
 
-  test('pods that are counted, and the Job has not ended before all are', () => {
+  test('applies to counting pods, and the Job does not finish until all are counted', () => {
     const spec = { completions: 600, parallelism: 600 };
     const evaluation = evaluateGiven({ spec, pods: many(600, succeeded) });
     expect(evaluation.releases).toHaveLength(500);

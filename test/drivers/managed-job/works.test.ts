@@ -17,7 +17,7 @@ interface Given {
   readonly jobs: readonly KubeObject[];
   readonly pods?: Referred;
   readonly mode?: 'manage' | 'observe';
-  /** Jobs that a selector leaves out. */
+  /** Jobs that the selector excludes. */
   readonly others?: readonly KubeObject[];
 }
 
@@ -51,7 +51,7 @@ function job(spec: Parameters<typeof worldOf>[0], more: Partial<KubeObject> = {}
   return { ...worldOf(spec).job, ...more };
 }
 
-/** Pods as the driver makes them, with what became of them. */
+/** Returns the pods that the driver creates, with server-set metadata. */
 function made(spec: Parameters<typeof worldOf>[0], creationTimestamp: string): readonly KubeObject[] {
   return evaluateGiven({ spec }).creates.map((pod, at) => ({
     ...pod,
@@ -61,15 +61,15 @@ function made(spec: Parameters<typeof worldOf>[0], creationTimestamp: string): r
 
 const OLD = '2026-10-28T07:00:00Z';
 
-describe('managed Jobs as orders', () => {
+describe('the managed Jobs driver', () => {
   test.each<[string, Partial<KubeObject>]>([
     ['the built-in controller', { spec: {} }],
-    ['somebody else', { spec: { managedBy: 'example.com/queue' } }],
-  ])('a Job of %s is no order', (_whose, more) => {
+    ['another controller', { spec: { managedBy: 'example.com/queue' } }],
+  ])('ignores a Job managed by %s', (_whose, more) => {
     expect(worksOf({ jobs: [job({}, more)] })).toEqual([]);
   });
 
-  test('one that is only observed is told by its status, and no pod is asked for', () => {
+  test('reports an observed Job from its status, without reading pods', () => {
     const given: Given = { jobs: [job({ completions: 3 }, { status: { succeeded: 1 } })], mode: 'observe' };
     expect(MANAGED_JOBS.wants(inputOf(given)).labelled).toEqual([]);
     const [work] = worksOf(given);
@@ -77,7 +77,7 @@ describe('managed Jobs as orders', () => {
     expect(work?.facts).toContainEqual({ label: 'done', text: '1 of 3 completions' });
   });
 
-  test('pods that cannot be read change nothing', () => {
+  test('writes nothing if pods cannot be read', () => {
     const [work] = worksOf({ jobs: [job({})], pods: { state: 'unreadable', reason: 'forbidden' } });
     expect(work).toMatchObject({
       state: 'unreadable',
@@ -86,18 +86,18 @@ describe('managed Jobs as orders', () => {
     });
   });
 
-  test("without any Job, pods that cannot be read are nobody's trouble", () => {
+  test('ignores unreadable pods if there are no Jobs', () => {
     expect(worksOf({ jobs: [], pods: { state: 'unreadable', reason: 'forbidden' } })).toEqual([]);
   });
 
-  test('a status that the API could not have written decides nothing', () => {
+  test('marks a Job with a malformed status as invalid', () => {
     const [work] = worksOf({ jobs: [job({}, { status: { succeeded: '3' } })] });
     expect(work).toMatchObject({ state: 'invalid', steps: [] });
     expect(work?.detail).toContain('status.succeeded is "3"');
   });
 });
 
-describe('a failure that deletes a restarted pod keeps the cause', () => {
+describe('a failing Job records the last container error before it deletes a restarted pod', () => {
   const template = { spec: { restartPolicy: 'OnFailure', containers: [{ name: 'main', image: 'work:1' }] } };
   const running = { running: { startedAt: OLD } };
   const backingOff = { waiting: { reason: 'CrashLoopBackOff' } };
@@ -137,24 +137,24 @@ describe('pods whose Job is gone', () => {
     );
   });
 
-  test('a Job that a selector leaves out is not gone', () => {
+  test('do not include the pods of a Job that the selector excludes', () => {
     expect(worksOf({ jobs: [], others: [job({})], pods })).toEqual([]);
   });
 
-  test('of Jobs that could not be read nobody knows', () => {
+  test('are not touched if Jobs cannot be listed', () => {
     const input = inputOf({ jobs: [], pods });
     const unread = new Map([[typeId(JOB), { state: 'unreadable', reason: 'no' } as const]]);
     expect(MANAGED_JOBS.works({ ...input, observed: unread, referents: referentsOf(unread) })).toEqual([]);
   });
 });
 
-describe('what explain tells', () => {
+describe('explain for a managed Job', () => {
   function factsOf(given: Given): Readonly<Record<string, string>> {
     const [work] = worksOf(given);
     return Object.fromEntries((work?.facts ?? []).map(({ label, text }) => [label, text]));
   }
 
-  test('when the next pod comes, while one is delayed', () => {
+  test('shows when the next pod starts during a back-off', () => {
     const annotations = {
       'minutehand.dev/backoff': JSON.stringify({ failures: 3, lastFailureTime: '2026-10-28T07:59:50Z' }),
     };
@@ -163,13 +163,13 @@ describe('what explain tells', () => {
     expect(facts['next pod']).toBe('not before 2026-10-28T08:00:30Z, the back-off after 3 failures in a row');
   });
 
-  test('which pods come now', () => {
+  test('names the pods that start now', () => {
     expect(factsOf({ jobs: [job({ completions: 9, parallelism: 5 })] })['next pod']).toMatch(
       /^now: work-\w{5}, work-\w{5}, work-\w{5} and 2 more$/,
     );
   });
 
-  test('that nothing comes while it is suspended, and what would end that', () => {
+  test('shows that a suspended Job awaits spec.suspend: false', () => {
     const facts = factsOf({ jobs: [job({ suspend: true })] });
     expect(facts).toMatchObject({
       'next pod': 'none while spec.suspend is true',
@@ -177,7 +177,7 @@ describe('what explain tells', () => {
     });
   });
 
-  test('that nothing comes without any parallelism, and what would end that', () => {
+  test('shows that a Job with parallelism 0 awaits a higher value', () => {
     const facts = factsOf({ jobs: [job({ parallelism: 0, completions: 2 })] });
     expect(facts).toMatchObject({
       'next pod': 'none while spec.parallelism is 0',
@@ -185,17 +185,17 @@ describe('what explain tells', () => {
     });
   });
 
-  test('that nothing comes for a work queue without any parallelism', () => {
+  test('shows no next pod for a work queue with parallelism 0', () => {
     expect(factsOf({ jobs: [job({ parallelism: 0 })] })['next pod']).toBe('none while spec.parallelism is 0');
   });
 
-  test('that nothing comes while it is deleted', () => {
+  test('shows no next pod for a Job that is being deleted', () => {
     const { metadata, ...rest } = job({ completions: 2 });
     const leaving = { ...rest, metadata: { ...metadata, deletionTimestamp: OLD } };
     expect(factsOf({ jobs: [leaving] })['next pod']).toBe('none: the Job is being deleted');
   });
 
-  test('which rule decided, and that pods have to stop', () => {
+  test('names the rule that failed the Job and the pods that must stop', () => {
     const given = { activeDeadlineSeconds: 60 };
     const status = { startTime: '2026-10-28T07:00:00Z', active: 1, ready: 0, terminating: 0 };
     const [pod] = made({}, OLD);

@@ -11,7 +11,7 @@ import { JOB_DRIVER } from '#drivers/job/index.ts';
 import { renderTemplate } from '#drivers/job/templates/template.ts';
 
 const NOW = '2026-11-29T03:00:30Z';
-/** Thirty minutes and a second before. */
+/** Thirty minutes and one second before NOW. */
 export const LONG_AGO = '2026-11-29T02:30:29Z';
 export const GROUP = 'backups.cozystack.io';
 export const OUR_GROUP = 'jobdriver.backups.cozystack.io';
@@ -200,7 +200,7 @@ export function inputOf({ objects, live, pods, now = NOW, writer, unreadable = [
   };
 }
 
-/** The work of the one order that is no Backup; it has to pass the check that every change set passes. */
+/** Returns the plan for the only BackupJob or RestoreJob. Throws if it fails the self-check. */
 export function workOn(given: Given): OrderPlan {
   const input = inputOf(given);
   const works = JOB_DRIVER.works(input).filter(({ type }) => typeId(type) !== `${GROUP}/Backup`);
@@ -220,7 +220,7 @@ export function wantsOf(given: Given): Wants {
   return JOB_DRIVER.wants(inputOf(given));
 }
 
-/** Each step in a line: what is made, or the phase and the reason that a status gets. */
+/** Formats each step as one line: the created object, or the phase and reason of a status write. */
 export function linesOf({ steps }: OrderPlan): readonly string[] {
   // The scenarios and recovery tests cover the annotations.
   return steps
@@ -240,14 +240,14 @@ function statusLine(fields: JsonObject): string {
   return [fields.phase, ready?.reason].filter((part) => part !== undefined).join(' ');
 }
 
-/** The status that the last step leaves. */
+/** Returns the status that the last step writes. */
 export function lastStatus({ steps }: OrderPlan): JsonObject {
   const step = steps.at(-1);
   if (step?.verb !== 'apply') throw new Error('no status is written last');
   return step.change.fields;
 }
 
-/** The object that a step makes. */
+/** Returns the created object of this kind. */
 export function made({ steps }: OrderPlan, kind: string): KubeObject {
   const [object] = steps.flatMap((step) =>
     step.verb === 'create' && step.change.key.kind === kind ? [step.change.object] : [],
@@ -256,7 +256,7 @@ export function made({ steps }: OrderPlan, kind: string): KubeObject {
   return object;
 }
 
-/** The status of an order whose Job was seen. */
+/** Returns the status of a BackupJob or RestoreJob whose Job was created. */
 export function created(name = 'nightly-1-backup'): JsonObject {
   return {
     phase: 'Running',

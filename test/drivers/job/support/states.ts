@@ -14,7 +14,7 @@ export const START = [
   'status BackupJob Running JobCreated',
 ];
 
-/** What an order finds, where it stands after the tick, what is written and what is told. */
+/** A title, the input, and the expected state, writes and events. */
 export type StateRow = readonly [
   name: string,
   given: Given,
@@ -26,7 +26,7 @@ export type StateRow = readonly [
 export function testStates(rows: readonly StateRow[]): void {
   test.each(rows)('%s', (_name, given, state, steps, events) => {
     const work = workOn(given);
-    const told = work.events.map(({ type, reason }) => `${type} ${reason}`);
-    expect([work.state, linesOf(work), told]).toEqual([state, steps, events]);
+    const reported = work.events.map(({ type, reason }) => `${type} ${reason}`);
+    expect([work.state, linesOf(work), reported]).toEqual([state, steps, events]);
   });
 }

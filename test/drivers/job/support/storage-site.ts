@@ -11,7 +11,7 @@ import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { backupClass, backupJob } from './given.ts';
 import { nameOf, Site, statusField } from './site.ts';
 
-/** What has really happened to an artifact. */
+/** The actual state of an artifact in storage. */
 export interface Artifact {
   passphrase: string;
   damage?: 'missing' | 'truncated' | 'deleted';
@@ -102,7 +102,7 @@ export class StorageSite extends Site {
     return this.backups().filter((one) => this.stateOf(statusField(one, 'artifact', 'uri')) === 'P');
   }
 
-  /** Stands in for the storage containers. */
+  /** Simulates the storage containers. */
   protected async runPod(job: KubeObject): Promise<PodResult> {
     const { URI, ARTIFACTS = '' } = variablesOf(job);
     const listed = ARTIFACTS.split('\n').flatMap((line) => line.split(' ').slice(3));

@@ -13,36 +13,36 @@ function labelled(labels: JsonObject): JsonObject {
 }
 
 test.each<[string, JsonObject, readonly string[]]>([
-  ['no restart policy, which becomes Never', { template: template({}) }, []],
+  ['accepts a missing restart policy', { template: template({}) }, []],
   [
-    'Always',
+    'rejects the restart policy Always',
     { template: template({}, { restartPolicy: 'Always' }) },
     ['spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'],
   ],
   [
-    'a name that is none, in the template of a restore',
+    'rejects an invalid container name in restoreTemplate',
     { template: template({}), restoreTemplate: template({ name: 'No_Name' }) },
     ['spec.restoreTemplate.spec.containers[0].name'],
   ],
-  ['a name that an order gives', { template: template({ name: '{{ Release.Name }}' }) }, []],
-  ['a name of which an order gives a part', { template: template({ name: 'dump-{{ Mode }}' }) }, []],
+  ['accepts a templated container name', { template: template({ name: '{{ Release.Name }}' }) }, []],
+  ['accepts a partly templated container name', { template: template({ name: 'dump-{{ Mode }}' }) }, []],
   [
-    'an amount that an order gives',
+    'accepts a templated quantity',
     { template: template({ resources: { requests: { cpu: '{{ Parameters.cpu }}' } } }) },
     [],
   ],
   [
-    'an amount that is none, beside one that an order gives',
+    'rejects an invalid quantity next to a templated one',
     { template: template({ resources: { requests: { cpu: '{{ Parameters.cpu }}', memory: '12x' } } }) },
     ['spec.template.spec.containers[0].resources.requests.memory'],
   ],
   [
-    'a mount of a volume that is not there',
+    'rejects a mount of a missing volume',
     { template: template({ volumeMounts: [{ name: 'data', mountPath: '/data' }] }) },
     ['spec.template.spec.containers[0].volumeMounts[0].name'],
   ],
   [
-    'a mount of a volume whose name an order gives',
+    'accepts a mount if the volume name is templated',
     {
       template: template(
         { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
@@ -51,14 +51,14 @@ test.each<[string, JsonObject, readonly string[]]>([
     },
     [],
   ],
-  ['no template at all', {}, []],
+  ['reports nothing without a template', {}, []],
   [
-    'a name of the Job in the labels, which fits no order',
+    'rejects a job-name label that no Job can have',
     { template: labelled({ 'job-name': 'dump' }) },
     ["spec.template.metadata.labels.job-name: Invalid value: must be 'BACKUPJOB-backup'"],
   ],
   [
-    'a name of the Job in the labels, which fits backups alone',
+    'rejects a backup job-name label in restoreTemplate',
     {
       template: labelled({ 'job-name': 'a-backup' }),
       restoreTemplate: labelled({ 'job-name': 'a-backup' }),
@@ -66,27 +66,27 @@ test.each<[string, JsonObject, readonly string[]]>([
     ["spec.restoreTemplate.metadata.labels.job-name: Invalid value: must be 'RESTOREJOB-restore'"],
   ],
   [
-    'a name of the Job in the labels, which fits a restore',
+    'accepts a job-name label that a restore Job can have',
     { template: labelled({ 'job-name': 'a-restore' }) },
     [],
   ],
   [
-    'two names of the Job in the labels, each of which fits some order',
+    'rejects two different job-name labels',
     { template: labelled({ 'job-name': 'a-backup', 'batch.kubernetes.io/job-name': 'b-backup' }) },
     ['spec.template.metadata.labels[batch.kubernetes.io/job-name]'],
   ],
   [
-    'a name of the Job in the labels, which an order gives',
+    'accepts a templated job-name label',
     { template: labelled({ 'job-name': '{{ BackupJob.Name }}-backup' }) },
     [],
   ],
   [
-    'a uid in the labels',
+    'rejects a controller-uid label',
     { template: labelled({ 'controller-uid': 'u' }) },
     ['spec.template.metadata.labels.controller-uid: Invalid value: must be the uid of the Job'],
   ],
-])('the pods of a strategy are judged as far as no order is needed: %s', (_what, spec, want) => {
-  const told = templateRuleFindings(spec).map(({ what }) => what);
-  expect(told).toHaveLength(want.length);
-  for (const [at, start] of want.entries()) expect(told[at]?.slice(0, start.length)).toBe(start);
+])('validating the pod templates of a strategy %s', (_what, spec, want) => {
+  const reported = templateRuleFindings(spec).map(({ what }) => what);
+  expect(reported).toHaveLength(want.length);
+  for (const [at, start] of want.entries()) expect(reported[at]?.slice(0, start.length)).toBe(start);
 });

@@ -14,7 +14,7 @@ const CONTEXT: JsonObject = {
   Backup: null,
 };
 
-describe('what a template can say', () => {
+describe('supported template syntax', () => {
   it.each([
     ['{{ Release.Name }}.{{ Release.Namespace }}.svc', 'sessions.shop.svc'],
     ['{{ Application.metadata.labels.tier | upcase }}', 'GOLD'],
@@ -38,57 +38,61 @@ describe('what a template can say', () => {
     ['{{ Application.spec.volumes | sum: "size" }} {{ 7 | divided_by: 2 }} {{ 7 | modulo: 4 }}', '5 3.5 3'],
     ['{{ Parameters.size }} {{ Parameters | size }} {{ Mode.size }}', '2 0 6'],
     ['{% if Parameters == empty %}a{% elsif not Mode contains "back" %}b{% else %}c{% endif %}', 'c'],
-  ])('%s', (template, text) => {
+  ])('renders %s', (template, text) => {
     expect(renderTemplate(CONTEXT)(template)).toEqual({ ok: true, text });
   });
 });
 
-describe('what a template cannot say', () => {
+describe('invalid templates', () => {
   it.each([
     ['an unknown name', '{{ Nope }}', 'undefined variable: Nope'],
     ['an unknown member', '{{ Parameters.region }}', 'undefined variable: Parameters.region'],
-    ['a member of nothing', '{{ Backup.Name }}', 'undefined variable: Backup.Name'],
+    ['a member of null', '{{ Backup.Name }}', 'undefined variable: Backup.Name'],
     ['an unknown filter', '{{ Mode | shout }}', 'undefined filter: shout'],
     ['an unknown tag', '{% shout %}', 'tag "shout" not found'],
     ['an open brace', '{{ Mode', 'output "{{ Mode" not closed'],
     ['an open tag', '{% if Mode %}x', 'tag {% if Mode %} not closed'],
-    ['a file by render', '{% render "/etc/hostname" %}', 'tag "render" not found'],
-    ['a file by include', '{% include "../package.json" %}', 'tag "include" not found'],
-    ['a file by layout', '{% layout "page" %}', 'tag "layout" not found'],
-    ['the clock', '{{ "now" | date: "%Y" }}', 'undefined filter: date'],
-    ['the clock by today', '{{ "today" | date_to_xmlschema }}', 'undefined filter: date_to_xmlschema'],
-    ['the dice', '{{ Application.spec.shards | sample }}', 'undefined filter: sample'],
+    ['the render tag', '{% render "/etc/hostname" %}', 'tag "render" not found'],
+    ['the include tag', '{% include "../package.json" %}', 'tag "include" not found'],
+    ['the layout tag', '{% layout "page" %}', 'tag "layout" not found'],
+    ['the date filter', '{{ "now" | date: "%Y" }}', 'undefined filter: date'],
     [
-      'an expression in a text',
+      'the date_to_xmlschema filter',
+      '{{ "today" | date_to_xmlschema }}',
+      'undefined filter: date_to_xmlschema',
+    ],
+    ['the sample filter', '{{ Application.spec.shards | sample }}', 'undefined filter: sample'],
+    [
+      'the where_exp filter',
       '{{ Application.spec.shards | where_exp: "i", "i > 1" }}',
       'undefined filter: where_exp',
     ],
-    ['the environment', '{{ process.env.HOME }}', 'undefined variable: process'],
+    ['process.env', '{{ process.env.HOME }}', 'undefined variable: process'],
     ['a constructor', '{{ Application.constructor.name }}', 'undefined variable: Application.constructor'],
     [
-      'an object',
+      'an object as output',
       '{{ Application }}',
       'the template renders an object: select one of its fields or use the json filter',
     ],
     ['an object by echo', '{% echo Application.metadata %}', 'the template renders an object'],
     ['a list of objects', '{{ Application.spec.volumes }}', 'the template renders an object'],
-    ['a text of an object', '{{ Application | append: "x" }}', 'append was given an object'],
-    ['a text with an object', '{{ "x" | append: Application }}', 'append was given an object'],
-    ['objects in a row', '{{ Application.spec.volumes | join: "," }}', 'join was given an object'],
-    ['a part of an object', '{{ Application | slice: 0, 4 }}', 'slice was given an object'],
-    ['a number by nothing', '{{ 1 | divided_by: 0 }}', 'divided_by returned an invalid number (Infinity)'],
-    ['the rest by nothing', '{{ 1 | modulo: 0 }}', 'modulo returned an invalid number (NaN)'],
-    ['the number of a word', '{{ Mode | to_integer }}', 'to_integer returned an invalid number (NaN)'],
-    ['a sum without end', '{{ "1e999" | split: "," | sum }}', 'sum returned an invalid number (Infinity)'],
-    ['JSON with blanks', '{{ Application | json: 2 }}', 'the json filter takes no arguments'],
+    ['append on an object', '{{ Application | append: "x" }}', 'append was given an object'],
+    ['append with an object argument', '{{ "x" | append: Application }}', 'append was given an object'],
+    ['join on objects', '{{ Application.spec.volumes | join: "," }}', 'join was given an object'],
+    ['slice on an object', '{{ Application | slice: 0, 4 }}', 'slice was given an object'],
+    ['division by zero', '{{ 1 | divided_by: 0 }}', 'divided_by returned an invalid number (Infinity)'],
+    ['modulo zero', '{{ 1 | modulo: 0 }}', 'modulo returned an invalid number (NaN)'],
+    ['to_integer on a word', '{{ Mode | to_integer }}', 'to_integer returned an invalid number (NaN)'],
+    ['an infinite sum', '{{ "1e999" | split: "," | sum }}', 'sum returned an invalid number (Infinity)'],
+    ['json with an argument', '{{ Application | json: 2 }}', 'the json filter takes no arguments'],
     ['a prototype', '{{ Application.__proto__ }}', 'undefined variable: Application.__proto__'],
-  ])('%s', (_name, template, problem) => {
+  ])('rendering fails for %s', (_name, template, problem) => {
     const rendered = renderTemplate(CONTEXT)(template);
     expect(rendered).toEqual({ ok: false, problem: expect.stringContaining(problem) });
   });
 });
 
-it('one render leaves nothing behind for the next', () => {
+it('variables and counters do not carry over from one render to the next', () => {
   const render = renderTemplate(CONTEXT);
   const template = '{% assign seen = 1 %}{% increment count %}';
   expect(render(template)).toEqual({ ok: true, text: '0' });

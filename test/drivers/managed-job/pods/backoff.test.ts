@@ -18,14 +18,14 @@ test.each([
   expect(remainingDelay({ failures, lastFailure: AT, ignored: [] }, AT)).toBe(seconds);
 });
 
-test('a failure in the future makes the wait longer', () => {
+test('a failure time in the future lengthens the back-off', () => {
   expect(remainingDelay({ failures: 1, lastFailure: (AT + 5) as Instant, ignored: [] }, AT)).toBe(15);
 });
 
-describe('the series', () => {
+describe('the back-off annotation of a Job', () => {
   const spec = { completions: 5, parallelism: 2, backoffLimit: 10 };
 
-  test('a failure in the second of the newest success is not after it', () => {
+  test('ignores a failure in the same second as the latest success', () => {
     const pods = [
       succeeded('s', { finishedAt: '2026-10-28T07:59:58Z' }),
       failed('f', { finishedAt: '2026-10-28T07:59:58Z' }),
@@ -35,7 +35,7 @@ describe('the series', () => {
     expect(evaluation.creates).toHaveLength(2);
   });
 
-  test('is written in the status write, and goes with a success', () => {
+  test('is set after a failure and removed after a success', () => {
     const pods = [failed('f', { finishedAt: '2026-10-28T07:59:50Z' })];
     const first = evaluateGiven({ spec, pods });
     expect(first.backoff).toBe('{"failures":1,"lastFailureTime":"2026-10-28T07:59:50Z"}');
@@ -53,13 +53,13 @@ describe('the series', () => {
     '{"failures":-1}',
     '{"failures":2}',
     '{"failures":"2","lastFailureTime":"x"}',
-  ])('an annotation that was broken by hand is no series: %s', (backoff) => {
+  ])('is ignored if it has the invalid value "%s"', (backoff) => {
     const evaluation = evaluateGiven({ spec: { completions: 2 }, backoff });
     expect(evaluation.creates).toHaveLength(1);
     expect(evaluation.backoff).toBeUndefined();
   });
 
-  test('indexes with limits of their own have no series of the Job', () => {
+  test('is not set with backoffLimitPerIndex', () => {
     const indexed = {
       completionMode: 'Indexed',
       completions: 2,

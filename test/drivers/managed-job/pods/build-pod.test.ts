@@ -34,7 +34,7 @@ function specOf({ spec }: KubeObject): JsonObject {
 }
 
 describe('a pod of a Job', () => {
-  test('carries the labels, the owner, the finalizer and the mark, beside what the template says', () => {
+  test('has the template plus the Job labels, owner reference, finalizer and owner annotation', () => {
     const { metadata, spec } = firstPod({ spec: { template: TEMPLATE } });
     expect(metadata).toEqual({
       name: expect.stringMatching(/^work-[0-9a-v]{5}$/),
@@ -63,13 +63,13 @@ describe('a pod of a Job', () => {
     expect(spec).toEqual(TEMPLATE.spec);
   });
 
-  test('has no generated labels under a selector that was written by hand', () => {
+  test('has no generated labels with manualSelector', () => {
     const selector = { matchLabels: { app: 'shards' } };
     const { metadata } = firstPod({ spec: { manualSelector: true, selector, template: TEMPLATE } });
     expect(metadata.labels).toEqual({ app: 'shards', 'minutehand.dev/managed-job': 'true' });
   });
 
-  test('of an Indexed Job knows its index by name, host name, label, annotation and variable', () => {
+  test('has its index in its name, hostname, label, annotation and environment if the Job is Indexed', () => {
     const spec = { completionMode: 'Indexed', completions: 3, template: TEMPLATE };
     const pod = firstPod({ spec });
     expect(pod.metadata.name).toMatch(/^work-0-[0-9a-v]{5}$/);
@@ -86,7 +86,7 @@ describe('a pod of a Job', () => {
     });
   });
 
-  test('carries on the failures of its index', () => {
+  test('is annotated with the failure counts of its index', () => {
     const spec = {
       completionMode: 'Indexed',
       completions: 2,
@@ -108,7 +108,7 @@ describe('a pod of a Job', () => {
 describe('the name of a pod', () => {
   const JOB = { name: 'work', uid: 'uid-job' };
 
-  test('is the same for the same pod, so that it is a lock', () => {
+  test('is deterministic, so that two ticks cannot create the same pod twice', () => {
     const spec = { parallelism: 3 };
     expect(names(evaluateGiven({ spec }).creates)).toEqual(names(evaluateGiven({ spec }).creates));
   });
@@ -126,7 +126,7 @@ describe('the name of a pod', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  test('is never one that a pod has already', () => {
+  test('never reuses the name of an existing pod', () => {
     const [first = ''] = names(evaluateGiven({ spec: {} }).creates);
     const others = evaluateGiven({ spec: {} }, new Set([first]));
     expect(names(others.creates)).not.toContain(first);
@@ -137,7 +137,7 @@ describe('the name of a pod', () => {
     expect(names(retried.creates)).not.toContain(before);
   });
 
-  test('fits into 63 characters and keeps the index whole', () => {
+  test('has at most 63 characters and keeps the whole index', () => {
     const name = 'a'.repeat(63);
     expect(podName({ name, uid: 'u' }, { index: undefined, ordinal: 0, attempt: 0 })).toHaveLength(63);
     const indexed = podName({ name, uid: 'u' }, { index: 12_345, ordinal: 0, attempt: 0 });

@@ -14,16 +14,16 @@ import {
 const END = 40;
 const indexes = fc.array(fc.nat({ max: END - 1 }), { maxLength: 30 });
 
-test('a list is written as the API writes it', () => {
+test('formats indexes as ranges, like the API', () => {
   expect(formatIntervals(intervalsOf([9, 2, 4, 5, 8, 7, 4]))).toBe('2,4,5,7-9');
   expect(formatIntervals([])).toBe('');
 });
 
-test('what a list names at or above the end, and what cannot be read, is left out', () => {
+test('parsing index ranges drops malformed and out-of-range entries', () => {
   expect(formatIntervals(parseIntervals('0-2,x,4-,5,8-12,20', 10))).toBe('0-2,5,8,9');
 });
 
-test('a written list is read again', () => {
+test('formatting and parsing index ranges round-trips', () => {
   fc.assert(
     fc.property(indexes, (list) => {
       const intervals = intervalsOf(list);
@@ -32,7 +32,7 @@ test('a written list is read again', () => {
   );
 });
 
-test('they are sets', () => {
+test('operations on index ranges agree with operations on sets', () => {
   fc.assert(
     fc.property(indexes, indexes, fc.nat({ max: 10 }), (a, b, count) => {
       const [left, right] = [intervalsOf(a), intervalsOf(b)];

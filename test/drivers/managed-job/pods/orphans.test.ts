@@ -15,7 +15,7 @@ function pod(name: string, metadata: Partial<KubeObject['metadata']> = {}): Kube
 const NOW = instant(Date.parse('2026-10-28T08:00:00Z') / 1000);
 const [OWNER] = pod('a').metadata.ownerReferences ?? [];
 
-test('pods of ours whose Job is gone, and only they', () => {
+test('orphanedPods returns only Minutehand pods with a finalizer whose Job is gone', () => {
   if (OWNER === undefined) throw new Error('a pod without owner');
   const pods = [
     pod('left'),
@@ -30,8 +30,8 @@ test('pods of ours whose Job is gone, and only they', () => {
 });
 
 test.each([
-  ['younger than clocks may differ: its Job may have come between the two reads', '2026-10-28T07:59:10Z', []],
-  ['just old enough', '2026-10-28T07:58:59Z', ['left']],
-])('a pod that is %s', (_what, creationTimestamp, want) => {
+  ['not an orphan at 50 seconds old, since its Job may be new', '2026-10-28T07:59:10Z', []],
+  ['an orphan at 61 seconds old', '2026-10-28T07:58:59Z', ['left']],
+])('a pod without a Job is %s', (_what, creationTimestamp, want) => {
   expect(names(orphanedPods([pod('left', { creationTimestamp })], new Set(), NOW))).toEqual(want);
 });

@@ -1,11 +1,11 @@
 import type { KubeObject } from '#core/object/object.ts';
 import type { Evaluation } from '#drivers/managed-job/evaluation.ts';
 
-/** An evaluation with its steps sorted by what they do. */
+/** An evaluation with its steps grouped by verb. */
 export interface ByVerb extends Evaluation {
   readonly creates: readonly KubeObject[];
   readonly deletes: readonly KubeObject[];
-  /** Pods whose finalizer is taken off. */
+  /** Pods whose finalizer is removed. */
   readonly releases: readonly KubeObject[];
   readonly deleteJob: boolean;
 }

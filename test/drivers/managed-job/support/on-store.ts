@@ -40,12 +40,12 @@ async function decideOn(store: Store, now: Instant) {
   return reconciliation;
 }
 
-/** One tick over the Jobs of a store alone: read, decide, check, apply. */
+/** Runs one tick over only the Jobs in the store: read, decide, check, apply. */
 export async function tickJobs(store: Store, now: Instant): Promise<ApplyReport> {
   return applyChangeSet(store, await decideOn(store, now));
 }
 
-/** A process that ends after a write makes no other, even of those that it had started. */
+/** Wraps the store so that every write after the first `writes` throws a Crash. */
 function dyingAfter(store: Store, writes: number): Store {
   let left = writes;
   async function write<T>(run: () => Promise<T>): Promise<T> {
@@ -72,7 +72,7 @@ export async function tickKilled(store: Store, now: Instant, writes: number): Pr
 
 const MOST_TICKS = 12;
 
-/** Ticks until one has nothing to write; nothing moves in between. */
+/** Runs ticks until one writes nothing. Pods do not change in between. */
 export async function settleJobs(store: Store, now: Instant): Promise<void> {
   for (let tick = 0; tick < MOST_TICKS; tick++) {
     const report = await tickJobs(store, now);
@@ -87,7 +87,7 @@ function ofKind(store: MemoryStore, kind: string): readonly KubeObject[] {
   return store.objects().filter((object) => object.kind === kind);
 }
 
-/** Kubelets and people have their minute. */
+/** Applies one minute of pod events and user actions to the store. */
 export function live(store: MemoryStore, fates: readonly SlotOutcome[], deed: Deed, now: Instant): void {
   const [job] = ofKind(store, 'Job');
   const pods = ofKind(store, 'Pod');
@@ -102,7 +102,7 @@ export function live(store: MemoryStore, fates: readonly SlotOutcome[], deed: De
   if (moved.job !== job) store.put(moved.job);
 }
 
-/** What stands, without what every run of a test makes anew. */
+/** Returns the state of Jobs and pods, without the values that differ between test runs. */
 export function standing(store: MemoryStore): readonly unknown[] {
   return store
     .objects()

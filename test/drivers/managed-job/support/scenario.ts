@@ -3,10 +3,10 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { deletePod, phaseOf, type World, withPod } from './world.ts';
 
-/** What happens to a pod within a minute; `evicted`: somebody deletes it, and it is over a minute later. */
+/** What happens to a pod in one minute. An `evicted` pod is deleted and ends a minute later. */
 export type SlotOutcome = 'succeeds' | 'fails' | 'isBadData' | 'isDisrupted' | 'runs' | 'evicted' | 'stuck';
 
-/** What somebody does to the Job in a minute. */
+/** A user action on the Job. */
 export type Deed = 'nothing' | 'suspend' | 'resume' | 'shrink' | 'grow' | 'delete';
 
 export interface Scenario {
@@ -122,7 +122,7 @@ function meet(world: World, pod: KubeObject, fate: SlotOutcome, now: Instant): W
   }
 }
 
-/** What the kubelet and people do to pods; what is on its way out is over now. */
+/** Applies the outcomes to unfinished pods. Terminating pods end now. */
 export function movePods(world: World, fates: readonly SlotOutcome[], now: Instant): World {
   let moved = world;
   for (const [at, pod] of [...world.pods.values()].entries()) {

@@ -78,7 +78,7 @@ function indexRules(spec: JsonObject, after: JsonObject): readonly Rule[] {
   ];
 }
 
-/** What the API server of Kubernetes 1.36 refuses in a write to `jobs/status`; empty: nothing. */
+/** Returns the reasons why Kubernetes 1.36 would reject this write to `jobs/status`. */
 export function statusProblems(job: KubeObject, after: JsonObject): readonly string[] {
   const before = isObject(job.status) ? job.status : {};
   const spec = isObject(job.spec) ? job.spec : {};

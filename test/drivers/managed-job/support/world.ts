@@ -11,21 +11,21 @@ const BACKOFF = 'minutehand.dev/backoff';
 const SETTINGS = { managedBy: MANAGED_BY };
 const MOST_PASSES = 12;
 
-/** A pod at the moment when its finalizer came off, with the list of the status that it stood on then. */
+/** A pod at the moment its finalizer was removed, and the uncountedTerminatedPods list it was in. */
 export interface Release {
   readonly pod: KubeObject;
   readonly listed: 'succeeded' | 'failed' | 'nowhere';
   readonly status: JsonObject;
 }
 
-/** One Job and its pods as an API server holds them; values are replaced, never changed. */
+/** An immutable model of one Job and its pods in an API server. */
 export interface World {
   readonly job: KubeObject;
   readonly pods: ReadonlyMap<string, KubeObject>;
   readonly problems: readonly string[];
   readonly jobDeleted: boolean;
   readonly released: readonly Release[];
-  /** How many pods had a name: no two of them have one uid. */
+  /** How often each pod name was used, to give every pod a unique uid. */
   readonly created: ReadonlyMap<string, number>;
 }
 
@@ -58,7 +58,7 @@ function isGone({ metadata, ...pod }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined && isOver && (metadata.finalizers ?? []).length === 0;
 }
 
-/** The world with one pod replaced, which vanishes once it is deleted, over and released. */
+/** Replaces one pod. The pod disappears once it is deleted, finished and has no finalizer. */
 export function withPod(world: World, pod: KubeObject): World {
   const pods = new Map(world.pods);
   if (isGone(pod)) pods.delete(pod.metadata.name);
@@ -129,7 +129,7 @@ function applyStep(world: World, step: JobStep, now: Instant): World {
   }
 }
 
-/** Every single write: a batch of creates may be cut short, too. */
+/** Returns the individual writes. Batches of creates are split, since a crash can interrupt them. */
 export function writesOf({ steps }: Evaluation): readonly JobStep[] {
   return steps.flatMap((step) =>
     step.verb === 'create' ? step.pods.map((pod): JobStep => ({ verb: 'create', pods: [pod] })) : [step],
@@ -140,7 +140,7 @@ export function applyAll(world: World, steps: readonly JobStep[], now: Instant):
   return steps.reduce((after, step) => applyStep(after, step, now), world);
 }
 
-/** Passes until nothing is left to do, with no pod going on in between. */
+/** Repeats passes until nothing is left to write. Pods do not change in between. */
 export function settle(world: World, now: Instant): World {
   let settled = world;
   for (let pass = 0; pass < MOST_PASSES; pass++) {
