@@ -8,11 +8,11 @@ test.each<[FieldPath, string]>([
   [['spec', 'containers', 0, 'env'], 'spec.containers[0].env'],
   [['metadata', 'labels', 'a.b/c'], 'metadata.labels[a.b/c]'],
   [['metadata', 'labels', 'x\u001b[31m'], 'metadata.labels[x\\x1b[31m]'],
-])('the path %j is written %j', (path, text) => {
+])('the field path %j is formatted as %j', (path, text) => {
   expect(pathText(path)).toBe(text);
 });
 
-describe('texts in messages', () => {
+describe('strings in validation messages', () => {
   test.each([
     ['plain', '"plain"'],
     ['say "no" \\', '"say \\"no\\" \\\\"'],
@@ -26,13 +26,13 @@ describe('texts in messages', () => {
     expect(quoted(text)).toBe(shown);
   });
 
-  test('eighty characters are shown whole, more are cut', () => {
+  test('80 characters are shown in full, and longer strings are truncated', () => {
     expect(plain('x'.repeat(80))).toBe('x'.repeat(80));
     expect(plain('x'.repeat(81))).toBe(`${'x'.repeat(79)}…`);
   });
 });
 
-describe('values in messages', () => {
+describe('values in validation messages', () => {
   test.each<[string, Json, string]>([
     ['a number', 1.5, 'Invalid value: 1.5'],
     ['a boolean', true, 'Invalid value: true'],
@@ -65,7 +65,7 @@ describe('values in messages', () => {
   });
 });
 
-test('a wrong type names the field, what it must be and what was found', () => {
+test('a type error names the field, the expected type and the actual type', () => {
   expect(issueAt(['metadata', 'labels', 'a.b/port'], wrongType(80, 'a string'))).toEqual({
     path: ['metadata', 'labels', 'a.b/port'],
     kind: 'type',

@@ -19,18 +19,18 @@ function hostName(name: string, index: number): string {
 type Row = readonly [what: string, spec: JsonObject, context: JobContext, says: readonly string[]];
 
 const HOST_NAMES: readonly Row[] = [
-  ['leaves room for the index', HUNDRED_AND_ONE, { jobName: 'x'.repeat(59) }, []],
+  ['leaves space for the index', HUNDRED_AND_ONE, { jobName: 'x'.repeat(59) }, []],
   [
-    'leaves no room for the largest index',
+    'leaves no space for the largest index',
     HUNDRED_AND_ONE,
     { jobName: 'x'.repeat(60) },
     [hostName('x'.repeat(60), 100)],
   ],
-  ['has a dot, and there are indexes', indexed({}), { jobName: 'a.b' }, [hostName('a.b', 4)]],
-  ['has a dot, and there are none', {}, { jobName: 'a.b' }, []],
-  ['has no index behind it', indexed({ completions: 0 }), { jobName: 'x'.repeat(63) }, []],
+  ['has a dot, in an Indexed Job', indexed({}), { jobName: 'a.b' }, [hostName('a.b', 4)]],
+  ['has a dot, in a non-indexed Job', {}, { jobName: 'a.b' }, []],
+  ['has 63 characters, with zero completions', indexed({ completions: 0 }), { jobName: 'x'.repeat(63) }, []],
   [
-    'is known but for a part',
+    'has a dot and an unknown suffix',
     indexed({}),
     { jobName: 'a.b-00000000', shownName: 'a.b-MINUTES' },
     [hostName('a.b-MINUTES', 4)],
@@ -44,52 +44,57 @@ const MANUAL = { manualSelector: true, selector: { matchLabels: { app: 'a' } } }
 
 const LABELS: readonly Row[] = [
   [
-    'is no label value',
+    'is too long for a label',
     {},
     { jobName: LONG },
     [`metadata.name: Invalid value: "${LONG}": must be no more than 63 bytes`],
   ],
   [
-    'is no label value, and no label is made',
+    'is too long for a label, with manualSelector',
     { ...MANUAL, ...labelled({ app: 'a' }) },
     { jobName: LONG },
     [],
   ],
-  ['is in the labels', labelled({ 'job-name': 'it', [BATCH_NAME]: 'it' }), { jobName: 'it' }, []],
+  ['matches the job-name labels', labelled({ 'job-name': 'it', [BATCH_NAME]: 'it' }), { jobName: 'it' }, []],
   [
-    'is not the one in the labels',
+    'differs from the job-name label',
     labelled({ 'job-name': 'other', [BATCH_NAME]: 'it' }),
     { jobName: 'it' },
     [`${LABEL}.job-name: Invalid value: must be 'it'`],
   ],
   [
-    'is not the one in the labels, which nobody else writes',
+    'differs from the job-name label, with manualSelector',
     { ...MANUAL, ...labelled({ app: 'a', 'job-name': 'other' }) },
     { jobName: 'it' },
     [],
   ],
   [
-    'is new, and a uid is in the labels',
+    'belongs to a new Job with a controller-uid label',
     labelled({ [BATCH_UID]: 'u' }),
     { jobName: 'it' },
     [`${LABEL}[${BATCH_UID}]: Invalid value: must be the uid of the Job`],
   ],
-  ['has its own uid in the labels', labelled({ [BATCH_UID]: 'u' }), { jobName: 'it', uid: 'u' }, []],
   [
-    'has another uid than its labels',
+    'belongs to a Job with a matching controller-uid label',
+    labelled({ [BATCH_UID]: 'u' }),
+    { jobName: 'it', uid: 'u' },
+    [],
+  ],
+  [
+    'belongs to a Job with another controller-uid label',
     labelled({ 'controller-uid': 'u' }),
     { jobName: 'it', uid: 'v' },
     [`${LABEL}.controller-uid: Invalid value: must be 'v'`],
   ],
   ['is not known', labelled({ 'job-name': 'other', 'controller-uid': 'u' }), {}, []],
   [
-    'is not the one in the selector',
+    'differs from the selector',
     { selector: { matchLabels: { 'job-name': 'other' } } },
     { jobName: 'it' },
     ['spec.selector: Invalid value: `selector` not auto-generated'],
   ],
   [
-    'is in the selector, with its uid',
+    'matches the selector, as does the uid',
     { selector: { matchLabels: { 'job-name': 'it', 'controller-uid': 'u' } } },
     { jobName: 'it', uid: 'u' },
     [],
@@ -99,13 +104,13 @@ const LABELS: readonly Row[] = [
 describe.each([
   ['host names', HOST_NAMES],
   ['labels', LABELS],
-])('%s', (_, rows) => {
-  test.each(rows)('a Job whose name %s', (_what, spec, context, says) => {
+])('Job name validation for %s', (_, rows) => {
+  test.each(rows)('gives the expected errors for a name that %s', (_what, spec, context, says) => {
     expect(issueLines(checkJobSpec(jobSpec({ spec }), ['spec'], context))).toEqual(says);
   });
 });
 
-test('the template of a CronJob is judged by the name of the Job it would create', () => {
+test('the template of a CronJob is validated with the name of the Job it would create', () => {
   const template = { spec: jobSpec({ spec: HUNDRED_AND_ONE }) };
   const issues = checkJobTemplate(template, ['spec', 'jobTemplate'], { jobName: 'x'.repeat(60) });
   expect(issues.map((issue) => issue.path)).toEqual([['metadata', 'name']]);
@@ -115,8 +120,8 @@ test.each<[string, JsonObject, number]>([
   ['no index', {}, 0],
   ['indexes of one digit', indexed({ completions: 10 }), 2],
   ['indexes of two digits', indexed({ completions: 11 }), 3],
-  ['an Indexed Job of nothing', indexed({ completions: 0 }), 0],
-  ['a number that is none', indexed({ completions: 'many' }), 0],
-])('host names take room from a Job name: %s', (_what, spec, want) => {
+  ['zero completions', indexed({ completions: 0 }), 0],
+  ['non-numeric completions', indexed({ completions: 'many' }), 0],
+])('hostNameRoom reserves the length of the index suffix for %s', (_what, spec, want) => {
   expect(hostNameRoom(spec)).toBe(want);
 });

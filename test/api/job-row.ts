@@ -2,7 +2,7 @@ import { checkJobSpec } from '#api/job-template.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { issueLines } from '#test/api/issue-lines.ts';
 
-/** A Job that is valid but for what the row changes. */
+/** Changes to an otherwise valid Job. */
 export interface JobRow {
   readonly name: string;
   /** Fields of the JobSpec. */

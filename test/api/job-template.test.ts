@@ -24,13 +24,13 @@ const RESTART_POLICY: JobRow[] = [
     says: ['spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'],
   },
   {
-    name: 'an empty one',
+    name: 'an empty value',
     spec: {},
     pod: { restartPolicy: '' },
     says: ['spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'],
   },
   {
-    name: 'none',
+    name: 'a null restart policy',
     spec: {},
     pod: { restartPolicy: null },
     says: ['spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'],
@@ -191,7 +191,7 @@ const REPLACEMENT: JobRow[] = [
 ];
 
 const MANAGED_BY: JobRow[] = [
-  { name: 'ours', spec: { managedBy: 'minutehand.dev/job' } },
+  { name: 'minutehand.dev/job', spec: { managedBy: 'minutehand.dev/job' } },
   { name: '63 characters', spec: { managedBy: `acme.io/${'x'.repeat(55)}` } },
   {
     name: '64 characters',
@@ -217,7 +217,7 @@ const MANAGED_BY: JobRow[] = [
     spec: { managedBy: 'acme.io/a b' },
     says: [expect.stringContaining('spec.managedBy: Invalid value: "acme.io/a b": Invalid path (regex used')],
   },
-  { name: 'an empty one', spec: { managedBy: '' }, says: ['spec.managedBy: Required value'] },
+  { name: 'an empty value', spec: { managedBy: '' }, says: ['spec.managedBy: Required value'] },
 ];
 
 const TYPES: JobRow[] = [
@@ -291,27 +291,27 @@ const TABLES = {
   types: TYPES,
 };
 
-describe.each(Object.entries(TABLES))('%s', (_, rows) => {
-  test.each(rows)('a Job with $name is judged as by the API server', (row) => {
+describe.each(Object.entries(TABLES))('Job validation (%s)', (_, rows) => {
+  test.each(rows)('accepts or rejects $name like the API server', (row) => {
     expect(linesOf(row)).toEqual(row.says ?? []);
   });
 });
 
-describe('defaults', () => {
+describe('Job defaults', () => {
   const bare = { spec: { completionMode: 'Indexed' } };
 
-  test('an Indexed Job with neither number has one completion', () => {
+  test('an Indexed Job without completions and parallelism is valid', () => {
     expect(checkJobSpec(jobSpec(bare), ['spec'], {})).toEqual([]);
   });
 
-  test('an Indexed Job template with neither number lacks completions, as the server defaults no templates', () => {
+  test('an Indexed Job template without completions is invalid, since templates get no defaults', () => {
     expect(issueLines(checkJobTemplate({ spec: jobSpec(bare) }, ['spec', 'jobTemplate']))).toEqual([
       'spec.jobTemplate.spec.completions: Required value: when completion mode is Indexed',
     ]);
   });
 });
 
-describe('selectors', () => {
+describe('Job selectors', () => {
   const generated = { 'batch.kubernetes.io/controller-uid': 'u', 'controller-uid': 'u' };
   const labelled = {
     metadata: { labels: { app: 'a' } },
@@ -345,11 +345,11 @@ describe('selectors', () => {
     },
   ];
 
-  test.each(rows)('a Job with $name is judged', ({ spec, says }) => {
+  test.each(rows)('accepts or rejects $name like the API server', ({ spec, says }) => {
     expect(issueLines(checkJobSpec(jobSpec({ spec }), ['spec'], {}))).toEqual(says);
   });
 
-  test('a Job template has neither selector nor manualSelector', () => {
+  test('a Job template may set neither selector nor manualSelector', () => {
     const spec = jobSpec({ spec: { selector: {}, manualSelector: true } });
     expect(issueLines(checkJobTemplate({ spec }, ['spec', 'jobTemplate']))).toEqual([
       'spec.jobTemplate.spec.selector: Invalid value: `selector` will be auto-generated',
@@ -369,7 +369,7 @@ describe('Job templates', () => {
     },
   );
 
-  test('what is no object is one issue, not a cascade', () => {
+  test('a value that is not an object gives exactly one issue', () => {
     expect(issueLines(checkJobTemplate('x', ['spec', 'jobTemplate']))).toEqual([
       'spec.jobTemplate: Invalid value: "x": spec.jobTemplate must be an object, not a string',
     ]);
@@ -378,14 +378,14 @@ describe('Job templates', () => {
     ]);
   });
 
-  test('labels that every Job would carry are checked before a Job is refused for them', () => {
+  test('an invalid label in the template is rejected', () => {
     const template = { metadata: { labels: { app: 'not valid' } }, spec: jobSpec({ spec: {} }) };
     const [issue] = checkJobTemplate(template, ['spec', 'jobTemplate']);
     expect(issue?.path).toEqual(['spec', 'jobTemplate', 'metadata', 'labels', 'app']);
     expect(issue?.message).toContain('Invalid value: "not valid": a valid label must be an empty string or');
   });
 
-  test('the fix says which restart policies there are to choose from', () => {
+  test('the fix for an invalid restart policy lists only the allowed values', () => {
     const always = { spec: {}, pod: { restartPolicy: 'Always' } };
     expect(checkJobSpec(jobSpec(always), ['spec'], {})[0]?.fix).toContain('Never');
     const withPolicy = { ...always, spec: failurePolicy({ action: 'Count', ...ON_42 }) };

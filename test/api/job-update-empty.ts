@@ -16,16 +16,16 @@ const spread = (selector: JsonObject): Part =>
     ],
   });
 
-/** What the server stores although it is empty, beside the same without it. */
+/** Empty values that the server stores, so that adding or removing them is a change. */
 const STORED: readonly (readonly [what: string, without: Part, empty: Part])[] = [
   ['a security context of a container', {}, main({ securityContext: {} })],
-  ['hooks', {}, main({ lifecycle: {} })],
+  ['lifecycle hooks', {}, main({ lifecycle: {} })],
   ['capabilities', main({ securityContext: {} }), main({ securityContext: { capabilities: {} } })],
   ['an affinity', {}, pod({ affinity: {} })],
   ['a node affinity', pod({ affinity: {} }), pod({ affinity: { nodeAffinity: {} } })],
-  ['settings of names', {}, pod({ dnsConfig: {} })],
+  ['a dnsConfig', {}, pod({ dnsConfig: {} })],
   ['resources of the pod', {}, pod({ resources: {} })],
-  ['options of a system', pod({ securityContext: {} }), pod({ securityContext: { seLinuxOptions: {} } })],
+  ['seLinuxOptions', pod({ securityContext: {} }), pod({ securityContext: { seLinuxOptions: {} } })],
   ['a selector of namespaces', apart({}), apart({ namespaceSelector: {} })],
   ['a selector of pods', spread({}), spread({ labelSelector: {} })],
   [
@@ -35,29 +35,29 @@ const STORED: readonly (readonly [what: string, without: Part, empty: Part])[] =
   ],
 ];
 
-/** What is as good as left out. */
-const SAID_ANYWAY: readonly (readonly [what: string, without: Part, empty: Part])[] = [
+/** Empty values that equal an omitted field. */
+const SAME_AS_OMITTED: readonly (readonly [what: string, without: Part, empty: Part])[] = [
   ['a security context of the pod', {}, pod({ securityContext: {} })],
   ['resources of a container', {}, main({ resources: {} })],
   ['limits', main({ resources: {} }), main({ resources: { limits: {}, requests: {} } })],
   ['overhead', {}, pod({ overhead: {} })],
   ['lists', {}, { pod: { volumes: [], hostAliases: [] }, main: { env: [], ports: [], args: [] } }],
   ['labels of a selector', spread({ labelSelector: {} }), spread({ labelSelector: { matchLabels: {} } })],
-  ['a folder', pod({ volumes: [{ name: 'a' }] }), pod({ volumes: [{ name: 'a', emptyDir: {} }] })],
+  ['an emptyDir', pod({ volumes: [{ name: 'a' }] }), pod({ volumes: [{ name: 'a', emptyDir: {} }] })],
 ];
 
 export const EMPTY_ROWS: readonly Given[] = [
   ...STORED.flatMap(([what, without, empty]): Given[] => [
-    [`${what} that comes, empty`, without, empty, [TEMPLATE]],
-    [`${what} that goes, empty`, empty, without, [TEMPLATE]],
+    [`${what} that is added with an empty value`, without, empty, [TEMPLATE]],
+    [`${what} that was empty and is removed`, empty, without, [TEMPLATE]],
   ]),
-  ...SAID_ANYWAY.flatMap(([what, without, empty]): Given[] => [
-    [`${what}: empty, which says nothing`, without, empty],
-    [`${what}: empty before, which said nothing`, empty, without],
+  ...SAME_AS_OMITTED.flatMap(([what, without, empty]): Given[] => [
+    [`adding ${what} with an empty value`, without, empty],
+    [`removing ${what} with an empty value`, empty, without],
   ]),
-  // The other way the server would take the labels away that it wrote itself.
-  ['labels: empty, which says nothing', {}, { template: { labels: {}, annotations: {} } }],
-  ['metadata: empty, which says nothing', {}, { template: {} }],
+  // Not tested in reverse, since the server would remove the labels that it generated.
+  ['adding empty labels', {}, { template: { labels: {}, annotations: {} } }],
+  ['adding empty metadata', {}, { template: {} }],
   [
     'a failure policy without rules',
     { spec: { podReplacementPolicy: 'Failed' } },

@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
 
-/** A change of a Job: fields of its spec, of its pod's spec, of the only container. */
+/** Overrides for a Job: its spec, pod spec, only container and template metadata. */
 export interface Part {
   readonly spec?: JsonObject;
   readonly pod?: JsonObject;
@@ -12,9 +12,9 @@ export interface UpdateRow {
   readonly what: string;
   readonly old: Part;
   readonly fresh: Part;
-  /** What a controller wrote meanwhile. */
+  /** The status of the stored Job. */
   readonly status?: JsonObject;
-  /** What the API says of it; nothing where it takes the change. */
+  /** The errors of the API server. Empty if it accepts the update. */
   readonly says: readonly string[];
 }
 

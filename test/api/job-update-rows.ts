@@ -51,11 +51,23 @@ const DIRECTIVES: readonly Given[] = [
     suspended({}),
     suspended(pod({ tolerations: [{ operator: 'Exists' }] })),
   ],
-  ['gates of a suspended Job', suspended({}), suspended(pod({ schedulingGates: [{ name: 'a.b/c' }] }))],
-  ['a place of a suspended Job', suspended({}), suspended(pod({ affinity: zone('In') }))],
-  ['another place', suspended(pod({ affinity: zone('In') })), suspended(pod({ affinity: zone('NotIn') }))],
-  ['a place that goes', suspended(pod({ affinity: zone('In') })), suspended({})],
-  ['labels', suspended({}), suspended({ template: { labels: { a: 'b' }, annotations: { a: 'b' } } })],
+  [
+    'scheduling gates of a suspended Job',
+    suspended({}),
+    suspended(pod({ schedulingGates: [{ name: 'a.b/c' }] })),
+  ],
+  ['adding node affinity while suspended', suspended({}), suspended(pod({ affinity: zone('In') }))],
+  [
+    'changing node affinity while suspended',
+    suspended(pod({ affinity: zone('In') })),
+    suspended(pod({ affinity: zone('NotIn') })),
+  ],
+  ['removing node affinity while suspended', suspended(pod({ affinity: zone('In') })), suspended({})],
+  [
+    'adding pod labels while suspended',
+    suspended({}),
+    suspended({ template: { labels: { a: 'b' }, annotations: { a: 'b' } } }),
+  ],
 ];
 
 const mounted = (mount: JsonObject): Part => ({
@@ -69,9 +81,9 @@ const limitInEnv = (fields: JsonObject): JsonObject => ({
 const LIMIT_IN_ENV = limitInEnv({});
 
 const GIVEN: readonly Given[] = [
-  ['nothing', {}, {}],
+  ['no change', {}, {}],
   [
-    'what may change',
+    'changing mutable fields',
     spec({ parallelism: 1, backoffLimit: 1 }),
     spec({
       parallelism: 3,
@@ -84,25 +96,25 @@ const GIVEN: readonly Given[] = [
   ],
   // Completions.
   [
-    'completions',
+    'changing completions',
     spec({ completions: 2 }),
     spec({ completions: 3 }),
     ['spec.completions: Invalid value: 3: field is immutable'],
   ],
-  ['completions that are the default', {}, spec({ completions: 1 })],
+  ['setting completions to the default', {}, spec({ completions: 1 })],
   [
-    'completions that are left out: the parallelism that was stored with them makes a work queue of it',
+    'omitting completions, which makes it a work queue',
     spec({ completions: 1 }),
     {},
     ['spec.completions: Invalid value: null: field is immutable'],
   ],
   [
-    'completions that are left out, with their parallelism',
+    'omitting completions and parallelism',
     spec({ completions: 2, parallelism: 2 }),
     {},
     ['spec.completions: Invalid value: 1: field is immutable'],
   ],
-  ['completions that stay as they were stored', {}, spec({ parallelism: 2 })],
+  ['changing parallelism with defaulted completions', {}, spec({ parallelism: 2 })],
   [
     'a work queue that gets completions',
     spec({ parallelism: 2 }),
@@ -121,36 +133,40 @@ const GIVEN: readonly Given[] = [
     spec({ parallelism: 2 }),
     ['spec.completions: Invalid value: null: field is immutable'],
   ],
-  ['indexes with their parallelism', spec(INDEXED), spec({ ...INDEXED, completions: 6, parallelism: 6 })],
   [
-    'indexes without their parallelism',
+    'changing Indexed completions together with parallelism',
+    spec(INDEXED),
+    spec({ ...INDEXED, completions: 6, parallelism: 6 }),
+  ],
+  [
+    'changing Indexed completions without parallelism',
     spec(INDEXED),
     spec({ ...INDEXED, completions: 6 }),
     ['spec.completions: Invalid value: 6: can only be modified in tandem with spec.parallelism'],
   ],
-  ['the parallelism of indexes', spec(INDEXED), spec({ ...INDEXED, parallelism: 1 })],
+  ['changing the parallelism of an Indexed Job', spec(INDEXED), spec({ ...INDEXED, parallelism: 1 })],
   // Fields that never change.
   [
-    'a mode',
+    'changing completionMode',
     spec({ completions: 2, parallelism: 2 }),
     spec({ ...INDEXED, completions: 2, parallelism: 2 }),
     ['spec.completionMode: Invalid value: "Indexed": field is immutable'],
   ],
   [
-    'a mode that is left out',
+    'omitting completionMode',
     spec(INDEXED),
     spec({ completions: 4, parallelism: 4 }),
     ['spec.completionMode: Invalid value: "NonIndexed": field is immutable'],
   ],
-  ['the usual mode, spelled out', {}, spec({ completionMode: 'NonIndexed' })],
+  ['setting the default completionMode', {}, spec({ completionMode: 'NonIndexed' })],
   [
-    'a failure policy that comes',
+    'adding a failure policy',
     spec({ podReplacementPolicy: 'Failed' }),
     spec({ podReplacementPolicy: 'Failed', podFailurePolicy: { rules: [ON_42] } }),
     ['spec.podFailurePolicy: Invalid value: field is immutable'],
   ],
   [
-    'a failure policy that goes',
+    'removing a failure policy',
     spec({ podFailurePolicy: { rules: [ON_42] } }),
     {},
     ['spec.podFailurePolicy: Invalid value: null: field is immutable'],
@@ -162,7 +178,7 @@ const GIVEN: readonly Given[] = [
     ['spec.podFailurePolicy: Invalid value: field is immutable'],
   ],
   [
-    'a failure policy that is spelled out',
+    'setting the defaults of a failure policy',
     spec({ podFailurePolicy: { rules: [ON_DISRUPTION] } }),
     spec({
       podFailurePolicy: {
@@ -171,36 +187,36 @@ const GIVEN: readonly Given[] = [
     }),
   ],
   [
-    'a limit per index',
+    'changing backoffLimitPerIndex',
     spec({ ...INDEXED, backoffLimitPerIndex: 1 }),
     spec({ ...INDEXED, backoffLimitPerIndex: 2 }),
     ['spec.backoffLimitPerIndex: Invalid value: 2: field is immutable'],
   ],
   [
-    'failed indexes',
+    'changing maxFailedIndexes',
     spec({ ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: 1 }),
     spec({ ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: 2 }),
   ],
   [
-    'a manager that comes',
+    'adding managedBy',
     {},
     spec({ managedBy: 'minutehand.dev/job' }),
     ['spec.managedBy: Invalid value: "minutehand.dev/job": field is immutable'],
   ],
   [
-    'a manager that goes',
+    'removing managedBy',
     spec({ managedBy: 'minutehand.dev/job' }),
     {},
     ['spec.managedBy: Invalid value: null: field is immutable'],
   ],
   [
-    'a success policy',
+    'changing the success policy',
     spec({ ...INDEXED, successPolicy: { rules: [{ succeededCount: 1 }] } }),
     spec({ ...INDEXED, successPolicy: { rules: [{ succeededCount: 2 }] } }),
     ['spec.successPolicy: Invalid value: field is immutable'],
   ],
   [
-    'a selector',
+    'changing the selector',
     {
       spec: { manualSelector: true, selector: { matchLabels: { a: 'b' } } },
       template: { labels: { a: 'b', c: 'd' } },
@@ -212,25 +228,30 @@ const GIVEN: readonly Given[] = [
     ['spec.selector: Invalid value: field is immutable'],
   ],
   // The template.
-  ['an image', {}, main({ image: 'busybox:1.38' }), [TEMPLATE]],
+  ['changing the image', {}, main({ image: 'busybox:1.38' }), [TEMPLATE]],
   ['a label of the pods', {}, { template: { labels: { a: 'b' } } }, [TEMPLATE]],
   ['a node selector', {}, pod({ nodeSelector: { zone: 'a' } }), [TEMPLATE]],
-  ['a time to end', {}, pod({ terminationGracePeriodSeconds: 0 }), [TEMPLATE]],
+  ['changing the termination grace period', {}, pod({ terminationGracePeriodSeconds: 0 }), [TEMPLATE]],
   ['no service account token', {}, pod({ automountServiceAccountToken: false }), [TEMPLATE]],
-  ['a policy of restarts', {}, pod({ restartPolicy: 'OnFailure' }), [TEMPLATE]],
+  ['changing the restart policy', {}, pod({ restartPolicy: 'OnFailure' }), [TEMPLATE]],
   ['an argument that is empty', main({ args: ['a'] }), main({ args: ['a', ''] }), [TEMPLATE]],
-  ['a container more', {}, pod({ containers: [MAIN, { name: 'more', image: 'busybox:1.37' }] }), [TEMPLATE]],
+  [
+    'adding a container',
+    {},
+    pod({ containers: [MAIN, { name: 'more', image: 'busybox:1.37' }] }),
+    [TEMPLATE],
+  ],
   [
     'containers in another order',
     pod({ containers: [MAIN, { ...MAIN, name: 'more' }] }),
     pod({ containers: [{ ...MAIN, name: 'more' }, MAIN] }),
     [TEMPLATE],
   ],
-  ['a variable that goes', main({ env: [{ name: 'A', value: '1' }] }), {}, [TEMPLATE]],
+  ['removing an environment variable', main({ env: [{ name: 'A', value: '1' }] }), {}, [TEMPLATE]],
   ['another pull policy', {}, main({ imagePullPolicy: 'Always' }), [TEMPLATE]],
-  ['a usual pull policy', {}, main({ imagePullPolicy: 'IfNotPresent' })],
+  ['setting the default pull policy', {}, main({ imagePullPolicy: 'IfNotPresent' })],
   [
-    'the pull policy of what is latest',
+    'setting the default pull policy of an untagged image',
     main({ image: 'registry:5000/busybox' }),
     main({ image: 'registry:5000/busybox', imagePullPolicy: 'Always' }),
   ],
@@ -240,18 +261,18 @@ const GIVEN: readonly Given[] = [
     main({ image: `busybox@sha256:${'0'.repeat(64)}`, imagePullPolicy: 'IfNotPresent' }),
   ],
   [
-    'amounts that are spelled otherwise',
+    'equal quantities in other units',
     main({ resources: { limits: { cpu: '1', memory: '1024Mi' } } }),
     main({ resources: { limits: { cpu: '1000m', memory: '1Gi' } } }),
   ],
   [
-    'other amounts',
+    'changing a quantity',
     main({ resources: { limits: { cpu: '1' } } }),
     main({ resources: { limits: { cpu: '2' } } }),
     [TEMPLATE],
   ],
   [
-    'all that the API takes anyway',
+    'setting all defaults explicitly',
     {
       main: {
         ports: [{ containerPort: 80 }],
@@ -333,21 +354,21 @@ const GIVEN: readonly Given[] = [
   ],
   ...VOLUME_ROWS,
   [
-    'amounts that the server rounds up to the same',
+    'quantities that round up to the same value',
     main({ resources: { requests: { cpu: '0.0001' } } }),
     main({ resources: { requests: { cpu: '1m' } } }),
   ],
   [
-    'amounts that it rounds up to others',
+    'quantities that round up to different values',
     main({ resources: { requests: { cpu: '0.0011' } } }),
     main({ resources: { requests: { cpu: '1m' } } }),
     [TEMPLATE],
   ],
-  ['a divisor of zero, which is none', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '0' }))],
+  ['adding a divisor of zero', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '0' }))],
   ['a divisor', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '1' })), [TEMPLATE]],
-  // Parts that go.
+  // Removed fields.
   [
-    'a mount that is written again',
+    'removing readOnly from a mount',
     mounted({ name: 'a', mountPath: '/a', readOnly: true }),
     mounted({ name: 'a', mountPath: '/a' }),
     [TEMPLATE],
@@ -385,7 +406,7 @@ const GIVEN: readonly Given[] = [
     }),
   ],
   [
-    'a part of a node selector that goes',
+    'removing a key from the node selector',
     pod({ nodeSelector: { zone: 'a', disk: 'b' } }),
     pod({ nodeSelector: { zone: 'a' } }),
     [TEMPLATE],
@@ -397,13 +418,13 @@ const GIVEN: readonly Given[] = [
     [TEMPLATE],
   ],
   [
-    'an alias of a host with a name less',
+    'removing the hostnames of a host alias',
     pod({ hostAliases: [{ ip: '10.0.0.1', hostnames: ['a', 'b'] }] }),
     pod({ hostAliases: [{ ip: '10.0.0.1' }] }),
     [TEMPLATE],
   ],
   [
-    'a limit that goes',
+    'removing a resource limit',
     main({ resources: { limits: { cpu: '1', memory: '1Gi' } } }),
     main({ resources: { limits: { cpu: '1' } } }),
     [TEMPLATE],
@@ -415,13 +436,13 @@ const GIVEN: readonly Given[] = [
     ['spec.completions: Invalid value: null: field is immutable'],
   ],
   [
-    'a manager that is null',
+    'setting managedBy to null',
     spec({ managedBy: 'minutehand.dev/job' }),
     spec({ managedBy: null }),
     ['spec.managedBy: Invalid value: null: field is immutable'],
   ],
   [
-    'a time to end that is null',
+    'setting the termination grace period to null',
     pod({ terminationGracePeriodSeconds: 5 }),
     pod({ terminationGracePeriodSeconds: null }),
     [TEMPLATE],
@@ -439,7 +460,7 @@ const GIVEN: readonly Given[] = [
   ],
   ['pods apart of a suspended Job', suspended({}), suspended(pod({ affinity: APART })), [POD]],
   [
-    'a place beside pods apart',
+    'adding node affinity to pod anti-affinity while suspended',
     suspended(pod({ affinity: APART })),
     suspended(pod({ affinity: { ...APART, ...zone('In') } })),
   ],
@@ -450,10 +471,15 @@ const GIVEN: readonly Given[] = [
     [POD],
   ],
   ['an image of a Job that is let go', suspended({}), main({ image: 'busybox:1.38' }), [POD]],
-  ['a node selector of a Job that is let go', suspended({}), pod({ nodeSelector: { zone: 'a' } })],
-  ['a node selector of a Job that is held', {}, suspended(pod({ nodeSelector: { zone: 'a' } })), [TEMPLATE]],
+  ['adding a node selector while resuming', suspended({}), pod({ nodeSelector: { zone: 'a' } })],
   [
-    'a suspended Job that had begun',
+    'adding a node selector while suspending',
+    {},
+    suspended(pod({ nodeSelector: { zone: 'a' } })),
+    [TEMPLATE],
+  ],
+  [
+    'adding a node selector to a started, suspended Job',
     suspended({}),
     suspended(pod({ nodeSelector: { zone: 'a' } })),
     [TEMPLATE],
@@ -467,7 +493,7 @@ const GIVEN: readonly Given[] = [
     { ...STARTED, conditions: [SUSPENDED] },
   ],
   [
-    'a suspended Job with pods',
+    'changing resources of a suspended Job with active pods',
     suspended({}),
     suspended(main({ resources: { limits: { cpu: '1' } } })),
     [TEMPLATE],

@@ -1,7 +1,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 import { type Given, type Part, TEMPLATE } from './job-update-row.ts';
 
-/** What a volume says, with what the server takes it to say anyway. */
+/** Volume sources, each with its required fields and its defaults. */
 const SPELLED_OUT: readonly (readonly [source: string, given: JsonObject, anyway: JsonObject])[] = [
   ['persistentVolumeClaim', { claimName: 'a' }, { readOnly: false }],
   ['nfs', { server: 'a', path: '/' }, { readOnly: false }],
@@ -49,13 +49,13 @@ export const VOLUME_ROWS: readonly Given[] = [
     ],
   ),
   [
-    'a claim that is only read',
+    'making a PVC volume read-only',
     volumeOf('persistentVolumeClaim', { claimName: 'a' }),
     volumeOf('persistentVolumeClaim', { claimName: 'a', readOnly: true }),
     [TEMPLATE],
   ],
   [
-    'a volume of a driver that is said to be written',
+    'setting readOnly: false on a CSI volume',
     volumeOf('csi', { driver: 'a.b' }),
     volumeOf('csi', { driver: 'a.b', readOnly: false }),
     [TEMPLATE],

@@ -3,9 +3,9 @@ import { checkJobUpdate } from '#api/job-update.ts';
 import { issueLines } from '#test/api/issue-lines.ts';
 import { jobWith, UPDATE_ROWS } from './job-update-rows.ts';
 
-describe('a change of a Job', () => {
+describe('validating a Job update', () => {
   test.each(UPDATE_ROWS.map((row) => [row.what, row] as const))(
-    '%s',
+    'matches the API server for %s',
     (_what, { old, fresh, says, status }) => {
       const stored = { ...jobWith(old, 'it'), ...(status === undefined ? {} : { status }) };
       const issues = checkJobUpdate(stored, jobWith(fresh, 'it'));

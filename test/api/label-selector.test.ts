@@ -13,7 +13,7 @@ function matches(text: string, labels: Labels): boolean {
   return parsed.matches(labels);
 }
 
-describe('the text after -l', () => {
+describe('a label selector string (-l)', () => {
   test.each([
     '',
     '  ',
@@ -40,7 +40,7 @@ describe('the text after -l', () => {
     'app,empty=,tier in (front,back)',
     'size>9',
     'size<11',
-  ])('%j matches', (text) => {
+  ])('%j matches the sample labels', (text) => {
     expect(matches(text, WEB)).toBe(true);
   });
 
@@ -59,7 +59,7 @@ describe('the text after -l', () => {
     'size<10',
     'app>1',
     'other<1',
-  ])('%j does not match', (text) => {
+  ])('%j does not match the sample labels', (text) => {
     expect(matches(text, WEB)).toBe(false);
   });
 
@@ -67,7 +67,7 @@ describe('the text after -l', () => {
     expect(matches('in in (in,notin),notin=in', { in: 'notin', notin: 'in' })).toBe(true);
   });
 
-  test('names of every object’s own methods are labels like any other', () => {
+  test('treats constructor and toString as ordinary label keys', () => {
     expect(matches('constructor', {})).toBe(false);
     expect(matches('toString!=x', {})).toBe(true);
   });
@@ -93,7 +93,7 @@ describe('the text after -l', () => {
       'size>9223372036854775808',
       "unable to parse requirement: values[0]: for 'Gt', 'Lt' operators, the value must be an integer, not '9223372036854775808'",
     ],
-  ])('%j is refused', (text, problem) => {
+  ])('%j is rejected as a syntax error', (text, problem) => {
     expect(parseLabelSelector(text)).toEqual({ problem });
   });
 
@@ -102,12 +102,12 @@ describe('the text after -l', () => {
     ['a=-b', 'unable to parse requirement: values[0][a]: Invalid value: "-b": a valid label must be'],
     ['a in (b,-c)', 'unable to parse requirement: values[1][a]: Invalid value: "-c": a valid label must be'],
     ['a\u001b[2J', 'unable to parse requirement: key: Invalid value: "a\\x1b[2J": name part'],
-  ])('%j is refused by the grammar of labels', (text, start) => {
+  ])('%j is rejected for an invalid key or value', (text, start) => {
     const parsed = parseLabelSelector(text);
     expect('problem' in parsed ? parsed.problem : '').toContain(start);
   });
 
-  test('any text gives a matcher or a problem', () => {
+  test('parsing random text returns a matcher or an error, and never throws', () => {
     const piece = fc.constantFrom(
       'a',
       'in',
@@ -140,19 +140,31 @@ describe('the text after -l', () => {
   });
 });
 
-describe('the selector object', () => {
+describe('a LabelSelector object', () => {
   test.each<[string, Json | undefined, boolean]>([
-    ['an empty one', {}, true],
-    ['an absent one', undefined, false],
-    ['null', null, false],
-    ['equal labels', { matchLabels: { app: 'web', tier: 'front' } }, true],
-    ['one label that differs', { matchLabels: { app: 'web', tier: 'back' } }, false],
-    ['In', { matchExpressions: [{ key: 'app', operator: 'In', values: ['db', 'web'] }] }, true],
-    ['NotIn', { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['web'] }] }, false],
-    ['Exists', { matchExpressions: [{ key: 'app', operator: 'Exists' }] }, true],
-    ['DoesNotExist', { matchExpressions: [{ key: 'app', operator: 'DoesNotExist', values: null }] }, false],
+    ['matches everything if it is empty', {}, true],
+    ['matches nothing if it is absent', undefined, false],
+    ['matches nothing if it is null', null, false],
+    ['matches if all matchLabels are equal', { matchLabels: { app: 'web', tier: 'front' } }, true],
+    ['does not match if one label differs', { matchLabels: { app: 'web', tier: 'back' } }, false],
     [
-      'labels and expressions',
+      'In matches a listed value',
+      { matchExpressions: [{ key: 'app', operator: 'In', values: ['db', 'web'] }] },
+      true,
+    ],
+    [
+      'NotIn does not match a listed value',
+      { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['web'] }] },
+      false,
+    ],
+    ['Exists matches a present key', { matchExpressions: [{ key: 'app', operator: 'Exists' }] }, true],
+    [
+      'DoesNotExist does not match a present key',
+      { matchExpressions: [{ key: 'app', operator: 'DoesNotExist', values: null }] },
+      false,
+    ],
+    [
+      'requires both matchLabels and matchExpressions to match',
       { matchLabels: { app: 'web' }, matchExpressions: [{ key: 'x', operator: 'Exists' }] },
       false,
     ],
@@ -191,14 +203,14 @@ describe('the selector object', () => {
       { key: 'a', operator: 'In', values: ['b', '-'] },
       `${FIRST}.values[1]: Invalid value: "-": a valid label must be`,
     ],
-    ['no object', 'a', `${FIRST}: Invalid value: "a": ${FIRST} must be an object, not a string`],
-  ])('%s is refused, and then nothing matches', (_, expression, start) => {
+    ['a string as expression', 'a', `${FIRST}: Invalid value: "a": ${FIRST} must be an object, not a string`],
+  ])('with %s is rejected and matches nothing', (_, expression, start) => {
     const read = readLabelSelector({ matchExpressions: [expression] }, ['spec', 'selector']);
     expect(issueLines(read.issues)).toEqual([expect.stringContaining(start)]);
     expect(read.matches(WEB)).toBe(false);
   });
 
-  test('what is no selector at all is refused, and nothing matches', () => {
+  test('a list in place of the selector is rejected and matches nothing', () => {
     const read = readLabelSelector([], ['spec', 'selector']);
     expect(issueLines(read.issues)).toEqual([
       'spec.selector: Invalid value: []: spec.selector must be an object, not a list',

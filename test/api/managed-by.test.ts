@@ -16,11 +16,21 @@ test.each([
   ['hand.dev/job', false],
   ['', false],
   [7, false],
-])('spec.managedBy: %j', (managedBy, isReported) => {
-  const path = ['spec', 'managedBy'];
-  const told = { code: 'UnknownManager', severity: 'warning', path, fix: 'did you mean minutehand.dev/job?' };
-  expect(managerWarnings({ managedBy }, ['spec'])).toEqual(isReported ? [expect.objectContaining(told)] : []);
-});
+])(
+  'warns about spec.managedBy %j only if it looks like a typo of minutehand.dev/job',
+  (managedBy, isReported) => {
+    const path = ['spec', 'managedBy'];
+    const reported = {
+      code: 'UnknownManager',
+      severity: 'warning',
+      path,
+      fix: 'did you mean minutehand.dev/job?',
+    };
+    expect(managerWarnings({ managedBy }, ['spec'])).toEqual(
+      isReported ? [expect.objectContaining(reported)] : [],
+    );
+  },
+);
 
 const spec = {
   managedBy: 'minutehand.dev/jobs',
@@ -37,14 +47,14 @@ test.each([
   ['validate', 'CronJob', CRON_JOB, 'spec.jobTemplate.spec.managedBy'],
   ['plan', 'CronJob', CRON_JOB, 'spec.jobTemplate.spec.managedBy'],
   ['diff', 'CronJob', CRON_JOB, 'spec.jobTemplate.spec.managedBy'],
-])('%s tells the slip in a %s', async (verb, _kind, object, field) => {
+])('%s warns about a misspelled managedBy in a %s', async (verb, _kind, object, field) => {
   const cwd = await temporaryFolder({ 'base/a.yaml': '', 'head/a.json': JSON.stringify(object) });
   const base = verb === 'diff' ? ['--base', 'base'] : [];
   const { code, stdout, stderr } = await runMinutehand([verb, '-f', 'head', ...base], { cwd });
-  const told = stdout + stderr;
-  expect(told.replaceAll(/\s+/g, ' ')).toContain(
+  const reported = stdout + stderr;
+  expect(reported.replaceAll(/\s+/g, ' ')).toContain(
     `${field} is "minutehand.dev/jobs", which is not a known controller`,
   );
-  expect(told.match(/UnknownManager/g)).toHaveLength(1);
+  expect(reported.match(/UnknownManager/g)).toHaveLength(1);
   expect(code).toBe(0);
 });

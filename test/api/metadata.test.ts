@@ -35,7 +35,7 @@ const GRAMMARS: readonly (readonly [string, Problem, readonly NameRow[]])[] = [
       ['one letter', 'a', undefined],
       ['63 characters', x(63), undefined],
       ['64 characters', x(64), 'must be no more than 63 bytes'],
-      ['nothing', '', LABEL],
+      ['an empty string', '', LABEL],
       ['capitals', 'Backup', LABEL],
       ['a hyphen in front', '-a', LABEL],
       ['a hyphen at the end', 'a-', LABEL],
@@ -52,7 +52,7 @@ const GRAMMARS: readonly (readonly [string, Problem, readonly NameRow[]])[] = [
       ['labels with dots', 'a.b-c.0', undefined],
       ['253 characters', x(253), undefined],
       ['254 characters', x(254), 'must be no more than 253 bytes'],
-      ['nothing', '', SUBDOMAIN],
+      ['an empty string', '', SUBDOMAIN],
       ['two dots', 'a..b', SUBDOMAIN],
       ['a dot at the end', 'a.', SUBDOMAIN],
       ['a hyphen before a dot', 'a-.b', SUBDOMAIN],
@@ -63,7 +63,7 @@ const GRAMMARS: readonly (readonly [string, Problem, readonly NameRow[]])[] = [
     'label value',
     labelValueProblem,
     [
-      ['nothing', '', undefined],
+      ['an empty string', '', undefined],
       ['every kind of character', 'A-b_c.0', undefined],
       ['63 characters', x(63), undefined],
       ['64 characters', x(64), 'must be no more than 63 bytes'],
@@ -80,7 +80,7 @@ const GRAMMARS: readonly (readonly [string, Problem, readonly NameRow[]])[] = [
       ['a prefix', 'example.com/MyName', undefined],
       ['63 characters behind a prefix', `example.com/${x(63)}`, undefined],
       ['64 characters', x(64), 'name part must be no more than 63 bytes'],
-      ['nothing', '', `name part must be non-empty; name part ${KEY}`],
+      ['an empty string', '', `name part must be non-empty; name part ${KEY}`],
       ['an empty prefix', '/a', 'prefix part must be non-empty'],
       ['an empty name', 'a/', `name part must be non-empty; name part ${KEY}`],
       ['a prefix in capitals', 'A/b', `prefix part ${SUBDOMAIN}`],
@@ -110,8 +110,8 @@ const GRAMMARS: readonly (readonly [string, Problem, readonly NameRow[]])[] = [
   ],
 ];
 
-describe.each(GRAMMARS)('%s', (_, problem, rows) => {
-  test.each(rows)('%s is judged in the words of the API server', (_name, text, says) => {
+describe.each(GRAMMARS)('validating a name as %s', (_, problem, rows) => {
+  test.each(rows)('accepts or rejects %s like the API server', (_name, text, says) => {
     expect(problem(text)).toBe(says);
   });
 });
@@ -136,7 +136,7 @@ interface Row {
 
 const METADATA: readonly Row[] = [
   {
-    name: 'all of it',
+    name: 'all fields set',
     metadata: {
       namespace: 'db',
       labels: { 'app.kubernetes.io/name': 'pg', empty: '' },
@@ -187,7 +187,7 @@ const METADATA: readonly Row[] = [
     says: ['metadata.namespace: Invalid value: "a.b": must not contain dots'],
   },
   {
-    name: 'a namespace where there is none',
+    name: 'a namespace on a cluster-scoped type',
     metadata: { namespace: 'db' },
     rules: { namespaced: false },
     says: ['metadata.namespace: Forbidden: not allowed on this type'],
@@ -216,7 +216,7 @@ const METADATA: readonly Row[] = [
     says: ['metadata.annotations: Too long: may not be more than 262144 bytes'],
   },
   {
-    name: 'an owner without anything',
+    name: 'an empty owner reference',
     metadata: { ownerReferences: [{ apiVersion: '', kind: '', name: '', uid: '' }] },
     says: [
       'metadata.ownerReferences[0].apiVersion: Invalid value: "": version must not be empty',
@@ -254,7 +254,10 @@ const METADATA: readonly Row[] = [
   },
 ];
 
-test.each(METADATA)('metadata with $name is judged as by the API server', ({ metadata, rules, says }) => {
-  const issues = checkObjectMeta({ name: 'tick', ...metadata }, { ...RULES, ...rules });
-  expect(issueLines(issues)).toEqual(says);
-});
+test.each(METADATA)(
+  'metadata with $name is accepted or rejected like in the API server',
+  ({ metadata, rules, says }) => {
+    const issues = checkObjectMeta({ name: 'tick', ...metadata }, { ...RULES, ...rules });
+    expect(issueLines(issues)).toEqual(says);
+  },
+);

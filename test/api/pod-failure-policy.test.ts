@@ -143,6 +143,6 @@ const FAILURE_POLICY: readonly JobRow[] = [
   },
 ];
 
-test.each(FAILURE_POLICY)('a failure policy with $name is judged as by the API server', (row) => {
+test.each(FAILURE_POLICY)('validation matches the API server for a podFailurePolicy with $name', (row) => {
   expect(linesOf(row)).toEqual(row.says ?? []);
 });

@@ -18,8 +18,8 @@ function withContainer(container: JsonObject): string[] {
   return withPod({ containers: [{ ...WORKER, ...container }] });
 }
 
-describe('containers', () => {
-  test('one container with name and image is enough, and the restart policy is not judged here', () => {
+describe('pod template containers', () => {
+  test('a container with a name and an image is valid with any restart policy', () => {
     expect(withPod({})).toEqual([]);
     expect(withPod({ restartPolicy: 'Always' })).toEqual([]);
   });
@@ -29,7 +29,7 @@ describe('containers', () => {
     ['no spec', {}],
     ['no containers', { spec: {} }],
     ['an empty list', { spec: { containers: [] } }],
-  ])('%s lacks containers', (_, template) => {
+  ])('containers are reported as required given %s', (_, template) => {
     expect(lines(template)).toEqual(['template.spec.containers: Required value']);
   });
 
@@ -72,7 +72,7 @@ describe('containers', () => {
       { ephemeralContainers: [WORKER] },
       ['template.spec.ephemeralContainers: Forbidden: ephemeral containers not allowed in pod template'],
     ],
-  ])('%s is refused', (_, pod, says) => {
+  ])('rejects %s', (_, pod, says) => {
     expect(withPod(pod)).toEqual(says);
   });
 
@@ -100,29 +100,29 @@ describe('containers', () => {
         `${FIRST}.imagePullPolicy: Unsupported value: "Sometimes": supported values: "Always", "IfNotPresent", "Never"`,
       ],
     ],
-  ])('%s is refused', (_, container, says) => {
+  ])('rejects %s', (_, container, says) => {
     expect(withContainer(container)).toEqual(says);
   });
 });
 
-describe('variables', () => {
+describe('pod template environment variables', () => {
   const variable = (env: Json) => withContainer({ env: [env] });
 
   test.each(['PATH', 'my.name-1', '1_DIGIT', 'with blank'])('the name %j is accepted', (name) => {
     expect(variable({ name, value: 'x' })).toEqual([]);
   });
 
-  test('a variable without a name is refused', () => {
+  test('a variable without a name is rejected', () => {
     expect(variable({ value: 'x' })).toEqual([`${FIRST}.env[0].name: Required value`]);
   });
 
-  test('an assignment as name is refused without showing what was assigned', () => {
+  test('a name that contains = is rejected without showing the text after it', () => {
     expect(variable({ name: 'DB=hunter2' })).toEqual([
       `${FIRST}.env[0].name: Invalid value: "DB=…": a valid environment variable name must consist only of printable ASCII characters other than '='`,
     ]);
   });
 
-  test('a number as value is refused without showing it, with the quotes as fix', () => {
+  test('a numeric value is rejected without showing it, and the fix suggests quotes', () => {
     const template = { spec: { containers: [{ ...WORKER, env: [{ name: 'PIN', value: 1234 }] }] } };
     const [issue] = checkPodTemplate(template, ['template']);
     expect(issue?.message).toBe(
@@ -131,7 +131,7 @@ describe('variables', () => {
     expect(issue?.fix).toBe('put the value in quotes');
   });
 
-  test('a value and a source exclude each other, an empty value does not count', () => {
+  test('valueFrom is rejected together with a non-empty value', () => {
     const valueFrom = { secretKeyRef: { name: 's', key: 'k' } };
     expect(variable({ name: 'A', value: '', valueFrom })).toEqual([]);
     expect(variable({ name: 'A', value: 'x', valueFrom })).toEqual([
@@ -139,14 +139,14 @@ describe('variables', () => {
     ]);
   });
 
-  test('variables that are an object are refused', () => {
+  test('env given as an object is rejected', () => {
     expect(withContainer({ env: { A: 'x' } })).toEqual([
       `${FIRST}.env: Invalid value: {…}: ${FIRST}.env must be a list, not an object`,
     ]);
   });
 });
 
-describe('resources', () => {
+describe('pod template resources', () => {
   const resources = (value: JsonObject) => withContainer({ resources: value });
   const path = `${FIRST}.resources.requests`;
 
@@ -164,22 +164,22 @@ describe('resources', () => {
 
   test.each<[string, JsonObject, string[]]>([
     [
-      'more requested than the limit',
+      'a request above the limit',
       { requests: { memory: '1Gi' }, limits: { memory: '1023Mi' } },
       [`${path}.memory: Invalid value: "1Gi": must be less than or equal to memory limit of 1023Mi`],
     ],
     [
-      'more of the same unit than the limit',
+      'a request above a limit in the same unit',
       { requests: { memory: '9Mi' }, limits: { memory: '8Mi' } },
       [`${path}.memory: Invalid value: "9Mi": must be less than or equal to memory limit of 8Mi`],
     ],
     [
-      'more of a fraction than the limit',
+      'a fractional request above the limit',
       { requests: { cpu: '.5' }, limits: { cpu: '.25' } },
       [`${path}.cpu: Invalid value: ".5": must be less than or equal to cpu limit of .25`],
     ],
     [
-      'more by a leading zero than it looks',
+      'a request with a leading zero above the limit',
       { requests: { cpu: '010' }, limits: { cpu: '9' } },
       [`${path}.cpu: Invalid value: "010": must be less than or equal to cpu limit of 9`],
     ],
@@ -202,12 +202,12 @@ describe('resources', () => {
         `${path}.cpu: Invalid value: true: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'`,
       ],
     ],
-  ])('%s is refused', (_, value, says) => {
+  ])('rejects %s', (_, value, says) => {
     expect(resources(value)).toEqual(says);
   });
 });
 
-describe('volumes', () => {
+describe('pod template volumes', () => {
   const volumes = [{ name: 'data', emptyDir: {} }];
   const mount = (...volumeMounts: Json[]) => withPod({ volumes, containers: [{ ...WORKER, volumeMounts }] });
   const path = `${FIRST}.volumeMounts`;
@@ -223,19 +223,19 @@ describe('volumes', () => {
       [`${path}[0].name: Invalid value: "date": no volume has this name`],
     ],
     [
-      'a path twice',
+      'a duplicate path',
       [
         { name: 'data', mountPath: '/d' },
         { name: 'data', mountPath: '/d' },
       ],
       [`${path}[1].mountPath: Invalid value: "/d": must be unique`],
     ],
-    ['nothing', [{}], [`${path}[0].name: Required value`, `${path}[0].mountPath: Required value`]],
-  ])('a mount of %s is refused', (_, mounts, says) => {
+    ['no name or path', [{}], [`${path}[0].name: Required value`, `${path}[0].mountPath: Required value`]],
+  ])('rejects a mount with %s', (_, mounts, says) => {
     expect(mount(...mounts)).toEqual(says);
   });
 
-  test('volume names are labels and unique', () => {
+  test('volume names must be unique DNS labels', () => {
     expect(withPod({ volumes: [{ name: 'a.b' }, { name: 'c' }, { name: 'c' }, {}] })).toEqual([
       'template.spec.volumes[0].name: Invalid value: "a.b": must not contain dots',
       'template.spec.volumes[2].name: Duplicate value: "c"',
@@ -244,7 +244,7 @@ describe('volumes', () => {
   });
 });
 
-describe('the rest of the pod', () => {
+describe('other pod template fields', () => {
   test.each<[string, JsonObject, string[]]>([
     [
       'a deadline of 0',
@@ -258,11 +258,11 @@ describe('the rest of the pod', () => {
         'template.spec.nodeSelector.gpu: Invalid value: true: template.spec.nodeSelector.gpu must be a string, not a boolean',
       ],
     ],
-  ])('%s is refused', (_, pod, says) => {
+  ])('rejects %s', (_, pod, says) => {
     expect(withPod(pod)).toEqual(says);
   });
 
-  test('fields that this build does not know are left to the server', () => {
+  test('unknown fields are accepted', () => {
     expect(lines({ spec: { containers: [{ ...WORKER, future: 1 }], future: [1] }, future: 'x' })).toEqual([]);
   });
 

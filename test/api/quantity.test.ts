@@ -11,7 +11,7 @@ function amount(value: unknown): Quantity {
 const PATTERN = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const SUFFIX = "unable to parse quantity's suffix";
 
-describe('what a quantity is', () => {
+describe('parsing a quantity', () => {
   test.each([
     '0',
     '1',
@@ -29,7 +29,7 @@ describe('what a quantity is', () => {
     '3n',
     5,
     0.5,
-  ])('%j is one', (value) => {
+  ])('accepts %j', (value) => {
     expect(parseQuantity(value)).toBeDefined();
     expect(quantityProblem(value)).toBeUndefined();
   });
@@ -59,13 +59,13 @@ describe('what a quantity is', () => {
     [true, PATTERN],
     [{}, PATTERN],
     [['1'], PATTERN],
-  ])('%j is none', (value, problem) => {
+  ])('rejects %j', (value, problem) => {
     expect(parseQuantity(value)).toBeUndefined();
     expect(quantityProblem(value)).toBe(problem);
   });
 });
 
-describe('comparison', () => {
+describe('comparing quantities', () => {
   test.each<[unknown, '<' | '=' | '>', unknown]>([
     ['200Mi', '>', '32Mi'],
     ['1Gi', '=', '1024Mi'],
@@ -103,7 +103,7 @@ describe('comparison', () => {
     expect(compareQuantity(amount(right), amount(left))).toBe(0 - expected);
   });
 
-  test('equal amounts look the same however they are written', () => {
+  test('equal amounts in different units parse to the same value', () => {
     expect(amount('1Gi')).toEqual(amount('1048576Ki'));
     expect(amount('1.50')).toEqual(amount('1500m'));
   });
@@ -125,7 +125,7 @@ describe('comparison', () => {
     })
     .map(({ whole, suffix }) => ({ text: `${whole}${suffix}`, nano: whole * SCALES[suffix] }));
 
-  test('it agrees with exact arithmetic in billionths', () => {
+  test('agrees with exact integer arithmetic on random input', () => {
     fc.assert(
       fc.property(written, written, (a, b) => {
         const expected = a.nano < b.nano ? -1 : a.nano > b.nano ? 1 : 0;

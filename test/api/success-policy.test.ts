@@ -105,6 +105,6 @@ const SUCCESS_POLICY: readonly JobRow[] = [
   },
 ];
 
-test.each(SUCCESS_POLICY)('a success policy with $name is judged as by the API server', (row) => {
+test.each(SUCCESS_POLICY)('validation matches the API server for a successPolicy with $name', (row) => {
   expect(linesOf(row)).toEqual(row.says ?? []);
 });

@@ -75,7 +75,7 @@ const mutated = fc
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u202a-\u202e]/;
 
-function expectSound(issues: readonly Issue[]): void {
+function expectWellFormed(issues: readonly Issue[]): void {
   for (const issue of issues) {
     expect(issue.message).toMatch(
       /^(Required|Invalid|Unsupported|Duplicate) value|^Forbidden|^Too (long|many)/,
@@ -85,25 +85,25 @@ function expectSound(issues: readonly Issue[]): void {
   }
 }
 
-test('the value that the others are made from is valid', () => {
+test('the unmutated Job template of the fuzz tests is valid', () => {
   expect(checkJobTemplate(FULL, [])).toEqual([]);
 });
 
-describe('any JSON gives issues and never an exception', () => {
+describe('validation never throws on random JSON', () => {
   test('in place of a whole template', () => {
     fc.assert(
       fc.property(json, (value) => {
-        expectSound(checkJobTemplate(value, ['spec', 'jobTemplate']));
-        expectSound(checkJobSpec(value, ['spec'], { jobName: 'a' }));
-        expectSound(checkPodTemplate(value, ['template']));
-        expectSound(readLabelSelector(value, ['selector']).issues);
+        expectWellFormed(checkJobTemplate(value, ['spec', 'jobTemplate']));
+        expectWellFormed(checkJobSpec(value, ['spec'], { jobName: 'a' }));
+        expectWellFormed(checkPodTemplate(value, ['template']));
+        expectWellFormed(readLabelSelector(value, ['selector']).issues);
         quantityProblem(value);
       }),
       { numRuns: 500 },
     );
   });
 
-  test('in place of what becomes of a Job, or of what it was', () => {
+  test('in the old or new Job of an update', () => {
     const job = (template: Json): KubeObject => ({
       apiVersion: 'batch/v1',
       kind: 'Job',
@@ -112,8 +112,8 @@ describe('any JSON gives issues and never an exception', () => {
     });
     fc.assert(
       fc.property(mutated, (value) => {
-        expectSound(checkJobUpdate(job(FULL), job(value)));
-        expectSound(checkJobUpdate(job(value), job(FULL)));
+        expectWellFormed(checkJobUpdate(job(FULL), job(value)));
+        expectWellFormed(checkJobUpdate(job(value), job(FULL)));
         expect(checkJobUpdate(job(value), job(value))).toEqual([]);
       }),
       { numRuns: 1000 },
@@ -122,7 +122,7 @@ describe('any JSON gives issues and never an exception', () => {
 
   test('in place of any part of a valid template', () => {
     fc.assert(
-      fc.property(mutated, (value) => expectSound(checkJobTemplate(value, ['spec', 'jobTemplate']))),
+      fc.property(mutated, (value) => expectWellFormed(checkJobTemplate(value, ['spec', 'jobTemplate']))),
       { numRuns: 2000 },
     );
   });
@@ -132,11 +132,11 @@ describe('any JSON gives issues and never an exception', () => {
     const selector = fc
       .record({ path: fc.constantFrom(...pathsOf(full)), value: fc.oneof(json, odd) })
       .map(({ path, value }) => replaced(full, path, value));
-    fc.assert(fc.property(selector, (value) => expectSound(readLabelSelector(value, []).issues)));
+    fc.assert(fc.property(selector, (value) => expectWellFormed(readLabelSelector(value, []).issues)));
   });
 });
 
-test('null in place of an optional part is the same as leaving it out', () => {
+test('a null Job spec field is validated like an omitted one', () => {
   const spec = FULL.spec as JsonObject;
   for (const key of Object.keys(spec)) {
     const { [key]: _, ...without } = spec;
@@ -145,7 +145,7 @@ test('null in place of an optional part is the same as leaving it out', () => {
   }
 });
 
-test('no text of a variable or an argument gets into a message', () => {
+test('validation messages never contain the value of a variable or an argument', () => {
   const secret = fc.constantFrom<Json>(987_654_321, ['s3cr3t-987654321'], { k: 's3cr3t-987654321' });
   const place = fc.constantFrom<FieldPath>(
     ['spec', 'template', 'spec', 'containers', 0, 'env', 0, 'value'],

@@ -3,7 +3,7 @@ import { provenanceOf } from '#api/backups/provenance.ts';
 
 const LONG = 'a'.repeat(70);
 
-it('a Backup says by labels which plan, kind and name it is of', () => {
+it('a Backup gets labels with its Plan and the kind and name of its application', () => {
   const application = { apiGroup: 'apps.cozystack.io', kind: 'Redis', name: 'sessions' };
   expect(provenanceOf({ plan: 'nightly', application })).toEqual({
     labels: {
@@ -15,7 +15,7 @@ it('a Backup says by labels which plan, kind and name it is of', () => {
   });
 });
 
-it('a name that no label can hold is cut, and stands whole in an annotation', () => {
+it('a long application name is truncated in the Backup label and kept in an annotation', () => {
   const application = { apiGroup: 'apps.cozystack.io', kind: 'Redis', name: LONG };
   const { labels, annotations } = provenanceOf({ plan: undefined, application });
   const label = labels['backups.cozystack.io/application-name'] ?? '';
@@ -24,7 +24,7 @@ it('a name that no label can hold is cut, and stands whole in an annotation', ()
   expect(annotations).toEqual({ 'minutehand.dev/full-name': LONG });
 });
 
-it('what no label value may look like is left out', () => {
+it('a Plan name that is not a valid label value is omitted from the Backup labels', () => {
   const application = { apiGroup: 'apps.cozystack.io', kind: 'Redis', name: 'sessions' };
   expect(provenanceOf({ plan: 'not a label', application }).labels).not.toHaveProperty(
     'backups.cozystack.io/plan',

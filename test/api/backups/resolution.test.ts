@@ -25,23 +25,23 @@ function resolve(strategies: Json, application: TypedReference): Resolution {
 const MATCHED: Resolution = { state: 'matched', index: 0, strategyRef: STRATEGY, parameters: {} };
 const REDIS = { kind: 'Redis', name: 'sessions' };
 
-describe('a class is asked for the strategy of an application', () => {
+describe('resolving the strategy of an application in a BackupClass', () => {
   it.each<[name: string, strategies: Json, application: TypedReference, want: Resolution]>([
     [
-      'a reference without group meets the default group spelled out',
+      'a reference without a group matches an entry with the default group',
       [entry({ apiGroup: 'apps.cozystack.io', kind: 'Redis' })],
       REDIS,
       MATCHED,
     ],
-    ['both are without group', [entry({ kind: 'Redis' })], REDIS, MATCHED],
+    ['matches if neither has a group', [entry({ kind: 'Redis' })], REDIS, MATCHED],
     [
-      'both spell out the same group',
+      'matches if both have the same group',
       [entry({ apiGroup: 'db.example.org', kind: 'Redis' })],
       { ...REDIS, apiGroup: 'db.example.org' },
       MATCHED,
     ],
     [
-      'the group differs and the kind does not',
+      'does not match the same kind in another group',
       [entry({ apiGroup: 'db.example.org', kind: 'Redis' })],
       REDIS,
       { state: 'noMatch' },
@@ -53,16 +53,16 @@ describe('a class is asked for the strategy of an application', () => {
       { ...MATCHED, index: 1 },
     ],
     [
-      'an empty group is the default',
+      'an empty group means the default group',
       [entry({ apiGroup: '', kind: 'Redis' })],
       { ...REDIS, apiGroup: '' },
       MATCHED,
     ],
-    ['no entry stands in the list', [], REDIS, { state: 'noMatch' }],
-    ['kinds are compared by letter case', [entry({ kind: 'redis' })], REDIS, { state: 'noMatch' }],
-    ['a star is no wildcard', [entry({ kind: '*' })], REDIS, { state: 'noMatch' }],
+    ['an empty list has no match', [], REDIS, { state: 'noMatch' }],
+    ['kinds are case-sensitive', [entry({ kind: 'redis' })], REDIS, { state: 'noMatch' }],
+    ['"*" is not a wildcard', [entry({ kind: '*' })], REDIS, { state: 'noMatch' }],
     [
-      'handled by the driver for another driver',
+      'matches a strategy of another driver',
       [{ application: { kind: 'Redis' }, strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } }],
       REDIS,
       {
@@ -73,19 +73,19 @@ describe('a class is asked for the strategy of an application', () => {
       },
     ],
     [
-      'the strategy has no group',
+      'a strategyRef without a group is incomplete',
       [{ application: { kind: 'Redis' }, strategyRef: { kind: 'JobBackupStrategy', name: 's' } }],
       REDIS,
       { state: 'strategyRefIncomplete', index: 0 },
     ],
     [
-      'the strategy has an empty group',
+      'a strategyRef with an empty group is incomplete',
       [{ application: { kind: 'Redis' }, strategyRef: { ...STRATEGY, apiGroup: '' } }],
       REDIS,
       { state: 'strategyRefIncomplete', index: 0 },
     ],
     [
-      'the parameters come along unchanged',
+      'returns the parameters unchanged',
       [{ application: { kind: 'Redis' }, strategyRef: STRATEGY, parameters: { bucket: 'b', empty: '' } }],
       REDIS,
       { ...MATCHED, parameters: { bucket: 'b', empty: '' } },
@@ -94,23 +94,23 @@ describe('a class is asked for the strategy of an application', () => {
     expect(resolve(strategies, application)).toEqual(want);
   });
 
-  it('a class that is not there is missing', () => {
+  it('reports a missing class', () => {
     expect(resolveBackupClass({ state: 'missing' }, REDIS)).toEqual({ state: 'missing' });
   });
 
-  it('a list that could not be read is not a missing class', () => {
+  it('reports an unreadable list as unreadable, not missing', () => {
     const unreadable = { state: 'unreadable', reason: 'forbidden' } as const;
     expect(resolveBackupClass(unreadable, REDIS)).toEqual(unreadable);
   });
 
-  it('a class without a list of entries says what stands there', () => {
+  it('reports a class whose strategies are a string as invalid', () => {
     expect(resolve('none', REDIS)).toEqual({
       state: 'classInvalid',
       what: 'spec.strategies is a string, "none"',
     });
   });
 
-  it('a class without anything says what it needs', () => {
+  it('reports a class without a spec as invalid', () => {
     const { apiVersion, kind, metadata } = backupClass([]);
     const found = { state: 'found', object: { apiVersion, kind, metadata } } as const;
     expect(resolveBackupClass(found, REDIS)).toEqual({
@@ -120,32 +120,32 @@ describe('a class is asked for the strategy of an application', () => {
   });
 });
 
-describe('one odd entry spoils no other', () => {
+describe('a malformed BackupClass entry does not affect the valid one', () => {
   const good = entry({ kind: 'Redis' });
 
   it.each<[name: string, odd: Json]>([
-    ['nothing', null],
-    ['a text', 'Redis'],
+    ['null', null],
+    ['a string', 'Redis'],
     ['a list', [good]],
-    ['no application', { strategyRef: STRATEGY }],
-    ['a number as kind', entry({ kind: 7 })],
-    ['an empty kind', entry({ kind: '' })],
-    ['a number as group', entry({ apiGroup: 7, kind: 'Redis' })],
-    ['a number as parameter of another kind', { ...STRATEGY_FOR_OTHER, parameters: { port: 5432 } }],
-    ['no strategy for another kind', { application: { kind: 'Postgres' } }],
-  ])('%s', (_name, odd) => {
+    ['missing its application', { strategyRef: STRATEGY }],
+    ['for a numeric kind', entry({ kind: 7 })],
+    ['for an empty kind', entry({ kind: '' })],
+    ['for a numeric group', entry({ apiGroup: 7, kind: 'Redis' })],
+    ['for another kind and has a numeric parameter', { ...STRATEGY_FOR_OTHER, parameters: { port: 5432 } }],
+    ['for another kind and has no strategy', { application: { kind: 'Postgres' } }],
+  ])('if the entry is %s', (_name, odd) => {
     expect(resolve([odd, good], REDIS)).toEqual({ ...MATCHED, index: 1 });
     expect(resolve([good, odd], REDIS)).toEqual(MATCHED);
   });
 
-  it('a parameter that is null counts as absent', () => {
+  it('a null parameter is treated as absent', () => {
     const parameters = { bucket: 'b', region: null };
     const redis = { application: { kind: 'Redis' }, strategyRef: STRATEGY, parameters };
     expect(resolve([redis], REDIS)).toEqual({ ...MATCHED, parameters: { bucket: 'b' } });
   });
 });
 
-describe('the entry that matches cannot be used', () => {
+describe('a matching BackupClass entry', () => {
   const application = { kind: 'Redis' };
 
   it.each<[name: string, odd: Json, what: string]>([
@@ -169,7 +169,7 @@ describe('the entry that matches cannot be used', () => {
       { application, strategyRef: { ...STRATEGY, kind: 1 } },
       'spec.strategies[0].strategyRef.kind is a number, 1',
     ],
-  ])('%s', (_name, odd, what) => {
+  ])('is invalid with %s', (_name, odd, what) => {
     const resolution = resolve([odd, entry(application)], REDIS);
     expect(resolution).toMatchObject({ state: 'entryInvalid', index: 0, what });
     expect(resolution).toHaveProperty('strategyRef.apiGroup', STRATEGY.apiGroup);
@@ -179,7 +179,7 @@ describe('the entry that matches cannot be used', () => {
     ['no strategy', null],
     ['a text as strategy', 'first'],
     ['a number as group', { ...STRATEGY, apiGroup: 5 }],
-  ])('%s says nothing of whose it is', (_name, strategyRef) => {
+  ])('has an incomplete strategyRef with %s', (_name, strategyRef) => {
     expect(resolve([{ application, strategyRef }], REDIS)).toEqual({
       state: 'strategyRefIncomplete',
       index: 0,

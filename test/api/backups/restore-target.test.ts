@@ -22,24 +22,36 @@ function objectOf({ apiGroup, kind, name }: Application): KubeObject {
   return { apiVersion: `${apiGroup}/v1`, kind, metadata: { name, namespace: 'shop' } };
 }
 
-describe('a target that names no group has that of the Backup', () => {
+describe('the target of a restore', () => {
   test.each<[name: string, taken: JsonObject, target: JsonObject | undefined, want: Application]>([
-    ['no group is named', LEDGER, { kind: 'Ledger', name: 'copy' }, COPY],
-    ['an empty one is none', LEDGER, { apiGroup: '', kind: 'Ledger', name: 'copy' }, COPY],
-    ['a group is named', LEDGER, { ...REDIS_COPY }, REDIS_COPY],
-    ['neither names one', { kind: 'Ledger', name: 'main' }, { kind: 'Ledger', name: 'copy' }, DEFAULT_COPY],
-    ['there is no target', LEDGER, undefined, LEDGER],
+    ['uses the group of the Backup if it names none', LEDGER, { kind: 'Ledger', name: 'copy' }, COPY],
+    [
+      'uses the group of the Backup if its group is empty',
+      LEDGER,
+      { apiGroup: '', kind: 'Ledger', name: 'copy' },
+      COPY,
+    ],
+    ['keeps its own group', LEDGER, { ...REDIS_COPY }, REDIS_COPY],
+    [
+      'uses the default group if the Backup has none either',
+      { kind: 'Ledger', name: 'main' },
+      { kind: 'Ledger', name: 'copy' },
+      DEFAULT_COPY,
+    ],
+    ['defaults to the application of the Backup', LEDGER, undefined, LEDGER],
   ])('%s', (_name, taken, target, want) => {
     const asked = target === undefined ? undefined : looseReference(target);
     expect(targetOf(looseReference(taken), asked)).toEqual(want);
   });
 });
 
-describe('whoever asks gets the same target', () => {
+describe('a restore target without a group inherits the group of the Backup', () => {
   const order = restoreInto({ kind: 'Ledger', name: 'copy' });
   const record = backup(undefined, { spec: { applicationRef: LEDGER } });
 
-  /** What is told of the order, and the application that a trial of its templates is given. */
+  /**
+   * Returns the findings about the RestoreJob, and the application used for a trial render of its templates.
+   */
   function follow(...objects: readonly KubeObject[]): { told: readonly string[]; tried: readonly unknown[] } {
     const all = [order, record, strategy(), ...objects];
     const input = { ...inputOf({ objects: all }), objects: all.map((object) => ({ object })), syntaxProblem };
@@ -51,17 +63,17 @@ describe('whoever asks gets the same target', () => {
     };
   }
 
-  test('the findings about a RestoreJob', () => {
+  test('when a RestoreJob is validated', () => {
     expect(follow(objectOf(COPY)).told).toEqual([]);
     expect(follow(objectOf(DEFAULT_COPY)).told).toEqual(['Ledger "copy" was not found in the manifests']);
   });
 
-  test('the trial of a strategy', () => {
+  test('when the templates of a strategy are trial-rendered', () => {
     expect(follow(objectOf(COPY)).tried).toEqual([objectOf(COPY)]);
     expect(follow(objectOf(DEFAULT_COPY)).tried).toEqual([]);
   });
 
-  test('the question what else restores into it', () => {
+  test('in restoreTargetOf', () => {
     expect(restoreTargetOf(order, [restorePointOf(record)])).toEqual(COPY);
     expect(restoreTargetOf(order, [])).toEqual(DEFAULT_COPY);
   });
