@@ -43,12 +43,12 @@ function verdict(schema: JsonObject, spec: Json, old?: Json, root?: JsonObject):
   };
 }
 
-describe('a rule of a definition', () => {
-  test.each(TRUE_RULES)('sees its value as the schema types it: %s', (text, schema, spec) => {
+describe('a CRD validation rule', () => {
+  test.each(TRUE_RULES)('gets values typed by the schema, so that this holds: %s', (text, schema, spec) => {
     expect(verdict({ ...schema, ...rule(text) }, spec)).toEqual({ says: [], open: [], evaluated: 1 });
   });
 
-  test('stands at every level, and is told at the field', () => {
+  test('is evaluated at every nesting level and reported at its field', () => {
     const item = object(
       { name: { ...TEXT, ...rule('self != "bad"', { message: 'bad name' }) } },
       rule('self.name != "odd"', { message: 'odd', fieldPath: '.name' }),
@@ -69,7 +69,7 @@ describe('a rule of a definition', () => {
     ]);
   });
 
-  test('of the whole object reads its name', () => {
+  test('at the root can read the name and kind of the object', () => {
     const root = rule(
       'self.metadata.name == "it" && self.kind == "Thing" && !has(self.metadata.generateName)',
     );
@@ -80,27 +80,27 @@ describe('a rule of a definition', () => {
     [{}, 'broken'],
     [{ messageExpression: '"a is " + self.a' }, 'a is x'],
     [{ messageExpression: 'self.nope' }, 'broken'],
-  ])('says its message: %j', (more, says) => {
+  ])('reports the expected message with the options %j', (more, says) => {
     expect(verdict(object({ a: TEXT }, rule('false', more)), { a: 'x' }).says).toEqual([`spec: ${says}`]);
   });
 
-  test('without a message shows itself', () => {
+  test('without a message reports its own expression', () => {
     expect(verdict(object({}, { [RULES]: [{ rule: 'false' }] }), {}).says).toEqual([
       'spec: failed rule: false',
     ]);
   });
 
-  test.each([['.a'], ["['a']"]])('is told at the path %s', (fieldPath) => {
+  test.each([['.a'], ["['a']"]])('is reported at the fieldPath %s', (fieldPath) => {
     expect(verdict(object({ a: TEXT }, rule('false', { fieldPath })), {}).says).toEqual(['spec.a: broken']);
   });
 
-  test('that fails is broken, and says why', () => {
+  test('that throws an error is violated, and the message gives the error', () => {
     expect(verdict(object({ a: TEXT }, rule('self.a == "x"')), {}).says).toEqual([
       'spec: broken (No such key: a)',
     ]);
   });
 
-  test('cannot read what the schema only keeps', () => {
+  test('cannot read preserved unknown fields', () => {
     const schema = object(
       { a: TEXT },
       { 'x-kubernetes-preserve-unknown-fields': true, ...rule('has(self.more)') },
@@ -108,15 +108,15 @@ describe('a rule of a definition', () => {
     expect(verdict(schema, { more: 'x' }).says).toEqual(['spec: broken']);
   });
 
-  test('is not asked of null', () => {
+  test('is not evaluated for null', () => {
     expect(verdict(object({ a: { ...TEXT, nullable: true, ...rule('false') } }), { a: null }).evaluated).toBe(
       0,
     );
   });
 
   test.each<[string, JsonObject, Json, string]>([
-    ['another type', { a: { type: 'integer' } }, { a: 'x' }, 'spec.a'],
-    ['a value that is none of some', { a: { ...TEXT, enum: ['x'] } }, { a: 'y' }, 'spec.a'],
+    ['a wrong type', { a: { type: 'integer' } }, { a: 'x' }, 'spec.a'],
+    ['a value outside the enum', { a: { ...TEXT, enum: ['x'] } }, { a: 'y' }, 'spec.a'],
     ['a text that is too long', { a: { ...TEXT, maxLength: 2 } }, { a: 'xyz' }, 'spec.a'],
     [
       'a list that is too long',
@@ -124,7 +124,7 @@ describe('a rule of a definition', () => {
       { a: ['x', 'y'] },
       'spec.a',
     ],
-  ])('is not asked, as by a server, beside %s', (_, properties, spec, where) => {
+  ])('is not evaluated if the schema is violated by %s', (_, properties, spec, where) => {
     expect(verdict(object(properties, rule('false')), spec)).toEqual({
       says: [],
       open: [`definition things.example.net : ${where} does not fit the schema`],
@@ -132,7 +132,7 @@ describe('a rule of a definition', () => {
     });
   });
 
-  test('that cannot be run is left open by name', () => {
+  test('with an unsupported function is reported as not evaluated', () => {
     expect(verdict(object({ a: TEXT }, rule('self.a.nope()')), { a: 'x' })).toEqual({
       says: [],
       open: ['definition things.example.net spec 1: the function nope is not supported offline'],
@@ -141,7 +141,7 @@ describe('a rule of a definition', () => {
   });
 });
 
-test('a status that is written by itself is not there when an object is created, and does not change beside it', () => {
+test('with a status subresource, CRD rules see a new status only in a status update', () => {
   const apart = definition(object({}));
   const [version] = (apart['spec'] as { versions: JsonObject[] }).versions;
   const root = object({ status: object({ phase: TEXT }) }, rule('!has(self.status)'));
@@ -156,10 +156,10 @@ test('a status that is written by itself is not there when an object is created,
   ).toHaveLength(1);
 });
 
-describe('a rule about a change', () => {
+describe('a CRD rule on an update', () => {
   const frozen = rule('self == oldSelf');
 
-  test('is asked of changes alone', () => {
+  test('with oldSelf is evaluated only if the field has an old value', () => {
     const schema = object({ a: { ...TEXT, ...frozen } });
     expect(verdict(schema, { a: 'x' })).toEqual({ says: [], open: [], evaluated: 0 });
     expect(verdict(schema, { a: 'x' }, { a: 'x' }).says).toEqual([]);
@@ -167,12 +167,12 @@ describe('a rule about a change', () => {
     expect(verdict(schema, { a: 'y' }, {}).says).toEqual([]);
   });
 
-  test('sees what is kept, though no rule could read it', () => {
+  test('detects a change in preserved unknown fields', () => {
     const schema = object({ a: TEXT }, { 'x-kubernetes-preserve-unknown-fields': true, ...frozen });
     expect(verdict(schema, { more: [1] }, { more: [2] }).says).toEqual(['spec: broken']);
   });
 
-  test('finds an item again by the keys of its list', () => {
+  test('matches old and new list items by their list-map keys', () => {
     const items = object({ name: TEXT, size: { type: 'integer', ...rule('self >= oldSelf') } });
     const keyed = {
       type: 'array',
@@ -194,17 +194,17 @@ describe('a rule about a change', () => {
       ],
     };
     expect(verdict(object({ list: keyed }), spec, old).says).toEqual(['spec.list.0.size: broken']);
-    // By position nobody can tell which is which.
+    // Without keys, old and new items cannot be matched.
     expect(verdict(object({ list: { type: 'array', items } }), spec, old).says).toEqual([]);
   });
 
-  test('leaves what did not change alone, whatever was stored', () => {
+  test('tolerates an invalid value that is unchanged', () => {
     const schema = object({ a: { ...TEXT, ...rule('self != "bad"') }, b: TEXT });
     expect(verdict(schema, { a: 'bad', b: '2' }, { a: 'bad', b: '1' }).says).toEqual([]);
     expect(verdict(schema, { a: 'bad' }, { a: 'good' }).says).toEqual(['spec.a: broken']);
   });
 
-  test('asks of what is new as well, where it says so', () => {
+  test('with optionalOldSelf is also evaluated on create', () => {
     const text = 'oldSelf.hasValue() ? oldSelf.value() != self : self == "first"';
     const schema = object({ a: { ...TEXT, ...rule(text, { optionalOldSelf: true }) } });
     expect(verdict(schema, { a: 'first' }).says).toEqual([]);

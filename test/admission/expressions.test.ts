@@ -10,8 +10,8 @@ function run(expression: string, self: Json = {}): Result {
   return compiled.program.run(new Map([['self', plainValue(self)]]));
 }
 
-describe('an expression', () => {
-  test.each(TRUE_EXPRESSIONS)('%s', (expression) => {
+describe('a CEL expression', () => {
+  test.each(TRUE_EXPRESSIONS)('evaluates to true: %s', (expression) => {
     expect(run(expression, { a: { c: 1 }, list: [{ x: 1 }] })).toEqual({ state: 'value', value: true });
   });
 
@@ -29,7 +29,7 @@ describe('an expression', () => {
     ['"%d".format(["a"]) == ""', 'format'],
     ['"%s %s".format(["a"]) == ""', 'format'],
     ['[1, "a"].isSorted()', 'no such overload'],
-  ])('%s is an error of whoever wrote it', (expression, message) => {
+  ])('%s fails with an evaluation error', (expression, message) => {
     expect(run(expression)).toEqual({ state: 'error', message: expect.stringContaining(message) });
   });
 
@@ -38,7 +38,7 @@ describe('an expression', () => {
     ['true || self.a == 1', true],
     ['self.a == 1 && false', false],
     ['[1, 2].exists(x, self.a == x || x == 2)', true],
-  ])('%s holds whatever fails beside it', (expression, value) => {
+  ])('%s ignores an error in an operand that does not affect the result', (expression, value) => {
     expect(run(expression)).toEqual({ state: 'value', value });
   });
 
@@ -49,7 +49,7 @@ describe('an expression', () => {
     ['object.x', 'Unknown variable'],
     ['1 +', 'Unexpected token'],
     ['1 + "a" == 2', 'no such overload'],
-  ])('%s is left open: %s', (expression, reason) => {
+  ])('%s cannot be evaluated: %s', (expression, reason) => {
     const result = run(expression);
     expect([
       result.state,
@@ -63,12 +63,12 @@ describe('an expression', () => {
   });
 });
 
-describe('what an expression may cost', () => {
+describe('the cost limit of CEL expressions', () => {
   const list = Array.from({ length: 2000 }, (_, index) => index);
-  /** Each round is twice as large as the one before. */
+  /** Returns an expression that doubles its value `times` times. */
   const doubled = (first: string, times: number): string =>
     `[${first}]${'.map(a, a + a)'.repeat(times)}.all(a, size(a) > 0)`;
-  /** A list of itself, twice, again and again: small, and endless when it is walked. */
+  /** A nested list that takes little memory, but has 2^40 elements when traversed. */
   const nested = `[self]${'.map(a, [a, a])'.repeat(40)}`;
 
   test.each([
@@ -82,11 +82,11 @@ describe('what an expression may cost', () => {
     `"%s".format(${nested}) == ""`,
     'self.map(a, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa".matches("(a*)*(a*)*(a*)*b")).size() > 0',
     'self.map(a, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa".replace("a", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa").replace("a", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")).size() > 0',
-  ])('%s ends, and is left open', (expression) => {
+  ])('stops %s and reports it as not evaluated', (expression) => {
     expect(run(expression, list)).toEqual({ state: 'open', reason: expect.stringContaining('steps') });
   });
 
-  test('is bounded by its length and its depth', () => {
+  test('also bounds the length and depth of an expression', () => {
     expect(run(`true || ${'true || '.repeat(3000)}true`)).toMatchObject({
       reason: expect.stringContaining('characters'),
     });
@@ -96,7 +96,7 @@ describe('what an expression may cost', () => {
     expect(run(`${'-'.repeat(15_000)}1 == 1`).state).toBe('open');
   });
 
-  test('is bounded over all expressions together', () => {
+  test('also bounds the total cost of all evaluations', () => {
     const evaluator = createEvaluator();
     const compiled = evaluator.compile('self.all(a, self.all(b, b >= 0))', ['self']);
     if (!compiled.ok) throw new Error(compiled.reason);

@@ -12,10 +12,10 @@ export const TYPES = [...CUSTOM_RESOURCES.map(({ resource }) => resource), JOB, 
 const OWN = readRuleSet(
   [...policyFiles('crd'), ...policyFiles('admission')].flatMap(({ documents }) => documents),
 );
-/** Outside any ServiceAccount, as the administrator of the cases is. */
+/** The administrator of the cases, who is not a ServiceAccount. */
 const ADMINISTRATOR = { username: 'admin', groups: ['system:masters', 'system:authenticated'] };
 
-/** As the server names a ServiceAccount and the groups that it is in. */
+/** Returns the user name and groups that the API server gives a ServiceAccount. */
 function userOf(account: Account | undefined): {
   readonly username: string;
   readonly groups: readonly string[];
@@ -44,7 +44,7 @@ function judgedOf(attempt: Attempt): AdmissionRequest {
   }
 }
 
-/** The rules of `policies/`, as files. */
+/** Returns an evaluator for the files in `policies/`. */
 export function ownAdmission(): Admission {
   return createAdmission(OWN, { types: TYPES, objects: [] });
 }

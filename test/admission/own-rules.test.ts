@@ -10,12 +10,12 @@ import { judgeAttempt, ownAdmission, TYPES } from './judge-attempt.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
-describe('the rules that are a part of the program', () => {
-  test('are those of policies/', async () => {
+describe('the admission rules built into the program', () => {
+  test('are up to date with policies/', async () => {
     expect(await isFresh(OWN_RULES)).toBe(true);
   });
 
-  test('say what the files say', () => {
+  test('give the same results as the files in policies/', () => {
     const files = ownAdmission();
     const inside = createAdmission(ownRules(), { types: TYPES, objects: [] });
     for (const { accepted, refused } of RULE_CASES) {
@@ -26,7 +26,7 @@ describe('the rules that are a part of the program', () => {
   });
 });
 
-/** What runs at the start of a file, whatever is asked for later. */
+/** Returns the modules that a file imports statically, directly or indirectly. */
 function startsWith(
   file: string,
   inputs: Readonly<Record<string, { imports: readonly { path: string; kind: string }[] }>>,
@@ -41,7 +41,7 @@ function startsWith(
   return seen;
 }
 
-test('nothing of the evaluator is loaded by a verb that does not ask for it', async () => {
+test('validate loads the CEL evaluator at startup, but plan, reconcile, next, explain, get and run do not', async () => {
   const { metafile } = await build({
     absWorkingDir: ROOT,
     entryPoints: ['src/main.ts'],

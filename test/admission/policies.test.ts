@@ -59,8 +59,8 @@ function verdict(rules: readonly JsonObject[], object = pod(), objects: readonly
 
 const NOTHING: Verdict = { says: [], open: [], evaluated: 0 };
 
-describe('a policy', () => {
-  test('is in force by its bindings alone', () => {
+describe('a ValidatingAdmissionPolicy', () => {
+  test('applies only if a binding names it', () => {
     const rule = policy(VALIDATES('false'));
     expect(verdict([rule])).toEqual(NOTHING);
     expect(readRuleSet([rule]).unbound).toEqual(['p']);
@@ -73,21 +73,33 @@ describe('a policy', () => {
     [['Warn', 'Audit'], ['warning failed expression: false']],
     [['Deny', 'Audit'], ['error failed expression: false']],
     [['Audit'], []],
-  ])('acts as its binding says: %j', (validationActions, says) => {
+  ])('reports a violation according to the validationActions %j', (validationActions, says) => {
     expect(verdict([policy(VALIDATES('false')), binding({ validationActions })]).says).toEqual(says);
   });
 
   test.each<[string, JsonObject, string]>([
     ['its message', { message: ' not so ' }, 'not so'],
-    ['what its expression makes', { message: 'm', messageExpression: "'no ' + object.kind" }, 'no Pod'],
-    ['its message where the expression fails', { message: 'm', messageExpression: 'object.nope' }, 'm'],
-    ['its message where the expression makes no line', { message: 'm', messageExpression: "'a\\nb'" }, 'm'],
-    ['its message where the expression makes no text', { message: 'm', messageExpression: '1' }, 'm'],
-  ])('tells %s', (_, more, text) => {
+    [
+      'the result of its messageExpression',
+      { message: 'm', messageExpression: "'no ' + object.kind" },
+      'no Pod',
+    ],
+    ['its message if messageExpression fails', { message: 'm', messageExpression: 'object.nope' }, 'm'],
+    [
+      'its message if messageExpression returns several lines',
+      { message: 'm', messageExpression: "'a\\nb'" },
+      'm',
+    ],
+    [
+      'its message if messageExpression does not return a string',
+      { message: 'm', messageExpression: '1' },
+      'm',
+    ],
+  ])('reports %s', (_, more, text) => {
     expect(verdict([policy(VALIDATES('false', more)), binding()]).says).toEqual([`error ${text}`]);
   });
 
-  test('is told where the one field stands that it is about', () => {
+  test('reports a violation at the field that the expression checks', () => {
     const spec = {
       variables: [{ name: 'node', expression: 'object.spec.nodeName' }],
       ...VALIDATES("variables.node != 'bad' && object.metadata.namespace != ''"),
@@ -99,35 +111,35 @@ describe('a policy', () => {
   test.each([
     ['Fail', ['error m (No such key: nope)'], 1],
     ['Ignore', [], 1],
-  ])('with the failure policy %s and an expression that fails', (failurePolicy, says, evaluated) => {
+  ])('handles an evaluation error according to the failurePolicy %s', (failurePolicy, says, evaluated) => {
     const rule = policy({ failurePolicy, ...VALIDATES('object.nope == 1', { message: 'm' }) });
     expect(verdict([rule, binding()])).toEqual({ says, open: [], evaluated });
   });
 
   test.each<[string, string, Partial<Verdict>]>([
-    ['holds', "object.kind == 'Pod'", { says: ['error failed expression: false'] }],
-    ['does not hold', "object.kind == 'Job'", { says: [], evaluated: 0 }],
+    ['is true is applied', "object.kind == 'Pod'", { says: ['error failed expression: false'] }],
+    ['is false is skipped', "object.kind == 'Job'", { says: [], evaluated: 0 }],
     [
-      'fails',
+      'throws an error is reported as an error',
       'object.nope',
       { says: ['error cannot determine whether the policy applies (No such key: nope)'] },
     ],
     [
-      'is not known',
+      'depends on the user is reported as not evaluated',
       "request.userInfo.username == 'x'",
       { says: [], open: ['policy p validation 1: the requesting user is unknown offline'] },
     ],
     [
-      'is not known, beside one that does not hold',
+      'is false for every user is skipped',
       "request.userInfo.username == 'x' && object.kind == 'Job'",
       { says: [], open: [] },
     ],
-  ])('whose condition %s', (_, expression, wanted) => {
+  ])('with a matchCondition that %s', (_, expression, wanted) => {
     const rule = policy({ matchConditions: [{ name: 'c', expression }], ...VALIDATES('false') });
     expect(verdict([rule, binding()])).toMatchObject(wanted);
   });
 
-  test('passes whoever it is about, where it passes anyway', () => {
+  test('passes if its validation is true, even if its matchCondition depends on the user', () => {
     const matchConditions = [{ name: 'c', expression: "request.userInfo.username == 'x'" }];
     const rule = policy({ matchConditions, ...VALIDATES('true') });
     expect(verdict([rule, binding()])).toEqual({ says: [], open: [], evaluated: 1 });
@@ -147,7 +159,7 @@ describe('a policy', () => {
     ['{1: 2}.exists(k, k == 1)', 'maps with non-string keys are not supported offline'],
     ['equal(1, 1)', 'the function equal is not supported offline'],
     ['object.kind ==', 'Unexpected token'],
-  ])('leaves open what only a server can tell, by name: %s', (expression, reason) => {
+  ])('is reported as not evaluated offline, with a reason, for %s', (expression, reason) => {
     const { says, open, evaluated } = verdict([policy(VALIDATES(expression)), binding()]);
     expect({ says, evaluated }).toEqual({ says: [], evaluated: 0 });
     expect(open).toEqual([expect.stringContaining(`policy p validation 1: ${reason}`)]);
@@ -158,11 +170,11 @@ describe('a policy', () => {
     ["request.userInfo.username == 'x' && object.kind == 'Job'", [expect.stringContaining('failed')]],
     ["['a'].all(x, x == request.userInfo.username && false)", [expect.stringContaining('failed')]],
     ["object.kind == 'Pod' ? true : request.userInfo.username == 'x'", []],
-  ])('is decided where the answer is the same for everybody: %s', (expression, says) => {
+  ])('is evaluated if the result is the same for every user: %s', (expression, says) => {
     expect(verdict([policy(VALIDATES(expression)), binding()])).toEqual({ says, open: [], evaluated: 1 });
   });
 
-  test('reads variables when they are needed, and each other', () => {
+  test('evaluates variables lazily and lets them refer to each other', () => {
     const variables = [
       { name: 'broken', expression: 'object.nope' },
       { name: 'name', expression: 'object.metadata.name' },
@@ -178,7 +190,7 @@ describe('a policy', () => {
     ).toEqual(['policy p validation 1: the requesting user is unknown offline']);
   });
 
-  test('knows the request as far as a manifest tells it', () => {
+  test('can read the request fields that follow from a manifest', () => {
     const expression = [
       "request.operation == 'CREATE' && request.resource.resource == 'pods' && request.kind.kind == 'Pod'",
       "request.resource.group == '' && request.name == 'it' && request.namespace == 'a' && !request.dryRun",
@@ -187,7 +199,7 @@ describe('a policy', () => {
     expect(verdict([policy(VALIDATES(expression)), binding()])).toEqual({ says: [], open: [], evaluated: 1 });
   });
 
-  test('sees what an update changes', () => {
+  test('can compare object with oldObject in an update', () => {
     const all = admission([
       policy({
         matchConstraints: { resourceRules: [EVERYTHING] },
@@ -200,12 +212,12 @@ describe('a policy', () => {
     expect(all.judge({ operation: 'UPDATE', object: after, old: before })).toHaveLength(1);
   });
 
-  test('is not asked about policies', () => {
+  test('is not applied to admission policies', () => {
     const rule = policy(VALIDATES('false'));
     expect(verdict([rule, binding()], rule)).toEqual(NOTHING);
   });
 
-  test('of the same name and its binding come from the folder rather than from us', () => {
+  test('from the input replaces a built-in policy of the same name', () => {
     const own = readRuleSet([policy(VALIDATES('false')), binding()]);
     const given = readRuleSet([policy(VALIDATES('true')), binding()]);
     const all = createAdmission(mergedRules(own, given), { types: [], objects: [] });
@@ -214,7 +226,7 @@ describe('a policy', () => {
   });
 });
 
-describe('what a policy matches', () => {
+describe('the match rules of an admission policy', () => {
   const rule = (more: JsonObject): JsonObject[] => [
     policy({ matchConstraints: { resourceRules: [{ ...CREATED, ...more }] }, ...VALIDATES('false') }),
     binding(),
@@ -222,22 +234,22 @@ describe('what a policy matches', () => {
   const HIT = ['error failed expression: false'];
 
   test.each<[string, JsonObject, readonly string[]]>([
-    ['the group', { apiGroups: [''] }, HIT],
-    ['another group', { apiGroups: ['apps'] }, []],
-    ['the resource', { resources: ['pods'] }, HIT],
-    ['another resource', { resources: ['jobs'] }, []],
-    ['a part of the resource', { resources: ['pods/status'] }, []],
-    ['everything with its parts', { resources: ['*/*'] }, HIT],
-    ['another verb', { operations: ['UPDATE', 'DELETE'] }, []],
-    ['a name', { resourceNames: ['it'] }, HIT],
-    ['another name', { resourceNames: ['other'] }, []],
-    ['the scope', { scope: 'Namespaced' }, HIT],
-    ['another scope', { scope: 'Cluster' }, []],
+    ['match by API group', { apiGroups: [''] }, HIT],
+    ['do not match another API group', { apiGroups: ['apps'] }, []],
+    ['match by resource', { resources: ['pods'] }, HIT],
+    ['do not match another resource', { resources: ['jobs'] }, []],
+    ['do not match a Pod with a rule for pods/status', { resources: ['pods/status'] }, []],
+    ['match a Pod with */*', { resources: ['*/*'] }, HIT],
+    ['do not match another operation', { operations: ['UPDATE', 'DELETE'] }, []],
+    ['match by resource name', { resourceNames: ['it'] }, HIT],
+    ['do not match another resource name', { resourceNames: ['other'] }, []],
+    ['match by scope', { scope: 'Namespaced' }, HIT],
+    ['do not match another scope', { scope: 'Cluster' }, []],
   ])('%s', (_, more, says) => {
     expect(verdict(rule(more)).says).toEqual(says);
   });
 
-  test('another version is left open, unless it has to be the same', () => {
+  test('treat another API version as not evaluated with Equivalent, and as no match with Exact', () => {
     const rules = (matchPolicy: string): JsonObject[] => [
       policy({
         matchConstraints: { matchPolicy, resourceRules: [{ ...CREATED, apiVersions: ['v2'] }] },
@@ -251,7 +263,7 @@ describe('what a policy matches', () => {
     expect(verdict(rules('Exact'))).toEqual(NOTHING);
   });
 
-  test('a kind whose plural nobody told is left open where a resource is named', () => {
+  test('are not evaluated if they name a resource and the plural of the kind is unknown', () => {
     const object = { ...pod(), apiVersion: 'x.example/v1', kind: 'Thing' };
     expect(verdict(rule({ resources: ['things'] }), object).open).toEqual([
       'policy p validation 1: the resource name of the kind is unknown offline',
@@ -259,7 +271,7 @@ describe('what a policy matches', () => {
     expect(verdict(rule({}), object).says).toEqual(HIT);
   });
 
-  test('exceptions win', () => {
+  test('give excludeResourceRules precedence', () => {
     const excludeResourceRules = [{ ...CREATED, resources: ['pods'] }];
     const match = { resourceRules: [CREATED], excludeResourceRules };
     expect(verdict([policy({ matchConstraints: match, ...VALIDATES('false') }), binding()])).toEqual(NOTHING);
@@ -276,33 +288,45 @@ describe('what a policy matches', () => {
   ];
 
   test.each<[string, JsonObject, readonly JsonObject[], readonly string[], number]>([
-    ['by its name', { matchLabels: { 'kubernetes.io/metadata.name': 'a' } }, [], HIT, 0],
-    ['by another name', { matchLabels: { 'kubernetes.io/metadata.name': 'b' } }, [], [], 0],
-    ['by a label that is given', { matchLabels: { team: 'x' } }, [namespace({ team: 'x' })], HIT, 0],
-    ['by a label that it lacks', { matchLabels: { team: 'x' } }, [namespace({})], [], 0],
-    ['by a label that nobody told', { matchLabels: { team: 'x' } }, [], [], 1],
+    ['match by namespace name', { matchLabels: { 'kubernetes.io/metadata.name': 'a' } }, [], HIT, 0],
     [
-      'by a label that nobody told and another name',
+      'do not match another namespace name',
+      { matchLabels: { 'kubernetes.io/metadata.name': 'b' } },
+      [],
+      [],
+      0,
+    ],
+    [
+      'match a label of a Namespace in the input',
+      { matchLabels: { team: 'x' } },
+      [namespace({ team: 'x' })],
+      HIT,
+      0,
+    ],
+    ['do not match a label that the Namespace lacks', { matchLabels: { team: 'x' } }, [namespace({})], [], 0],
+    ['are not evaluated if the Namespace is not in the input', { matchLabels: { team: 'x' } }, [], [], 1],
+    [
+      'do not match another name, even if labels are unknown',
       { matchLabels: { team: 'x', 'kubernetes.io/metadata.name': 'b' } },
       [],
       [],
       0,
     ],
     [
-      'not by a name',
+      'do not match a name excluded by NotIn',
       { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['a'] }] },
       [],
       [],
       0,
     ],
-    ['whatever it is', {}, [], HIT, 0],
-  ])('a namespace %s', (_, selector, objects, says, open) => {
+    ['that is empty match any namespace', {}, [], HIT, 0],
+  ])('with a namespaceSelector %s', (_, selector, objects, says, open) => {
     const found = verdict(only(selector), pod(), objects);
     expect(found.says).toEqual(says);
     expect(found.open).toHaveLength(open);
   });
 
-  test('an object by its labels', () => {
+  test('match an object by its labels with objectSelector', () => {
     const rules = [
       policy(VALIDATES('false')),
       binding({ matchResources: { objectSelector: { matchLabels: { app: 'x' } } } }),
@@ -311,7 +335,7 @@ describe('what a policy matches', () => {
     expect(verdict(rules, pod())).toEqual(NOTHING);
   });
 
-  test('an object without a namespace: what hangs on it is left open', () => {
+  test('leave an expression on the namespace unevaluated if the manifest has none', () => {
     const { namespace: _, ...metadata } = { name: 'it', namespace: '' };
     const object = { ...pod(), metadata };
     const expression = "object.metadata.namespace == 'a' || request.namespace == 'a'";
@@ -321,7 +345,7 @@ describe('what a policy matches', () => {
   });
 });
 
-describe('the parameters of a policy', () => {
+describe('the parameters of an admission policy', () => {
   const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' };
   const limits = (name: string, max: string, labels: JsonObject = {}): JsonObject => ({
     apiVersion: 'v1',
@@ -337,7 +361,7 @@ describe('the parameters of a policy', () => {
     expect(verdict([rule, bound], pod(), [limits('limits', '1')]).says).toHaveLength(1);
   });
 
-  test('are found by their labels, and each is asked', () => {
+  test('are found by their labels, and the policy is evaluated for each', () => {
     const bound = binding({
       paramRef: { selector: { matchLabels: { use: 'x' } }, parameterNotFoundAction: 'Deny' },
     });
@@ -345,7 +369,7 @@ describe('the parameters of a policy', () => {
     expect(verdict([rule, bound], pod(), objects).says).toHaveLength(1);
   });
 
-  test('leave the rule open where they are not given', () => {
+  test('leave the rule unevaluated if they are not in the input', () => {
     const bound = binding({ paramRef: { name: 'limits', parameterNotFoundAction: 'Deny' } });
     expect(verdict([rule, bound])).toEqual({
       says: [],
@@ -354,7 +378,7 @@ describe('the parameters of a policy', () => {
     });
   });
 
-  test('are null where the binding hands none over', () => {
+  test('are null if the binding has no paramRef', () => {
     expect(verdict([policy({ paramKind, ...VALIDATES('params == null') }), binding()]).says).toEqual([]);
   });
 });

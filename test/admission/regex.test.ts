@@ -56,7 +56,7 @@ describe('a regular expression', () => {
     ['a(?i)*', 'aa', 'aa'],
     ['a\\Q\\E*', 'aa', 'aa'],
     ['\\x{0000000041}', 'A', 'A'],
-  ])('%s finds in %j: %j', (expression, text, wanted) => {
+  ])('%s on the input %j matches %j', (expression, text, wanted) => {
     expect(found(expression, text)).toBe(wanted);
   });
 
@@ -77,11 +77,11 @@ describe('a regular expression', () => {
     'a|{2}',
     '({2})',
     '(x{100}){11}',
-  ])('%s is refused, as by RE2', (expression) => {
+  ])('%s is rejected, as in RE2', (expression) => {
     expect(() => found(expression, '')).toThrow(EvaluationError);
   });
 
-  test('finds what the engine of JavaScript finds, where both know the syntax', () => {
+  test('matches like JavaScript for random patterns in the shared syntax', () => {
     const atom = fc.constantFrom('a', 'b', '[ab]', '[^a]', '.', '(?:a|b)', '(?:ab|a)', '(?:)');
     const sign = fc.constantFrom('', '*', '+', '?', '*?', '+?', '??', '{1,2}');
     const part = fc.tuple(atom, sign).map(([one, many]) => one + many);
@@ -102,19 +102,16 @@ describe('a regular expression', () => {
     );
   });
 
-  test.each(['(a+)+$', '(a|a)*c$', '(a?){25}a{25}$', '(.*)*x$'])(
-    '%s costs no more than its length times that of the text',
-    (expression) => {
-      let steps = 0;
-      const spend = (count: number): void => {
-        steps += count;
-      };
-      expect(found(expression, `${'a'.repeat(500)}b`, spend)).toBeUndefined();
-      expect(steps).toBeLessThan(500 * 200);
-    },
-  );
+  test.each(['(a+)+$', '(a|a)*c$', '(a?){25}a{25}$', '(.*)*x$'])('%s runs in linear time', (expression) => {
+    let steps = 0;
+    const spend = (count: number): void => {
+      steps += count;
+    };
+    expect(found(expression, `${'a'.repeat(500)}b`, spend)).toBeUndefined();
+    expect(steps).toBeLessThan(500 * 200);
+  });
 
-  test('is refused when its repetitions multiply', () => {
+  test('is rejected if nested repeat counts are too large', () => {
     expect(() => found('((a{1000}){1000}){1000}', '')).toThrow('invalid repeat count');
   });
 });

@@ -11,9 +11,9 @@ import { judgeAttempt, ownAdmission } from './judge-attempt.ts';
 
 const CEL_CASES = [...DEFINITION_CASES, ...ADMISSION_CASES, ...BACKUP_CASES];
 
-/** The same table holds against a real API server in `test/cluster/policies.test.ts`. */
-describe('the rules of policies/, evaluated here', () => {
-  test('are those of the table', () => {
+/** `test/cluster/policies.test.ts` runs the same cases against a real API server. */
+describe('the rules in policies/, evaluated offline', () => {
+  test('are covered by the CEL cases and the schema limit cases together', () => {
     expect(RULE_CASES).toHaveLength(CEL_CASES.length + LIMIT_CASES.length);
   });
 
@@ -31,7 +31,7 @@ describe('the rules of policies/, evaluated here', () => {
   );
 
   test.each(CEL_CASES.filter((one) => !needsAuthorizer(one)))(
-    'say what the server says: $name ($file)',
+    'accept and reject like the API server: $name ($file)',
     (one) => {
       const admission = ownAdmission();
       expect(judgeAttempt(admission, one.accepted)).toEqual([]);
@@ -43,12 +43,15 @@ describe('the rules of policies/, evaluated here', () => {
     },
   );
 
-  test.each(LIMIT_CASES)('leave to the schema what is no rule in CEL: $name', (one: RuleCase) => {
-    const admission = ownAdmission();
-    const refusedBy = (attempt: Attempt) =>
-      judgeAttempt(admission, attempt).filter(({ severity }) => severity === 'error');
-    expect(refusedBy(one.accepted)).toEqual([]);
-    expect(admission.tally.openRules()).toEqual([]);
-    expect(refusedBy(one.refused)).toEqual([]);
-  });
+  test.each(LIMIT_CASES)(
+    'do not report a limit that only the OpenAPI schema enforces: $name',
+    (one: RuleCase) => {
+      const admission = ownAdmission();
+      const refusedBy = (attempt: Attempt) =>
+        judgeAttempt(admission, attempt).filter(({ severity }) => severity === 'error');
+      expect(refusedBy(one.accepted)).toEqual([]);
+      expect(admission.tally.openRules()).toEqual([]);
+      expect(refusedBy(one.refused)).toEqual([]);
+    },
+  );
 });

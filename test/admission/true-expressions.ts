@@ -1,6 +1,6 @@
 /**
- * What holds in Kubernetes' CEL, with `self` = `{a: {c: 1}, list: [{x: 1}]}`; a real API server is asked the same in
- * `test/cluster/expressions.test.ts`.
+ * Expressions that are true in Kubernetes CEL with `self` = `{a: {c: 1}, list: [{x: 1}]}`.
+ * `test/cluster/expressions.test.ts` checks them against a real API server.
  */
 export const TRUE_EXPRESSIONS: readonly string[] = [
   // equality
@@ -9,10 +9,10 @@ export const TRUE_EXPRESSIONS: readonly string[] = [
   'timestamp("2026-01-01T00:00:00Z") == timestamp("2026-01-01T00:00:00.000Z")',
   'duration("60s") == duration("1m") && b"a" == b"a"',
   '2 in [1, 2] && !(3 in [1, 2]) && "a" in {"a": 1} && dyn([1]) in dyn([[1.0]])',
-  // sums
+  // addition
   '"a" + "b" == "ab" && [1] + [2] == [1, 2] && 1.5 + 1.5 == 3.0',
   'timestamp("2026-01-01T00:00:00Z") + duration("1h") == timestamp("2026-01-01T01:00:00Z")',
-  // texts
+  // strings
   '"aÄ".lowerAscii() == "aÄ" && "aB".upperAscii() == "AB" && " \\u0085a ".trim() == "a"',
   '"tacocat".charAt(3) == "o" && "tacocat".charAt(7) == "" && "😀b".charAt(1) == "b"',
   '"tacocat".indexOf("ac") == 1 && "tacocat".indexOf("a", 3) == 5 && "a".indexOf("") == 0 && "a".indexOf("z") == -1',

@@ -11,7 +11,9 @@ export function object(properties: JsonObject, more: JsonObject = {}): JsonObjec
   return { type: 'object', properties, ...more };
 }
 
-/** A rule on `spec` that holds, in Kubernetes as well: `test/cluster/expressions.test.ts` asks a real API server. */
+/**
+ * Rules on `spec` that are true. `test/cluster/expressions.test.ts` checks them against a real API server.
+ */
 export const TRUE_RULES: readonly (readonly [string, JsonObject, Json])[] = [
   ['self.a == 1 && type(self.a) == int', object({ a: { type: 'integer' } }), { a: 1 }],
   ['self.a == 1.0 && type(self.a) == double', object({ a: { type: 'number' } }), { a: 1 }],
