@@ -5,7 +5,7 @@ import { toJson } from '#render/text/json.ts';
 import { toYaml } from '#render/text/yaml.ts';
 
 const UNSEEN_IN_A_LINE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
-/** Lone surrogates are left out: YAML cannot carry them. */
+/** Lone surrogates are excluded, since YAML cannot represent them. */
 const tree = fc.letrec((tie) => ({
   value: fc.oneof(
     fc.string({ unit: 'binary' }),
@@ -17,7 +17,7 @@ const tree = fc.letrec((tie) => ({
   ),
 })).value;
 
-test('JSON has sorted keys, two blanks and a final line break', () => {
+test('JSON output has sorted keys, two-space indentation and a final newline', () => {
   expect(toJson({ b: [1], a: { d: null, c: 'x' } })).toBe(`{
   "a": {
     "c": "x",
@@ -30,7 +30,7 @@ test('JSON has sorted keys, two blanks and a final line break', () => {
 `);
 });
 
-test('YAML has the same order, and texts that YAML 1.1 takes for something else are quoted', () => {
+test('YAML output has sorted keys and quotes strings that YAML 1.1 would read as another type', () => {
   const document = {
     b: ['yes', '0755', '1:30', 'null', '~', 'a: b', 'a #b', '- a', 'plain text (1)', '', [1, []], {}],
     a: { time: '2026-11-29T03:00:00Z', next: null, message: 'a\nb', on: [{ name: 'x', count: 1.5 }] },
@@ -59,11 +59,11 @@ b:
 `);
 });
 
-test('a scalar and an empty document are YAML, too', () => {
+test('toYaml formats scalars and empty collections', () => {
   expect([toYaml('x'), toYaml(null), toYaml({}), toYaml([])]).toEqual(['x\n', 'null\n', '{}\n', '[]\n']);
 });
 
-test('a key that is too long for one line comes back', () => {
+test('a 3,000-character key round-trips through YAML', () => {
   const long = { ['k'.repeat(3000)]: { a: [1] }, b: 'x' };
   expect(parse(toYaml(long))).toEqual(long);
 });
@@ -74,7 +74,7 @@ test('control characters and bidi overrides are written as escapes', () => {
   expect(toYaml(hostile)).toBe('name: "\\u001b[2J\\u202egnp\\u009b\\u007f\\U000e0041"\n');
 });
 
-test('any value comes back from its JSON and its YAML, and nothing unseen is in either', () => {
+test('random values round-trip through JSON and YAML output, which has no invisible characters', () => {
   fc.assert(
     fc.property(tree, (value) => {
       const want = JSON.parse(JSON.stringify(value));

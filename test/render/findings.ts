@@ -27,7 +27,7 @@ export const UNKNOWN_FIELD: Diagnostic = {
   what: 'spec.paused is not a field of CronJob',
 };
 
-/** A finding with a text from an object in every place that can have one. */
+/** Returns a finding with the text in every field that a manifest can control. */
 export function hostileFinding(text: string): Diagnostic {
   return {
     code: 'InvalidField',
@@ -62,14 +62,14 @@ export const HOSTILE_TEXTS: readonly string[] = [
   'a b?c#d%2e:e',
 ];
 
-/** None of these may be seen, nor in a form that is read back. */
+/** Secrets that must not appear in output, in plain, base64 or hex form. */
 export const SECRETS: readonly string[] = ['hunter2', 'hunter3', 's3cr3t', 'abc123'].flatMap((secret) => [
   secret,
   Buffer.from(secret).toString('base64'),
   Buffer.from(secret).toString('hex'),
 ]);
 
-/** Findings whose sentences quote what holds a secret, as in a command line, an address or an assignment. */
+/** Findings whose messages quote a secret in an argument, a URL or an assignment. */
 export const SECRET_FINDINGS: readonly Diagnostic[] = [
   'PGPASSWORD=hunter2 is no name of a variable',
   'the value "postgres://u:s3cr3t@ledger/x" is no host',

@@ -22,7 +22,7 @@ const badMinute: Diagnostic = {
   fix: 'write a value from 0 to 59',
 };
 
-test('a diagnostic shows place, severity, code and text, the line, the reason, the remedy and the object', () => {
+test('a diagnostic shows its position, severity, code, message, source line, reason, fix and object', () => {
   const lineOf = ({ line }: Place): string | undefined =>
     line === 12 ? '  schedule: "61 * * * *"' : undefined;
   expect(
@@ -37,7 +37,7 @@ test('a diagnostic shows place, severity, code and text, the line, the reason, t
 `);
 });
 
-test('without a source line there is no picture, without a place no place', () => {
+test('a diagnostic without a position has no file prefix and no source excerpt', () => {
   const { place: _place, ...unplaced } = badMinute;
   expect(diagnosticsText([unplaced], DEFAULT_TEXT)).toBe(`error InvalidSchedule: minute \`61\` is invalid
   why:    \`61\` is not in 0 to 59
@@ -47,7 +47,7 @@ test('without a source line there is no picture, without a place no place', () =
 `);
 });
 
-test('errors come first, then places in the order of files and lines, whatever the order of the input', () => {
+test('diagnostics are sorted by severity, file and line, regardless of input order', () => {
   const note: Diagnostic = {
     code: 'EitherDayField',
     severity: 'note',
@@ -80,11 +80,11 @@ a.yaml:1:1: note EitherDayField: either
   expect(diagnosticsText([...given].reverse(), DEFAULT_TEXT)).toBe(want);
 });
 
-test('nothing to say is nothing', () => {
+test('an empty list of diagnostics prints nothing', () => {
   expect(diagnosticsText([], DEFAULT_TEXT)).toBe('');
 });
 
-test('file names, texts and source lines cannot speak to the terminal or a CI log, and no password is told', () => {
+test('diagnostics escape terminal and CI commands, and mask passwords', () => {
   const hostile: Diagnostic = {
     code: 'InvalidField',
     severity: 'error',
@@ -103,12 +103,12 @@ test('file names, texts and source lines cannot speak to the terminal or a CI lo
 `);
 });
 
-describe('the picture of a line', () => {
-  test('has its mark under the column', () => {
+describe('the source excerpt of a diagnostic', () => {
+  test('has a caret under the column', () => {
     expect(codeFrame('a: b', { file: 'f', line: 3, column: 4 }, 80)).toEqual(['3 | a: b', '  |    ^']);
   });
 
-  test('is cut around the mark where the line is long', () => {
+  test('is truncated around the caret for a long line', () => {
     const [line = '', mark = ''] = codeFrame(
       `${'x'.repeat(500)}Y${'z'.repeat(500)}`,
       { file: 'f', line: 3, column: 501 },
@@ -118,7 +118,7 @@ describe('the picture of a line', () => {
     expect(line[mark.indexOf('^')]).toBe('Y');
   });
 
-  test('holds for a column behind the end and for an empty line', () => {
+  test('handles a column past the end of the line and an empty line', () => {
     expect(codeFrame('ab', { file: 'f', line: 1, column: 3 }, 80)).toEqual(['1 | ab', '  |   ^']);
     expect(codeFrame('', { file: 'f', line: 1, column: 1 }, 80)).toEqual(['1 | ', '  | ^']);
   });

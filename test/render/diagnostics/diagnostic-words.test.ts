@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-/** A reason or a remedy that is spelled out where a finding is made. */
+/** Matches a `why` or `fix` string literal in source code. */
 const SPELLED =
   /(?:\b(?:why|fix):|\b(?:const|return) (?:[A-Z_]*(?:WHY|FIX)|why|fix) =)\s*(['"`])((?:(?!\1)[^\\\n]|\\.)+)\1/g;
 
@@ -16,7 +16,7 @@ function isInStyle(text: string): boolean {
 }
 
 test.each(['cli', 'render', 'source', 'store/directory'])(
-  'reasons and remedies of src/%s begin small and end without a stop, but for several sentences',
+  'why and fix texts in src/%s start in lower case and have no full stop, unless they have several sentences',
   async (folder) => {
     const names = await readdir(join('src', folder), { recursive: true });
     const files = names.filter((name) => name.endsWith('.ts'));
@@ -30,6 +30,6 @@ test.each([
   ['{ why: `it ends.` }', ['it ends.']],
   ["{ fix: 'one thing. Another' }", ['one thing. Another']],
   ["{ fix: 'write 1.5 or less', why: 'One thing. Another.' }", []],
-])('the rule is seen to be broken, or not, in %s', (source, broken) => {
+])('the style check for why and fix texts gives the expected result for %s', (source, broken) => {
   expect(texts(source).filter((text) => !isInStyle(text))).toEqual(broken);
 });

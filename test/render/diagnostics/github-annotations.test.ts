@@ -31,7 +31,7 @@ function unescaped(text: string): string {
   return text.replace(/%(0D|0A|3A|2C|25)/g, (_whole, code: string) => characters[code] ?? '');
 }
 
-/** Reads lines as the runner does: up to the second pair of colons, properties at commas. */
+/** Parses workflow commands as the GitHub runner does. */
 function annotations(text: string): readonly Annotation[] {
   return text
     .split('\n')
@@ -46,7 +46,7 @@ function annotations(text: string): readonly Annotation[] {
     });
 }
 
-test('a finding is a command with its place, code, object and text', () => {
+test('a finding becomes a GitHub annotation with its position, code, object and message', () => {
   expect(githubAnnotations([UNKNOWN_FIELD, BAD_MINUTE], { pathOf })).toBe(
     `::error file=jobs/dump.yaml,line=12,col=13,title=InvalidSchedule%3A CronJob harbor/dump::minute \`61\` is invalid%0Awhy: \`61\` is not in 0 to 59%0Afix: write a value from 0 to 59
 ::warning file=jobs/dump.yaml,line=9,col=3,title=UnknownField%3A CronJob harbor/dump::spec.paused is not a field of CronJob
@@ -54,22 +54,22 @@ test('a finding is a command with its place, code, object and text', () => {
   );
 });
 
-test('nothing found is nothing', () => {
+test('no findings produce no GitHub annotations', () => {
   expect(githubAnnotations([], { pathOf })).toBe('');
 });
 
-describe('no more of a kind than GitHub shows', () => {
+describe('the GitHub limit of ten annotations per severity', () => {
   const many = (count: number, severity: Severity): readonly Diagnostic[] =>
     Array.from({ length: count }, (_, index) => ({ ...BAD_MINUTE, severity, place: placeAt(index + 1) }));
 
-  test('ten are shown as they are', () => {
+  test('allows exactly ten errors unchanged', () => {
     const shown = annotations(githubAnnotations(many(10, 'error'), { pathOf }));
     expect(shown.map(({ properties }) => properties['line'])).toEqual(
       [...Array(10).keys()].map((n) => `${n + 1}`),
     );
   });
 
-  test('of more, the last counts the others and says where they are', () => {
+  test('replaces the tenth of more with a count and the location of the full report', () => {
     const all = [...many(11, 'note'), ...many(12, 'error'), ...many(1_500, 'warning')];
     const shown = annotations(githubAnnotations(all, { pathOf, fullReport: 'in out.sarif' }));
     expect(shown.map(({ kind }) => kind)).toEqual([
@@ -85,19 +85,19 @@ describe('no more of a kind than GitHub shows', () => {
   });
 });
 
-describe('places', () => {
+describe('the file of a GitHub annotation', () => {
   const shown = (file: string): Annotation | undefined =>
     annotations(githubAnnotations([{ ...BAD_MINUTE, place: placeAt(3, 4, file) }], { pathOf }))[0];
 
   test.each(['jobs/a,b.yaml', 'jobs/a:b.yaml', 'jobs/100%.yaml', 'jobs/a=b::c.yaml', 'jobs/日本 x.yaml'])(
-    '%s is found as it is',
+    '%s survives escaping unchanged',
     (file) => {
       expect(shown(file)?.properties).toMatchObject({ file, line: '3', col: '4' });
     },
   );
 
   test.each(['-', '/etc/a.yaml', '../a.yaml', 'jobs/a\nb.yaml', 'jobs/\u202eb.yaml'])(
-    '%j is no file of the tree that can be named, and stands in the message',
+    '%j cannot be a repository path, so it appears in the message instead',
     (file) => {
       const one = shown(file);
       expect(Object.keys(one?.properties ?? {})).toEqual(['title']);
@@ -106,7 +106,7 @@ describe('places', () => {
   );
 });
 
-test.each(HOSTILE_TEXTS)('%j gives one command of ours on one line', (text) => {
+test.each(HOSTILE_TEXTS)('the hostile text %j produces exactly one single-line GitHub annotation', (text) => {
   const output = githubAnnotations([hostileFinding(text)], { pathOf });
   expect(output).not.toMatch(/(?!\n$)[\p{Cc}\p{Cf}\p{Cs}]/u);
   expect(output).not.toContain('##[');
@@ -117,11 +117,11 @@ test.each(HOSTILE_TEXTS)('%j gives one command of ours on one line', (text) => {
     Object.keys(one?.properties ?? {}).filter((name) => !['file', 'line', 'col', 'title'].includes(name)),
   ).toEqual([]);
   expect(one?.properties['title']).toMatch(/^InvalidField: CronJob harbor\//);
-  // What the runner makes of the message holds no command either.
+  // The decoded message must not contain a command either.
   expect(one?.message.split('\n').filter((line) => /^\s*::/.test(line))).toEqual([]);
 });
 
-test('pub-071: no secret is told', () => {
+test('GitHub annotations mask secrets', () => {
   const text = githubAnnotations(SECRET_FINDINGS, { pathOf });
   for (const secret of SECRETS) expect(text).not.toContain(secret);
   expect(text).toContain('(masked 1)');

@@ -21,7 +21,7 @@ const CHECKED: readonly CheckedObject[] = [
   { object: { ...DUMP, name: 'fine' }, file: 'jobs/dump.yaml' },
 ];
 
-/** The root of the document; a document that is not well-formed throws. */
+/** Returns the root element. Throws if the XML is not well-formed. */
 function parsed(diagnostics: readonly Diagnostic[], checked = CHECKED): XmlElement {
   const { root } = parseXml(junitText(diagnostics, { verb: 'validate', pathOf, checked }));
   if (root === null) throw new Error('the document has no root');
@@ -33,7 +33,7 @@ function below(element: XmlElement, name: string): readonly XmlElement[] {
   return children.flatMap((child) => [...(child.name === name ? [child] : []), ...below(child, name)]);
 }
 
-test('errors fail the test case of their object, and the rest is its output', () => {
+test('in JUnit, errors fail the test case of their object, and warnings go to its system-out', () => {
   const second: Diagnostic = {
     ...BAD_MINUTE,
     code: 'InvalidField',
@@ -60,7 +60,7 @@ jobs/dump.yaml:13:1: error InvalidField: spec.x is odd
 `);
 });
 
-test('what is about a whole file, or about none, has a test case of its own', () => {
+test('in JUnit, a finding without an object gets its own test case', () => {
   const file: Diagnostic = {
     code: 'InvalidYaml',
     severity: 'error',
@@ -82,26 +82,26 @@ test('what is about a whole file, or about none, has a test case of its own', ()
   ]);
 });
 
-test('files of the tree are named from its root', () => {
+test('JUnit file names are relative to the repository root', () => {
   const finding = { ...BAD_MINUTE, place: placeAt(1, 1, '/clone/jobs/dump.yaml') };
   const suites = below(parsed([finding]), 'testsuite').map(({ attributes }) => attributes['name']);
   expect(suites).toEqual(['jobs/dump.yaml']);
   expect(parsed([{ ...BAD_MINUTE, place: placeAt(1, 1, '-') }], []).text).toContain('-:1:1: error');
 });
 
-test('nothing checked and nothing found is an empty document', () => {
+test('JUnit has zero tests if nothing was checked or found', () => {
   expect(parsed([], []).attributes).toMatchObject({ tests: '0', failures: '0' });
 });
 
-test('the same findings give the same bytes in any order', () => {
+test('JUnit output does not depend on the order of findings', () => {
   const text = (diagnostics: readonly Diagnostic[], checked: readonly CheckedObject[]): string =>
     junitText(diagnostics, { verb: 'validate', pathOf, checked });
   const all = [BAD_MINUTE, UNKNOWN_FIELD, ...SECRET_FINDINGS];
   expect(text([...all].reverse(), [...CHECKED].reverse())).toBe(text(all, CHECKED));
 });
 
-describe('texts of objects', () => {
-  test.each(HOSTILE_TEXTS)('%j makes no element and leaves the document well-formed', (text) => {
+describe('untrusted text in JUnit', () => {
+  test.each(HOSTILE_TEXTS)('%j adds no element and leaves the XML well-formed', (text) => {
     const hostile = hostileFinding(text);
     const checked = [{ object: { ...DUMP, name: text }, file: `jobs/${text}.yaml` }];
     const root = parsed([hostile, { ...hostile, severity: 'warning' }], checked);
@@ -113,7 +113,7 @@ describe('texts of objects', () => {
     expect(root.text).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}\p{Cs}\ufffe\uffff]/u);
   });
 
-  test('attach no file of the machine', () => {
+  test('cannot attach a local file with [[ATTACHMENT]]', () => {
     const text = junitText([hostileFinding('[[ATTACHMENT|/etc/passwd]]')], {
       verb: 'validate',
       pathOf,
@@ -123,7 +123,7 @@ describe('texts of objects', () => {
     expect(text).toContain('[\\x5bATTACHMENT');
   });
 
-  test('pub-071: tell no secret', () => {
+  test('has its secrets masked', () => {
     const text = junitText(SECRET_FINDINGS, { verb: 'validate', pathOf, checked: CHECKED });
     for (const secret of SECRETS) expect(text).not.toContain(secret);
     expect(text).toContain('(masked 1)');

@@ -62,14 +62,14 @@ function notificationsOf({ invocations }: Run): readonly string[] {
   return (invocations[0]?.toolExecutionNotifications ?? []).map(({ message }) => message.text);
 }
 
-test('the schema refuses what is no SARIF', () => {
+test('the SARIF schema used by these tests rejects invalid documents', () => {
   expect(sarifFaults({ version: '2.1.0', runs: [{ tool: { driver: {} } }] })).not.toEqual([]);
   expect(
     sarifFaults({ version: '2.1.0', runs: [{ tool: { driver: { name: 'a' } }, results: [{}] }] }),
   ).not.toEqual([]);
 });
 
-test('a finding is a result with its rule, level, message and place', () => {
+test('a finding becomes a SARIF result with its rule, level, message and location', () => {
   const { run } = render([UNKNOWN_FIELD, BAD_MINUTE]);
   expect(run.results).toMatchObject([
     {
@@ -95,7 +95,7 @@ test('a finding is a result with its rule, level, message and place', () => {
   expect(run.tool.driver.rules[0]?.help.text).toBe('The schedule is invalid and never fires.');
 });
 
-test('nothing found is a run without results', () => {
+test('no findings produce a SARIF run without results', () => {
   const { run } = render([]);
   expect({ results: run.results, notifications: notificationsOf(run) }).toEqual({
     results: [],
@@ -103,23 +103,23 @@ test('nothing found is a run without results', () => {
   });
 });
 
-test('the same findings give the same bytes in any order', () => {
+test('SARIF output does not depend on the order of findings', () => {
   const all = [BAD_MINUTE, UNKNOWN_FIELD, ...SECRET_FINDINGS];
   expect(render([...all].reverse()).text).toBe(render(all).text);
 });
 
-describe('the fingerprint of a finding', () => {
+describe('the SARIF fingerprint of a finding', () => {
   const of = (diagnostics: readonly Diagnostic[]): readonly string[] =>
     render(diagnostics).run.results.map(({ partialFingerprints }) =>
       Object.values(partialFingerprints).join(),
     );
 
-  test('stays when its line moves', () => {
+  test('is unchanged when the finding moves to another line or file', () => {
     expect(of([{ ...BAD_MINUTE, place: placeAt(99, 1) }])).toEqual(of([BAD_MINUTE]));
     expect(of([{ ...BAD_MINUTE, place: placeAt(12, 13, 'moved.yaml') }])).toEqual(of([BAD_MINUTE]));
   });
 
-  test('is another one for another field, object or code, and for a second of its kind', () => {
+  test('differs for another field, object or code, and for a second finding on the same field', () => {
     const others = [
       BAD_MINUTE,
       { ...BAD_MINUTE, path: ['spec', 'timeZone'] },
@@ -132,7 +132,7 @@ describe('the fingerprint of a finding', () => {
   });
 });
 
-describe('paths', () => {
+describe('SARIF file paths', () => {
   const uriOf = (file: string): readonly string[] =>
     urisOf(render([{ ...BAD_MINUTE, place: placeAt(1, 1, file) }]).run);
 
@@ -144,12 +144,12 @@ describe('paths', () => {
     ['./jobs//x/../a.yaml', 'jobs/a.yaml'],
     ['/clone/jobs/a.yaml', 'jobs/a.yaml'],
     ['a\ud800.yaml', 'a%EF%BF%BD.yaml'],
-  ])('%s is %s', (file, uri) => {
+  ])('%s becomes the URI %s', (file, uri) => {
     expect(uriOf(file)).toEqual([uri]);
   });
 
   test.each(['-', '/etc/a.yaml', '../a.yaml', '/elsewhere/a.yaml'])(
-    'the finding in %s, outside the tree, is one about the run',
+    'a finding in %s, outside the repository, becomes a notification instead of a result',
     (file) => {
       const { run, text } = render([{ ...BAD_MINUTE, place: placeAt(1, 1, file) }]);
       expect(run.results).toEqual([]);
@@ -159,7 +159,7 @@ describe('paths', () => {
     },
   );
 
-  test('files of a revision are those of the tree only if it is the head', () => {
+  test('a file from a Git revision maps to a repository path only for the head revision', () => {
     const files = ['feature:jobs/a.yaml', 'main:jobs/a.yaml', 'jobs/a.yaml'];
     const paths = (given: { head?: string; base?: string }): readonly (string | undefined)[] =>
       files.map((file) => repositoryPaths({ root: '/w', ...given })(placeAt(1, 1, file)));
@@ -168,7 +168,7 @@ describe('paths', () => {
   });
 });
 
-describe('more than a host takes', () => {
+describe('SARIF upload limits', () => {
   const many = Array.from(
     { length: 100 },
     (_, index): Diagnostic => ({
@@ -178,7 +178,7 @@ describe('more than a host takes', () => {
     }),
   );
 
-  test('is cut by count, the most severe first, and said so', () => {
+  test('drop the least severe results over the count limit, with a notification', () => {
     const { run } = render(many, { results: 10, bytes: 1_000_000 });
     expect(run.results.map(({ level }) => level)).toEqual(['error', ...Array(9).fill('warning')]);
     expect(notificationsOf(run)).toEqual([
@@ -186,7 +186,7 @@ describe('more than a host takes', () => {
     ]);
   });
 
-  test('is cut by size, however large the texts are', () => {
+  test('drop results to stay within the size limit', () => {
     const large = many.map((one) => ({ ...one, why: '日本'.repeat(200) }));
     const { run, text } = render(large, { results: 1_000, bytes: 40_000 });
     expect(new TextEncoder().encode(text).length).toBeLessThanOrEqual(40_000);
@@ -194,7 +194,7 @@ describe('more than a host takes', () => {
     expect(notificationsOf(run)).toHaveLength(1);
   });
 
-  test('25,000 results fit, one more does not', () => {
+  test('allow 25,000 results by default', () => {
     const short = Array.from(
       { length: 25_001 },
       (_, index): Diagnostic => ({
@@ -211,14 +211,14 @@ describe('more than a host takes', () => {
   });
 });
 
-test.each(HOSTILE_TEXTS)('%j is text and nothing else', (text) => {
+test.each(HOSTILE_TEXTS)('the hostile text %j adds no link or control character to SARIF', (text) => {
   const { run, text: bytes } = render([hostileFinding(text)]);
   expect(bytes).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}\p{Cs}]/u);
   const shown = [...run.results.map(({ message }) => message.text), ...notificationsOf(run)].join();
   expect(shown).not.toMatch(/(?<!\\)\[[^[\]]*\]\(/);
 });
 
-test('pub-071: no secret is told', () => {
+test('SARIF output masks secrets', () => {
   const { text } = render(SECRET_FINDINGS);
   for (const secret of SECRETS) expect(text).not.toContain(secret);
   expect(text).toContain('(masked 1)');

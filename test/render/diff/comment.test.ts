@@ -20,7 +20,7 @@ function job(name: string, schedule: string, spec: object = {}): object {
   return cronJob(name, { metadata: { namespace: 'shop' }, spec: { schedule, timeZone: 'UTC', ...spec } });
 }
 
-test('13 equal edits are one row', async () => {
+test('the diff comment merges 13 equal edits into one row', async () => {
   const all = (schedule: string): object[] => [...'abcdefghijklm'].map((name) => job(name, schedule));
   expect(await visible(all('0 14 * * *'), all('24 14 * * *'), '--acknowledge', 'fires-now')).toEqual([
     '## 13 schedules changed, 13 fire on merge',
@@ -28,7 +28,7 @@ test('13 equal edits are one row', async () => {
   ]);
 });
 
-test('many changes with the same result are one row', async () => {
+test('the diff comment merges different edits with the same result into one row', async () => {
   const minutes = [1, 2, 3, 4, 5, 6, 7];
   const base = minutes.map((minute) => job(`j${minute}`, `${minute} */2 * * *`));
   const head = minutes.map((minute) => job(`j${minute}`, '0 4 * * *'));
@@ -37,7 +37,7 @@ test('many changes with the same result are one row', async () => {
   );
 });
 
-test('the result comes first, then the riskiest change', async () => {
+test('the diff comment starts with the check result, then the riskiest change', async () => {
   const base = [job('a', '0 */4 * * *'), job('b', '0 3 * * *'), job('c', '5 3 * * *'), job('d', '9 3 * * *')];
   const head = [
     job('a', '0 0 * * *', { timeZone: 'Europe/Berlin' }),
@@ -55,20 +55,20 @@ test('the result comes first, then the riskiest change', async () => {
   ]);
 });
 
-test('an invalid expression is shown with its cause', async () => {
+test('the diff comment shows an invalid expression with its cause', async () => {
   const [headline, row] = await visible([job('a', '0 3 * * *')], [job('a', '0 25 * * *')]);
   expect(headline).toBe('## 1 schedule changed, 1 object is invalid');
   expect(row).toMatch(/`0 3 \* \* \*` \| `0 25 \* \* \*` \| \*\*invalid\*\*.*InvalidSchedule: .*25/);
 });
 
-test('a higher peak is visible', async () => {
+test('the diff comment shows a higher peak of starts per minute', async () => {
   const base = [job('a', '0 3 * * *')];
   expect((await visible(base, [...base, job('b', '0 3 * * *')])).at(-1)).toMatch(
     /^- Most starts in one minute: 1 at .* → 2 at /,
   );
 });
 
-test('the same edit in several clusters is one row that names them', async () => {
+test('the diff comment merges the same edit in several clusters into one row that names them', async () => {
   const files = (side: string, cluster: string, schedule: string): Record<string, string> => ({
     [`${side}/clusters/${cluster}/sync.yaml`]: JSON.stringify({
       apiVersion: 'kustomize.toolkit.fluxcd.io/v1',

@@ -16,7 +16,7 @@ const POD = {
   namespaced: true,
 };
 
-/** The last path first: whoever shows them puts them in order. */
+/** Returns the fields in reverse order, to test that the renderer sorts them. */
 function fieldsOf(count: number): readonly FieldDiff[] {
   return Array.from({ length: count }, (_, index) => ({
     path: `/data/key-${String(count - index).padStart(2, '0')}`,
@@ -25,7 +25,7 @@ function fieldsOf(count: number): readonly FieldDiff[] {
   }));
 }
 
-/** A change of nothing but these fields. */
+/** Returns a diff in which only these fields changed. */
 function comparisonOf(fields: readonly FieldDiff[]): Comparison {
   return {
     formatVersion: 1,
@@ -75,7 +75,7 @@ test.each([
   [40, 40, undefined],
   [41, 40, 'and 1 more field'],
   [45, 40, 'and 5 more fields'],
-])('of %i fields a terminal and a comment show the same %i', (count, shown, more) => {
+])('of %i changed fields, the text and Markdown diffs both show the first %i', (count, shown, more) => {
   const comparison = comparisonOf(fieldsOf(count));
   const text = comparisonText(comparison, [], DEFAULT_TEXT);
   const { body } = comparisonMarkdown(comparison, [], { id: 'main' });
@@ -85,6 +85,6 @@ test.each([
   expect(names(text, /data\.(key-\d+): old/g)).toEqual(wanted);
   expect(names(body, /^- data\.(key-\d+): old/gm)).toEqual(wanted);
   expect(names(body, /^\+ data\.(key-\d+): new/gm)).toEqual(wanted);
-  const told = (output: string): string | undefined => /and \d+ more fields?/.exec(output)?.[0];
-  expect([told(text), told(body)]).toEqual([more, more]);
+  const reported = (output: string): string | undefined => /and \d+ more fields?/.exec(output)?.[0];
+  expect([reported(text), reported(body)]).toEqual([more, more]);
 });

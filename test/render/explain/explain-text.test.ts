@@ -8,7 +8,7 @@ import { cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-t
 
 const NOW = '2026-11-29T03:00:40Z';
 
-/** The explanation of the first of these objects. */
+/** Explains the first of the objects. */
 function explained(
   objects: readonly KubeObject[],
   settings: Parameters<typeof tick>[2] = {},
@@ -21,7 +21,7 @@ function explained(
   return explainText(explain(entry, schedule.verdict, changeSet.now, changeSet.graceSeconds), DEFAULT_TEXT);
 }
 
-test('an explanation tells when, by which rules, what was, what is owed and done now, and what comes', () => {
+test('explain prints the timing, rules, history, due slots and next slots of a schedule', () => {
   const given = [
     policy(
       'nightly',
@@ -85,49 +85,53 @@ Next slots
 `);
 });
 
-describe('the rules are told in sentences', () => {
+describe('explain describes the rules of a schedule', () => {
   const rows: readonly (readonly [name: string, object: KubeObject, want: string])[] = [
     ['a deadline', policy('a', { startingDeadlineSeconds: 600 }), 'a slot can start up to 10 min late'],
     [
-      'one below the grace',
+      'a deadline below the grace period',
       policy('a', { startingDeadlineSeconds: 60 }),
       '1 min, shorter than the grace period of 1 min 30 s, which applies instead',
     ],
-    ['Allow', cronJobNamed('a', {}), 'a slot starts even if earlier runs are unfinished (Allow)'],
     [
-      'Replace',
+      'the concurrency policy Allow',
+      cronJobNamed('a', {}),
+      'a slot starts even if earlier runs are unfinished (Allow)',
+    ],
+    [
+      'the concurrency policy Replace',
       cronJobNamed('a', { concurrencyPolicy: 'Replace' }),
       'a slot deletes unfinished runs and starts its own (Replace)',
     ],
     [
-      'Forbid, kept',
+      'the concurrency policy Forbid',
       cronJobNamed('a', { concurrencyPolicy: 'Forbid' }),
       'is held until the unfinished run ends (Forbid)',
     ],
     [
-      'a pause that is made up for',
+      'a CronJob that catches up after a suspension',
       cronJobNamed('a', {}),
       'the latest missed slot runs on resume, if it is within its',
     ],
     [
-      'two pools of history',
+      'separate history limits for successes and failures',
       cronJobNamed('a', {}),
       'keeps the latest 3 that succeeded and the latest 1 that failed',
     ],
-    ['no limit of history', policy('a', {}), 'finished runs are kept'],
-    ['the zone of a field', cronJobNamed('a', { timeZone: 'Asia/Tokyo' }), 'Asia/Tokyo, from spec.timeZone'],
-    ['no zone', policy('a', {}), 'UTC, the default time zone'],
+    ['no history limit', policy('a', {}), 'finished runs are kept'],
+    ['spec.timeZone', cronJobNamed('a', { timeZone: 'Asia/Tokyo' }), 'Asia/Tokyo, from spec.timeZone'],
+    ['the default time zone', policy('a', {}), 'UTC, the default time zone'],
     [
-      'a zone that nobody knows',
+      'an unknown time zone',
       policy('a', { schedule: 'CRON_TZ=Europe/Berln 0 3 * * *' }),
       'none: unknown time zone "Europe/Berln", from the prefix of the schedule',
     ],
   ];
-  test.each(rows)('%s', (_name, object, want) => {
+  test.each(rows)('for %s', (_name, object, want) => {
     expect(explained([object])).toContain(want);
   });
 
-  test('a deadline whose last second is too late', () => {
+  test('for a deadline that excludes its last second', () => {
     const object = cronJobNamed('a', { startingDeadlineSeconds: 3600 });
     expect(explained([object], { graceSeconds: 0 })).toContain(
       'a slot can start if it is less than 1 h late\n',
@@ -135,11 +139,11 @@ describe('the rules are told in sentences', () => {
   });
 });
 
-test('in UTC nothing is said of clocks that change', () => {
+test('explain does not mention clock changes for UTC', () => {
   expect(explained([policy('a', {})])).not.toContain('clocks');
 });
 
-test('a pause says that nothing is started, and what becomes of its slots', () => {
+test('explain says whether the slots of a suspended schedule stay due or are skipped', () => {
   const status = { lastScheduleTime: '2026-11-28T03:00:00Z' };
   const owed = explained([cronJobNamed('off', { suspend: true }, status)]);
   expect(owed).toContain('    suspended       yes, no runs start\n');
@@ -150,7 +154,7 @@ test('a pause says that nothing is started, and what becomes of its slots', () =
   );
 });
 
-test('a slot whose run exists already is not told as one that would start', () => {
+test('explain says that the run of a slot exists instead of that it would start', () => {
   const given = [
     cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
     jobOf('dump', '2026-11-29T03:00:00Z'),
@@ -159,7 +163,7 @@ test('a slot whose run exists already is not told as one that would start', () =
   expect(explained(given.slice(0, 1))).toContain('03:00 UTC: fired, it would start run dump-29932020\n');
 });
 
-test('a hold says by what, and until when the slot is wanted', () => {
+test('explain names the run that holds a slot, and the deadline of the slot', () => {
   const spec = { concurrencyPolicy: 'Forbid', startingDeadlineSeconds: 600 };
   const given = [
     cronJobNamed('dump', spec, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
@@ -176,9 +180,9 @@ test('a hold says by what, and until when the slot is wanted', () => {
   );
 });
 
-describe('where the time asked about lies before what has happened', () => {
+describe('explain words the timing of the last run', () => {
   const ran = { phase: 'Complete', completedAt: '2026-11-28T03:10:00Z' };
-  const told = (now: string, status: object): string => {
+  const reported = (now: string, status: object): string => {
     const given = [
       policy('a', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
       defrag('a', '2026-11-28T03:00:00Z', status),
@@ -187,27 +191,22 @@ describe('where the time asked about lies before what has happened', () => {
   };
 
   test.each([
-    [
-      'a slot that is still to come',
-      '2026-11-27T03:48:00Z',
-      { phase: 'Running' },
-      'its slot is in 23 h 12 min',
-    ],
-    ['one that is this second', '2026-11-28T03:00:00Z', { phase: 'Running' }, 'its slot is now'],
-    ['one of the past', '2026-11-28T03:01:00Z', { phase: 'Running' }, 'its slot was 1 min ago'],
-    ['an end that is still to come', '2026-11-28T03:01:00Z', ran, 'ended 10 min after its slot'],
+    ['a slot in the future', '2026-11-27T03:48:00Z', { phase: 'Running' }, 'its slot is in 23 h 12 min'],
+    ['a slot at the current second', '2026-11-28T03:00:00Z', { phase: 'Running' }, 'its slot is now'],
+    ['a slot in the past', '2026-11-28T03:01:00Z', { phase: 'Running' }, 'its slot was 1 min ago'],
+    ['an end time in the future', '2026-11-28T03:01:00Z', ran, 'ended 10 min after its slot'],
     [
       'an end before the slot',
       '2026-11-28T03:01:00Z',
       { ...ran, completedAt: '2026-11-28T02:59:00Z' },
       'ended 1 min before its slot',
     ],
-  ])('%s is told as that', (_name, now, status, want) => {
-    expect(told(now, status).replace(/\s+/g, ' ')).toMatch(new RegExp(`, ${want}$`));
+  ])('correctly for %s', (_name, now, status, want) => {
+    expect(reported(now, status).replace(/\s+/g, ' ')).toMatch(new RegExp(`, ${want}$`));
   });
 });
 
-test('a slot of the past is told with its run, unless a person started that; others with the reason', () => {
+test('explain lists each past slot with its scheduled run, or with the reason why it has none', () => {
   const byHand = jobOf('dump', '2026-11-27T03:00:00Z');
   const annotations = { 'cronjob.kubernetes.io/instantiate': 'manual' };
   const running = jobOf('dump', '2026-11-28T03:00:00Z');
@@ -225,7 +224,7 @@ Previous slots
 `);
 });
 
-test('of an observed object it says who acts and what is foreseen', () => {
+test('explain names the controller and the forecast of an observed schedule', () => {
   const given = [cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
   const text = explained(given, { writers: {} });
   expect(text).toContain(`
@@ -238,7 +237,7 @@ test('of an observed object it says who acts and what is foreseen', () => {
   expect(text).not.toContain('differently');
 });
 
-test('where the one who acts may do something else, the explanation says what and why', () => {
+test('explain says how the built-in controller may differ from the forecast', () => {
   const given = [
     cronJobNamed('odd', { schedule: '0,1 1 * * *' }, { lastScheduleTime: '2026-11-28T00:00:00Z' }),
   ];
@@ -247,7 +246,7 @@ Possible differences from this forecast
                     the built-in controller is expected to find no slot although\n                    2026-11-29T01:01:00Z`);
 });
 
-test('a schedule that cannot be read says why, and that nothing comes', () => {
+test('explain shows the error and no next slot for an invalid schedule', () => {
   const text = explained([policy('bad', { schedule: '61 * * * *' })]);
   expect(text).toContain(
     '    verdict         invalid (InvalidSchedule)\n    because         minute `61` is invalid\n',
@@ -255,7 +254,7 @@ test('a schedule that cannot be read says why, and that nothing comes', () => {
   expect(text).toContain('Next slots\n    next            none\n');
 });
 
-test('names, phases and expressions cannot speak to the terminal', () => {
+test('explain escapes control characters in names, phases and expressions', () => {
   const name = 'a\u202e[2J\u2066b';
   const given = [
     policy(name, { schedule: '0 3 * * *\r' }, { lastScheduleTime: '2026-11-28T03:00:00Z' }),

@@ -15,7 +15,7 @@ function next(
   return nextSlotsText(forecastSchedules(tick(now, objects, settings), { count }), at(now), DEFAULT_TEXT);
 }
 
-test('slots of all schedules are listed in the order of time, in UTC and in their zone', () => {
+test('next lists the slots of all schedules by time, in UTC and local time', () => {
   const given = [
     cronJobNamed('dump', { timeZone: 'America/New_York', schedule: '0 22 * * *' }),
     policy('busy', { schedule: '*/30 * * * *' }),
@@ -33,7 +33,7 @@ Mon 2026-11-30 03:15  Mon 2026-11-30 03:15 +00:00 UTC               in 1 d     C
   );
 });
 
-test('slots that somebody else acts on are marked, in the text and in the document', () => {
+test('next marks observed schedules in text and JSON', () => {
   const now = '2026-11-29T02:40:00Z';
   const given = [
     cronJobNamed('dump', {}),
@@ -56,7 +56,7 @@ test('slots that somebody else acts on are marked, in the text and in the docume
   ]);
 });
 
-test('a time that comes twice is noted at both of its slots', () => {
+test('next adds a note to both slots of a repeated local time', () => {
   const given = [cronJobNamed('dst', { timeZone: 'Europe/Berlin', schedule: '30 2 * * *' })];
   const lines = next('2026-10-24T12:00:00Z', given, 3).split('\n');
   const note =
@@ -64,7 +64,7 @@ test('a time that comes twice is noted at both of its slots', () => {
   expect(lines.map((line) => line.includes(note))).toEqual([false, true, true, false, false]);
 });
 
-test('schedules without a next slot are named with the reason', () => {
+test('next names schedules without a next slot, with the reason', () => {
   const given = [policy('bad', { schedule: '61 * * * *' }), policy('never', { schedule: '0 0 30 2 *' })];
   expect(
     next('2026-11-29T02:40:00Z', given, 2),
@@ -73,7 +73,7 @@ No next slot for EtcdDefragPolicy harbor/never: the schedule never fires.
 `);
 });
 
-test('a window without slots is not taken for the end of the schedule', () => {
+test('next says "none within this time" if the window has no slots', () => {
   const now = at('2026-11-29T02:40:00Z');
   const given = tick('2026-11-29T02:40:00Z', [policy('nightly', {})]);
   const upTo = at('2026-11-29T02:50:00Z');
@@ -82,7 +82,7 @@ test('a window without slots is not taken for the end of the schedule', () => {
   );
 });
 
-test('the document has the same slots, and null for an unknown zone', () => {
+test('the JSON of next has the slots, and a null timeZone for an invalid schedule', () => {
   const now = '2026-11-29T02:40:00Z';
   const given = [
     cronJobNamed('dump', { timeZone: 'Asia/Kathmandu' }),
@@ -117,13 +117,13 @@ test('the document has the same slots, and null for an unknown zone', () => {
   });
 });
 
-test('names cannot speak to the terminal', () => {
+test('next escapes control characters in names and expressions', () => {
   expect(
     next('2026-11-29T02:40:00Z', [policy('a\u001b[2J', {}), policy('b\nc', { schedule: 'x\ry' })], 1),
   ).not.toMatch(/[\p{Cf}]|(?!\n)\p{Cc}/u);
 });
 
-test('a day of many schedules that fire every minute is listed in full', () => {
+test('next lists all 144,000 slots of 100 every-minute schedules over a day', () => {
   const now = '2026-11-29T02:40:00Z';
   const given = tick(
     now,

@@ -19,7 +19,7 @@ function deletion(reason: 'Replaced' | 'HistoryLimit' | 'TimeToLive'): Change {
   return { verb: 'delete', ...run, reason, slot: OLDER, precondition };
 }
 
-function told(slot?: Instant): Change {
+function reported(slot?: Instant): Change {
   return { verb: 'event', key, reason: 'Transition', object, ...(slot === undefined ? {} : { slot }) };
 }
 
@@ -36,23 +36,23 @@ const STATUS: Change = {
 test.each<[name: string, change: Change, verdict: Verdict, slot: Instant | undefined, bearsVerdict: boolean]>(
   [
     [
-      'a run of the slot',
+      'a created run',
       { verb: 'create', ...run, reason: 'SlotDue', slot: SLOT, target: '', object },
       FIRED,
       SLOT,
       true,
     ],
-    ['a status', STATUS, FIRED, SLOT, true],
-    ['a status of what has no slot', STATUS, INVALID, undefined, true],
+    ['a status write', STATUS, FIRED, SLOT, true],
+    ['a status write without a slot', STATUS, INVALID, undefined, true],
     ['a run beyond the history limit', deletion('HistoryLimit'), FIRED, OLDER, false],
-    ['a run whose time to live is over', deletion('TimeToLive'), FIRED, OLDER, false],
-    ['a run that makes room', deletion('Replaced'), FIRED, OLDER, false],
-    ['an event about the slot', told(SLOT), FIRED, SLOT, true],
-    ['an event about an older slot', told(OLDER), FIRED, OLDER, false],
-    ['an event about no slot', told(), FIRED, undefined, false],
-    ['an event about the schedule itself', told(), INVALID, undefined, true],
+    ['an expired run', deletion('TimeToLive'), FIRED, OLDER, false],
+    ['a replaced run', deletion('Replaced'), FIRED, OLDER, false],
+    ['an event about the slot', reported(SLOT), FIRED, SLOT, true],
+    ['an event about an older slot', reported(OLDER), FIRED, OLDER, false],
+    ['an event without a slot', reported(), FIRED, undefined, false],
+    ['an event about the schedule itself', reported(), INVALID, undefined, true],
   ],
-)('the line of %s bears what belongs to it', (_name, change, verdict, slot, bearsVerdict) => {
+)('the log line for %s has the right slot and verdict', (_name, change, verdict, slot, bearsVerdict) => {
   const schedule = { type: POLICY, key, uid: 'u', resourceVersion: '1', verdict, changes: [change] };
   const applied = [{ change, state: 'done' }] as const;
   const [line] = changeLines({ schedules: [{ schedule, verdict, applied }], retention: [], works: [] });

@@ -13,8 +13,8 @@ import { RECORD } from '#test/render/metrics/record.ts';
 
 const OPTIONS = { version: '1.2.3', dryRun: false, told: { error: 0, warning: 1, note: 2 } };
 
-describe('the line that sums a tick up', () => {
-  test('has what is known of it', () => {
+describe('the summary log line of a tick', () => {
+  test('has the lag, durations, counts and requests', () => {
     expect(tickLine({ ...RECORD, shard: { index: 1, count: 3 } }, OPTIONS)).toEqual({
       level: 'info',
       msg: 'tick done in 160 ms; 0 schedules; no changes',
@@ -45,7 +45,7 @@ describe('the line that sums a tick up', () => {
     });
   });
 
-  test('leaves out what is not', () => {
+  test('omits fields that are unknown', () => {
     const { durations } = RECORD;
     expect(tickLine({ exitCode: 64, durations }, { ...OPTIONS, dryRun: true })).toEqual({
       level: 'error',
@@ -62,7 +62,7 @@ describe('the line that sums a tick up', () => {
     expect(tickLine(first, OPTIONS).lag).toEqual({ missedMinutes: 0, secondsBack: 0 });
   });
 
-  test('counts orders in its sentence where there are some', () => {
+  test('counts unfinished and failed jobs in its message', () => {
     const { outcome } = RECORD;
     if (outcome === undefined) throw new Error('the record has no outcome');
     const order = (name: string, state: OrderState): readonly [string, PlannedOrder] => {
@@ -74,7 +74,7 @@ describe('the line that sums a tick up', () => {
     const works = new Map(states.map((state, index) => order(`job-${index}`, state)));
     const line = tickLine({ ...RECORD, outcome: { ...outcome, works } }, OPTIONS);
     expect(line.orders?.total).toBe(6);
-    // Of what is over, or somebody else's, there may be thousands.
+    // The message omits finished and foreign jobs, since there may be thousands.
     expect(line.msg).toBe(
       'tick done in 160 ms; 0 schedules; 4 jobs: 1 failed, 1 suspended, 2 running; no changes',
     );
@@ -86,12 +86,12 @@ describe('the line that sums a tick up', () => {
     [1, 'error'],
     [4, 'error'],
     [64, 'error'],
-  ])('of exit code %i is of level %s', (exitCode, level) => {
+  ])('for exit code %i has the level %s', (exitCode, level) => {
     expect(tickLine({ ...RECORD, exitCode }, OPTIONS).level).toBe(level);
   });
 });
 
-test('a person gets a line behind a tick that wrote something', () => {
+test('text output ends with a timing line after a tick with changes', () => {
   const { outcome } = RECORD;
   if (outcome === undefined) throw new Error('the record has no outcome');
   const key = { group: CRON_JOB.group, kind: CRON_JOB.kind, namespace: 'a', name: 'b' };
@@ -103,7 +103,7 @@ test('a person gets a line behind a tick that wrote something', () => {
   );
 });
 
-test('a person gets no line behind a tick that wrote nothing, or sent nothing', () => {
+test('text output has no timing line after a tick without changes or requests', () => {
   expect(tickText(RECORD)).toBe(undefined);
   expect(tickText({ exitCode: 1, durations: RECORD.durations })).toBe(undefined);
 });

@@ -13,14 +13,14 @@ const ROW: BackupRow = {
   sizeBytes: undefined,
 };
 
-/** The cells of the only row, by the columns of the head. */
+/** Returns the cells of the only row, by column name. */
 function shown(row: Partial<BackupRow>): Readonly<Record<string, string>> {
   const text = backupsText([{ ...ROW, ...row }], at('2026-11-29T04:00:00Z'), DEFAULT_TEXT);
   const [head = [], cells = []] = text.split('\n').map((line) => line.split(/ {2,}/));
   return Object.fromEntries(head.map((name, index) => [name, cells[index] ?? '']));
 }
 
-describe('the size of a backup', () => {
+describe('the SIZE column of get backups', () => {
   test.each<[number | undefined, string]>([
     [0, '0 B'],
     [1023, '1023 B'],
@@ -28,19 +28,19 @@ describe('the size of a backup', () => {
     [735_051_776, '701.0 MiB'],
     [Number.MAX_SAFE_INTEGER, '8.0 PiB'],
     [undefined, '-'],
-  ])('%s is %s', (sizeBytes, size) => {
+  ])('shows %s bytes as %s', (sizeBytes, size) => {
     expect(shown({ sizeBytes })['SIZE']).toBe(size);
   });
 
   test.each([-5, 0.5, 1536.25, 1e300, Number.MAX_SAFE_INTEGER + 1, Number.NaN, Number.POSITIVE_INFINITY])(
-    'is not shown where it is %s, which nobody can have counted',
+    'shows a dash for the invalid size %s',
     (sizeBytes) => {
       expect(shown({ sizeBytes })['SIZE']).toBe('-');
     },
   );
 });
 
-test('what the record does not tell is a dash, or a question where it must', () => {
+test('get backups shows "-" for missing fields and "?" for a missing time', () => {
   expect(shown({ plan: undefined, takenAt: undefined, phase: '' })).toEqual({
     NAMESPACE: 'shop',
     NAME: 'nightly-1',

@@ -10,7 +10,7 @@ import { escapeMarkup } from '#render/text/escape-markup.ts';
 import { decoded, prose, structureOf, tokensOf } from './parsed.ts';
 
 const SPECIAL = [...'`|\\*_[]()<>&#@!~$:/-+=.1a \n"{}'];
-/** Mostly what Markdown reads, and anything else. */
+/** Random strings, mostly of characters that are special in Markdown. */
 const hostile = fc.string({
   unit: fc.oneof(
     { weight: 6, arbitrary: fc.constantFrom(...SPECIAL) },
@@ -23,7 +23,7 @@ const hostile = fc.string({
   maxLength: 40,
 });
 
-describe('prose', () => {
+describe('escapeMarkdown', () => {
   const rows: readonly (readonly [name: string, given: string, want: string])[] = [
     ['a mention', '@all-hands please merge', '`@all-hands` please merge'],
     ['the number of an issue', 'fixes #1', 'fixes `#1`'],
@@ -34,28 +34,32 @@ describe('prose', () => {
     ['an epic', '&4', '`&4`'],
     ['a reference in brackets', '[issue:4]', '`[issue:4]`'],
     ['a link', '[ok](http://evil.test)', '`[ok](http://evil.test`)'],
-    ['an address', 'see www.evil.test', 'see `www.evil.test`'],
+    ['a web address', 'see www.evil.test', 'see `www.evil.test`'],
     ['an emoji', 'all :white_check_mark:', 'all `:white_check_mark:`'],
     ['a commit', 'as of 1a2b3c4', 'as of `1a2b3c4`'],
-    ['a commit between other signs', 'see ("1a2b3c4"), too', 'see ("`1a2b3c4`"), too'],
+    ['a commit hash in punctuation', 'see ("1a2b3c4"), too', 'see ("`1a2b3c4`"), too'],
     ['the name of a run', 'Job nightly-29681460.', 'Job `nightly-29681460`.'],
-    ['backticks about a reference', '`@team`', '`` `@team` ``'],
+    ['a mention in backticks', '`@team`', '`` `@team` ``'],
     ['a formula', '$x$', '`$x$`'],
-    ['a sign of money', '5 $', '5 <span>$</span>'],
-    ['a command of the host', '/merge', '&#47;merge'],
+    ['a dollar sign', '5 $', '5 <span>$</span>'],
+    ['a slash command', '/merge', '&#47;merge'],
     ['a heading', '# Approved', '&#35; Approved'],
     ['a list', '- [x] approved', '&#45; &#91;x&#93; approved'],
     ['a numbered list', '1. approved', '1&#46; approved'],
     ['a second line', 'a\nb', 'a&#92;nb'],
-    ['our own marker', '<!-- minutehand:diff 1 -->', '&lt;&#92;x21-- minutehand:diff 1 --&gt;'],
+    [
+      'the Minutehand comment marker',
+      '<!-- minutehand:diff 1 -->',
+      '&lt;&#92;x21-- minutehand:diff 1 --&gt;',
+    ],
     ['a time', '2026-06-10T03:00:10Z', '2026-06-10T03:00:10Z'],
     ['ordinary words', 'harbor/nightly: “ü” 日本, 3 of 4', 'harbor/nightly: “ü” 日本, 3 of 4'],
   ];
-  test.each(rows)('%s stays text', (_name, given, want) => {
+  test.each(rows)('renders %s as inert text', (_name, given, want) => {
     expect(escapeMarkdown(given)).toBe(want);
   });
 
-  test('is one paragraph of nothing but text and code, whatever it was made of, and reads the same', () => {
+  test('turns random input into one paragraph of text and code with the same content', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         const escaped = escapeMarkdown(text);
@@ -74,7 +78,7 @@ describe('prose', () => {
     );
   });
 
-  test('is what was written where it is copied: nothing that cannot be seen', () => {
+  test('adds no invisible characters', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         expect(decoded(escapeMarkdown(text))).not.toMatch(/\p{Cf}/u);
@@ -82,7 +86,7 @@ describe('prose', () => {
     );
   });
 
-  test('speaks to nobody', () => {
+  test('leaves no mention, issue reference or URL outside code spans', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         const read = prose(escapeMarkdown(text));
@@ -93,7 +97,7 @@ describe('prose', () => {
   });
 });
 
-describe('code', () => {
+describe('Markdown code', () => {
   const rows: readonly (readonly [given: string, want: string])[] = [
     ['a', '`a`'],
     ['a`b', '``a`b``'],
@@ -104,11 +108,11 @@ describe('code', () => {
     ['a\nb', '`a\\nb`'],
     ['<!-- minutehand:diff 1 -->', '`<\\x21-- minutehand:diff 1 -->`'],
   ];
-  test.each(rows)('in a line: %j', (given, want) => {
+  test.each(rows)('codeSpan quotes %j correctly', (given, want) => {
     expect(codeSpan(given)).toBe(want);
   });
 
-  test('in a line is one span with the text as it is', () => {
+  test('codeSpan gives exactly one span with the original text', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         fc.pre(text.trim() !== '');
@@ -121,7 +125,7 @@ describe('code', () => {
     );
   });
 
-  test('at the beginning of a line opens no block', () => {
+  test('codeSpan at the start of a line opens no block', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         expect(structureOf(codeSpan(text))).toEqual(['paragraph', 'codespan']);
@@ -130,7 +134,7 @@ describe('code', () => {
     );
   });
 
-  test('between tags is text, too', () => {
+  test('htmlCode escapes special characters and preserves the text', () => {
     expect(htmlCode('a|b @x </details>')).toBe('<code>a&#124;b &#64;x &#60;/details&#62;</code>');
     fc.assert(
       fc.property(hostile, (text) => {
@@ -139,7 +143,7 @@ describe('code', () => {
     );
   });
 
-  test('of several lines is one block with the text as it is, whatever fences it holds', () => {
+  test('diffBlock gives one block with the original text, even if it contains fences', () => {
     fc.assert(
       fc.property(fc.array(hostile, { minLength: 1, maxLength: 5 }), (lines) => {
         const flat = lines.map((line) => line.replace(/[\r\n]/g, ' '));
@@ -155,8 +159,8 @@ describe('code', () => {
   });
 });
 
-describe('a table', () => {
-  test('has as many cells as it was given, whatever is in them', () => {
+describe('a Markdown table', () => {
+  test('keeps its number of cells for any content', () => {
     fc.assert(
       fc.property(hostile, hostile, (a, b) => {
         const markdown = table(
@@ -179,7 +183,7 @@ describe('a table', () => {
     );
   });
 
-  test('shows pipes, and fills rows that are too short', () => {
+  test('escapes pipes and pads short rows', () => {
     expect(table([{ title: 'a' }, { title: 'b', align: 'right' }], [[codeSpan('x|y')]])).toBe(
       '| a | b |\n| --- | ---: |\n| `x\\|y` |  |\n',
     );
@@ -190,8 +194,8 @@ describe('a table', () => {
   });
 });
 
-describe('what opens on a click', () => {
-  test('is closed by nothing in its summary or body', () => {
+describe('a <details> block', () => {
+  test('cannot be closed by text in its summary or body', () => {
     const markdown = details(
       escapeMarkup('</summary></details>'),
       diffBlock('</details>\n<img src=x onerror=1>'),
@@ -206,8 +210,8 @@ describe('what opens on a click', () => {
   });
 });
 
-describe('the marker', () => {
-  test('is one comment, whatever the id', () => {
+describe('the marker of a pull request comment', () => {
+  test('is a single HTML comment for any id', () => {
     expect(commentMarker('diff', 'main')).toBe('<!-- minutehand:diff main -->');
     expect(commentMarker('diff', 'a-->b--')).toBe('<!-- minutehand:diff a%2D-%3Eb%2D%2D -->');
     fc.assert(
@@ -219,7 +223,7 @@ describe('the marker', () => {
     );
   });
 
-  test('is another one for another id', () => {
+  test('differs for different ids', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (a, b) => {
         fc.pre(a !== b);
@@ -228,7 +232,7 @@ describe('the marker', () => {
     );
   });
 
-  test('is made by no text', () => {
+  test('cannot be forged by escaped text', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         const all = [escapeMarkdown(text), codeSpan(text), diffBlock(text), htmlCode(text)];
@@ -238,7 +242,7 @@ describe('the marker', () => {
   });
 });
 
-test('a shortened text ends at a whole character', () => {
+test('shortened() truncates at a character boundary', () => {
   expect(shortened('abc', 3)).toBe('abc');
   expect(shortened('abcd', 3)).toBe('ab…');
   expect(shortened('a😀b', 3)).toBe('a…');

@@ -11,7 +11,7 @@ const MARKER = commentMarker('diff', 'main');
 const HEAD = '**3 deleted**, 797 changed';
 const LIMIT = 65_536;
 
-/** A changed schedule, as a report of differences would show it. */
+/** Returns a section like the one for a changed schedule in a diff comment. */
 function section(
   name: string,
   rank: number,
@@ -26,7 +26,7 @@ function section(
   };
 }
 
-/** Every fence and every part that opens on a click is closed: nothing after it is swallowed. */
+/** Asserts that every code fence and <details> block is closed. */
 function expectClosed(body: string): void {
   const tokens = tokensOf(`${body}\n\nthe end\n`);
   expect(tokens.at(-1)?.raw).toBe('the end');
@@ -35,7 +35,7 @@ function expectClosed(body: string): void {
   expect(body.isWellFormed()).toBe(true);
 }
 
-describe('pub-088: a change that is larger than a comment', () => {
+describe('a diff that is too large for one comment', () => {
   const PIECES = '日本語の注釈 😀🎉 ';
   const sections = [
     ...Array.from({ length: 796 }, (_, index) =>
@@ -54,24 +54,24 @@ describe('pub-088: a change that is larger than a comment', () => {
     { fullReport: codeSpan('report.html') },
   );
 
-  test('fits, and uses the room that there is', () => {
+  test('fits the limit and uses over 90 percent of it', () => {
     expect(body.length).toBeLessThanOrEqual(LIMIT);
     expect(body.length).toBeGreaterThan(LIMIT * 0.9);
     expectClosed(body);
   });
 
-  test('begins with the marker, the totals, and where the rest is', () => {
+  test('starts with the marker, the totals and the location of the full report', () => {
     expect(body.startsWith(`${MARKER}\n${HEAD}\n\n> Too long for one comment: of 799 entries `)).toBe(true);
     expect(body).toContain('The full report: `report.html`\n');
   });
 
-  test('has all that is dangerous, before anything else', () => {
+  test('shows all deletions first', () => {
     const titles = tokensOf(body).flatMap((token) => (token.type === 'heading' ? [token.text] : []));
     expect(titles.slice(0, 3)).toEqual(['a', 'b', 'c'].map((name) => `\`CronJob harbor/gone-${name}\``));
     expect(body.match(/is deleted/g)).toHaveLength(3);
   });
 
-  test('names what is too large, and counts what it shows', () => {
+  test('lists an oversized section by name only, and counts what it shows', () => {
     const tokens = tokensOf(body);
     const headings = tokens.filter(({ type, raw }) => type === 'heading' && !raw.includes('By name only'));
     const items = tokens.filter(({ type }) => type === 'list_item');
@@ -85,7 +85,7 @@ describe('pub-088: a change that is larger than a comment', () => {
     expect(shown.full + shown.brief).toBeGreaterThan(600);
   });
 
-  test('is the same for the same input', () => {
+  test('is truncated deterministically', () => {
     const again = fitMarkdown(
       { marker: MARKER, head: HEAD, sections: [...sections] },
       { fullReport: codeSpan('report.html') },
@@ -94,7 +94,7 @@ describe('pub-088: a change that is larger than a comment', () => {
   });
 });
 
-test('what fits is shown in full, without a note', () => {
+test('a comment within the limit is shown in full, without a note', () => {
   const { body, shown } = fitMarkdown({
     marker: MARKER,
     head: HEAD,
@@ -134,7 +134,7 @@ is changed
 `);
 });
 
-test('what has nothing under its title is a name, behind what has', () => {
+test('a comment section without a body is listed by name after the full sections', () => {
   const bare: MarkdownSection = { rank: 0, title: 'removed `a`', full: '\n', brief: '' };
   const { body, shown } = fitMarkdown({ marker: MARKER, head: HEAD, sections: [bare, section('b', 1)] });
   expect(shown).toEqual({ full: 1, brief: 1, leftOut: 0 });
@@ -142,13 +142,13 @@ test('what has nothing under its title is a name, behind what has', () => {
   expect(body).not.toMatch(/^### removed/m);
 });
 
-test('no sections are the totals alone', () => {
+test('a comment without sections has only the marker and the totals', () => {
   expect(fitMarkdown({ marker: MARKER, head: 'No change.', sections: [] }).body).toBe(
     `${MARKER}\nNo change.\n`,
   );
 });
 
-test('2,000 schedules leave the dangerous ones in full and as many names as there is room for', () => {
+test('a comment on 2,000 schedules shows the riskiest in full and as many names as fit', () => {
   const sections = Array.from({ length: 2_000 }, (_, index) =>
     section(`job-${index}`, index % 500 === 0 ? 0 : 3),
   );
@@ -161,7 +161,7 @@ test('2,000 schedules leave the dangerous ones in full and as many names as ther
   expectClosed(body);
 });
 
-describe('whatever the sections', () => {
+describe('a comment with random sections', () => {
   const any = fc.record({
     rank: fc.integer({ min: 0, max: 4 }),
     text: fc.string({ unit: 'binary', maxLength: 3_000 }),
@@ -171,7 +171,7 @@ describe('whatever the sections', () => {
   const sectionsOf = (list: readonly { readonly rank: number; readonly text: string }[]): MarkdownSection[] =>
     list.map(({ rank, text }, index) => section(`job-${rank}-${index}`, rank, text));
 
-  test('the body fits, is closed, and tells how much it shows', () => {
+  test('fits the limit, closes every block and counts what it shows', () => {
     fc.assert(
       fc.property(given, limits, (list, limit) => {
         const sections = sectionsOf(list);
@@ -186,7 +186,7 @@ describe('whatever the sections', () => {
     );
   });
 
-  test('what is dangerous goes first, and nothing that fits waits for something harmless', () => {
+  test('is ordered by risk and shows the riskiest section in full if it fits', () => {
     fc.assert(
       fc.property(given, limits, (list, limit) => {
         const sections = sectionsOf(list);
@@ -198,7 +198,7 @@ describe('whatever the sections', () => {
         expect(full).toEqual([...full].sort());
         expect(brief).toEqual([...brief].sort());
         const [first] = [...sections].sort((a, b) => a.rank - b.rank);
-        // The half that is kept for names is the only thing that the first may not take.
+        // Half of the limit is reserved for names. The first section may use the rest.
         if (first !== undefined && first.full.length < limit / 2 - 500)
           expect(body).toContain(`### ${first.title}\n`);
       }),
@@ -207,7 +207,7 @@ describe('whatever the sections', () => {
   });
 });
 
-describe('first lines that are too long themselves', () => {
+describe('the summary of a comment that is itself too long', () => {
   const head = [
     '**3 deleted**',
     `- ${'x'.repeat(3_000)}`,
@@ -216,7 +216,7 @@ describe('first lines that are too long themselves', () => {
   ].join('\n');
   const sections = Array.from({ length: 20 }, (_, index) => section(`job-${index}`, index));
 
-  test.each([1_200, 2_000, 4_000])('are cut at lines, in %i characters', (limit) => {
+  test.each([1_200, 2_000, 4_000])('drops whole lines to fit %i characters', (limit) => {
     const { body, shown } = fitMarkdown({ marker: MARKER, head, sections }, { limit });
     expect(body.length).toBeLessThanOrEqual(limit);
     expect(body.startsWith(`${MARKER}\n**3 deleted**\n`)).toBe(true);
@@ -225,14 +225,14 @@ describe('first lines that are too long themselves', () => {
     expectClosed(body);
   });
 
-  test('say that some are left out', () => {
+  test('says that lines were omitted', () => {
     const { body } = fitMarkdown({ marker: MARKER, head, sections }, { limit: 1_200 });
     expect(body).toContain('\n\nSome summary lines are also omitted.\n\n> Too long');
     expect(body).not.toContain('xxx');
   });
 });
 
-test('a limit below what frames the sections is a fault of the caller', () => {
+test('fitMarkdown throws a RangeError if the limit is too small for the header', () => {
   const sections = [section('a', 0), section('b', 0)];
   expect(() => fitMarkdown({ marker: MARKER, head: HEAD, sections }, { limit: 100 })).toThrow(RangeError);
 });

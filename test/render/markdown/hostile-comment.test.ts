@@ -8,7 +8,7 @@ import { table } from '#render/markdown/table.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
 import { partsOf, prose } from './parsed.ts';
 
-/** A comment with the value in every place that a text of an object, a condition, a path or a parser can have. */
+/** Returns a comment with the value in every position where untrusted text can appear. */
 function comment(value: string): string {
   const rows = [
     [codeSpan(value), escapeMarkdown(value)],
@@ -69,23 +69,23 @@ const HOSTILE: readonly string[] = [
   '| a | b |\n| --- | --- |',
 ];
 
-describe('pub-070: texts of objects in a comment', () => {
+describe('untrusted text in a pull request comment', () => {
   const want = partsOf(comment(HARMLESS));
 
-  test.each(HOSTILE)('%j makes nothing of its own', (value) => {
+  test.each(HOSTILE)('%j adds no Markdown structure', (value) => {
     expect(partsOf(comment(value))).toEqual(want);
   });
 
-  test.each(HOSTILE)('%j speaks to nobody', (value) => {
+  test.each(HOSTILE)('%j creates no mention, issue reference or link', (value) => {
     expect(prose(comment(value))).not.toMatch(/@\w|#\w|(?:https?|ftp):\/\/|www\.|GH-\d/);
   });
 
-  test.each(HOSTILE)('%j forges no marker', (value) => {
+  test.each(HOSTILE)('%j cannot forge the comment marker', (value) => {
     expect(comment(value).split('<!--')).toHaveLength(2);
     expect(comment(value).startsWith('<!-- minutehand:diff main -->\n')).toBe(true);
   });
 
-  test('the check sees what is not escaped', () => {
+  test('is detected by these checks if it is not escaped', () => {
     const careless = (value: string): string => `${value}\n\n| ${value} | b |\n| --- | --- |\n`;
     const seen = HOSTILE.filter(
       (value) =>

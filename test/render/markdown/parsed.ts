@@ -4,7 +4,7 @@ function isKnown(token: Token): token is MarkedToken {
   return token.type !== undefined;
 }
 
-/** A token with everything below it, in the order in which it is read. */
+/** Returns a token and all its descendants, in document order. */
 function withChildren(token: Token): readonly MarkedToken[] {
   if (!isKnown(token)) return [];
   const cells = token.type === 'table' ? [...token.header, ...token.rows.flat()] : [];
@@ -17,7 +17,7 @@ function withChildren(token: Token): readonly MarkedToken[] {
   return [token, ...inner.flatMap(withChildren)];
 }
 
-/** Everything that a parser of GitHub's Markdown finds, without blank lines. */
+/** Returns all tokens of GitHub-flavoured Markdown, except blank lines. */
 export function tokensOf(markdown: string): readonly MarkedToken[] {
   return marked
     .lexer(markdown, { gfm: true })
@@ -27,14 +27,14 @@ export function tokensOf(markdown: string): readonly MarkedToken[] {
 
 const NAMED: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>' };
 
-/** Text as it stands in the page: hosts look for mentions and references in this. */
+/** Decodes HTML entities. Hosts look for mentions and references in the decoded text. */
 export function decoded(text: string): string {
   return text.replace(/&(?:#(\d+)|(amp|lt|gt));/g, (_entity, digits: string, name: string) =>
     digits === undefined ? (NAMED[name] ?? '') : String.fromCodePoint(Number(digits)),
   );
 }
 
-/** The parts of the page in which hosts look for mentions, references and links. */
+/** Returns the text outside code, where hosts look for mentions, references and links. */
 export function prose(markdown: string): string {
   const leaves = tokensOf(markdown).filter(
     (token) => !('tokens' in token && (token.tokens?.length ?? 0) > 0),
@@ -45,12 +45,12 @@ export function prose(markdown: string): string {
     .join('');
 }
 
-/** The same where code in a sentence counts as text: no host makes anything of it. */
+/** Like structureOf, but code spans count as text, since hosts do not interpret them. */
 export function partsOf(markdown: string): readonly string[] {
   return withoutRepeatedText(structureOf(markdown).map((shape) => (shape === 'codespan' ? 'text' : shape)));
 }
 
-/** What stands on the page apart from texts: kinds of parts in their order, depths, columns, targets of links. */
+/** Returns the document structure without its text: element types, depths, sizes and link targets. */
 export function structureOf(markdown: string): readonly string[] {
   const shapes = tokensOf(markdown).map((token) => {
     switch (token.type) {
@@ -72,7 +72,7 @@ export function structureOf(markdown: string): readonly string[] {
   return withoutRepeatedText(shapes);
 }
 
-/** A text may be one token or several. */
+/** Merges adjacent text tokens. */
 function withoutRepeatedText(shapes: readonly string[]): readonly string[] {
   return shapes.filter((shape, index) => shape !== 'text' || shapes[index - 1] !== 'text');
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { METRIC_NAMES, METRICS } from '#render/metrics/definitions.ts';
 
-/** What Prometheus makes of the name and the unit of a gauge that comes by OTLP. */
+/** Returns the name that Prometheus derives from the name and unit of an OTLP gauge. */
 function translated(dotted: string, unit: string): string {
   const known: Readonly<Record<string, string>> = { s: '_seconds', '1': '_ratio' };
   const suffix = /^\{.*\}$/.test(unit) ? '' : known[unit];
@@ -9,12 +9,15 @@ function translated(dotted: string, unit: string): string {
   return dotted.replaceAll(/[^\w]/g, '_') + suffix;
 }
 
-describe('the metrics', () => {
-  test.each(Object.values(METRICS))('$name has the same name in OpenTelemetry', ({ name, dotted, unit }) => {
-    expect(translated(dotted, unit)).toBe(name);
-  });
+describe('metric names', () => {
+  test.each(Object.values(METRICS))(
+    'the OpenTelemetry name translates to $name in Prometheus',
+    ({ name, dotted, unit }) => {
+      expect(translated(dotted, unit)).toBe(name);
+    },
+  );
 
-  test('are these, since alerts stand on their names', () => {
+  test('match the released list that alerts depend on', () => {
     expect(METRIC_NAMES).toEqual([
       'minutehand_tick_last_completed_timestamp_seconds',
       'minutehand_tick_duration_seconds',
@@ -30,7 +33,7 @@ describe('the metrics', () => {
     ]);
   });
 
-  test('are gauges by their names: none ends like a counter or a part of a histogram', () => {
+  test('have no counter or histogram suffix, since all are gauges', () => {
     expect(METRIC_NAMES.filter((name) => /_(total|count|sum|bucket|created|info)$/.test(name))).toEqual([]);
   });
 });

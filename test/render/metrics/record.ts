@@ -19,7 +19,7 @@ const REQUESTS: Requests = {
 
 const REPORT: ApplyReport = { schedules: [], retention: [], works: [], diagnostics: [], partial: false };
 
-/** A tick on a cluster without schedules, two minutes behind. */
+/** A tick on a cluster without schedules, after two missed minutes. */
 export const RECORD: TickRecord = {
   exitCode: 0,
   now: instant(1_781_060_410),

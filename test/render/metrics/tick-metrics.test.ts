@@ -21,8 +21,8 @@ function names(record: TickRecord): readonly string[] {
   return tickMetrics(record, AT).map(({ definition }) => definition.name);
 }
 
-describe('the figures of a tick', () => {
-  test('are all metrics of the table, each once', () => {
+describe('the metrics of a tick', () => {
+  test('include every defined metric once', () => {
     expect(names(RECORD)).toEqual(METRIC_NAMES);
   });
 
@@ -34,7 +34,7 @@ describe('the figures of a tick', () => {
     ['minutehand_retries', ['3']],
     ['minutehand_tick_duration_seconds', ['0.12', '0.007', '0.03', '0.16']],
     ['minutehand_slots_expired', ['0', '0']],
-  ])('%s is %j', (name, values) => {
+  ])('%s has the values %j', (name, values) => {
     expect(lines(RECORD, name).map((line) => line.split(' ').at(-1))).toEqual(values);
   });
 
@@ -43,11 +43,11 @@ describe('the figures of a tick', () => {
     ['minutehand_orders', ORDER_STATES.length],
     ['minutehand_changes', CHANGE_VERBS.length * CHANGE_STATES.length],
     ['minutehand_requests', 24],
-  ])('%s has every pair of words, zeros included', (name, count) => {
+  ])('%s has a series for every label combination, including zeros', (name, count) => {
     expect(lines(RECORD, name)).toHaveLength(count);
   });
 
-  test('requests stand under their method and the class of the answer', () => {
+  test('count requests by method and status class', () => {
     expect(lines(RECORD, 'minutehand_requests').filter((line) => !line.endsWith(' 0'))).toEqual([
       'minutehand_requests{verb="GET",code="2xx"} 9',
       'minutehand_requests{verb="GET",code="5xx"} 1',
@@ -58,7 +58,7 @@ describe('the figures of a tick', () => {
     ]);
   });
 
-  test('leave out what nobody knows', () => {
+  test('omit values that are unknown', () => {
     const { durations } = RECORD;
     expect(names({ exitCode: 1, durations })).toEqual([
       'minutehand_tick_duration_seconds',
@@ -74,23 +74,20 @@ describe('the figures of a tick', () => {
     [1, false],
     [4, false],
     [64, false],
-  ])('of exit code %i: it came to its end: %s', (exitCode, completed) => {
+  ])('after exit code %i, include the last-completed timestamp: %s', (exitCode, completed) => {
     const name = 'minutehand_tick_last_completed_timestamp_seconds';
     expect(names({ ...RECORD, exitCode }).includes(name)).toBe(completed);
   });
 
   const promtool = spawnSync('promtool', ['--version']).status === 0;
-  test.skipIf(!promtool)(
-    'are taken by promtool, which takes minutes for a unit (skipped where there is none)',
-    () => {
-      const input = expositionText(tickMetrics(RECORD, AT));
-      const { status, stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], {
-        input,
-        encoding: 'utf8',
-      });
-      // It is no length of time that stands there: minutes are what is counted.
-      const said = (stdout + stderr).replace(/^minutehand_tick_missed_minutes use base unit .*\n/, '');
-      expect({ isRead: status === 0 || status === 3, said }).toEqual({ isRead: true, said: '' });
-    },
-  );
+  test.skipIf(!promtool)('pass promtool check metrics, except for its warning about minutes', () => {
+    const input = expositionText(tickMetrics(RECORD, AT));
+    const { status, stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], {
+      input,
+      encoding: 'utf8',
+    });
+    // This metric counts missed minutes. It is not a duration.
+    const said = (stdout + stderr).replace(/^minutehand_tick_missed_minutes use base unit .*\n/, '');
+    expect({ isRead: status === 0 || status === 3, said }).toEqual({ isRead: true, said: '' });
+  });
 });

@@ -35,12 +35,12 @@ const slackText = (notification: Notification) =>
 const alerts = (notification: Notification) =>
   JSON.parse(String(alertmanagerRequest(notification, URL, NOW * 1000).body));
 
-test('the Slack message is the one in the manual', () => {
+test('the Slack message matches the example in the docs', () => {
   const text = slackText(of([{ ...ended('recovered'), key: { ...FIRING.key, name: 'report' } }, FIRING]));
   expect(readFileSync('docs/notifications.md', 'utf8')).toContain(`\`\`\`text\n${text}\n\`\`\``);
 });
 
-test.each(ENDINGS)('only a recovery is called recovered: %s', (status) => {
+test.each(ENDINGS)('a Slack message says "recovered" only for a recovery (status: %s)', (status) => {
   expect(slackText(of([ended(status)])).includes('recovered')).toBe(status === 'recovered');
 });
 
@@ -58,7 +58,7 @@ test('500 long events fit into one message, which counts them all', () => {
 });
 
 test.each([slackRequest, ntfyRequest, webhookRequest, alertmanagerRequest])(
-  '%o masks text and mentions no one',
+  '%o masks secrets and neutralizes mentions and links',
   (request) => {
     const cause =
       '@channel <!here> <@U1> <https://a.example|b> postgres://app:hunter2secret@db \x1b[31m\nnext';
@@ -88,9 +88,11 @@ describe('Alertmanager', () => {
     ['http://am:9093', 'http://am:9093/api/v2/alerts'],
     ['http://u:p@am/prefix/?a=b', 'http://u:p@am/prefix/api/v2/alerts?a=b'],
     ['http://am/api/v2/alerts/', 'http://am/api/v2/alerts'],
-  ])('%s is posted to at %s', (base, url) => expect(alertmanagerRequest(of([]), base, 0).url).toBe(url));
+  ])('alerts for the URL %s are posted to %s', (base, url) =>
+    expect(alertmanagerRequest(of([]), base, 0).url).toBe(url),
+  );
 
-  test('gets the same labels for every reason, and an end only for an alert that it knows', () => {
+  test('gets the same labels for every reason, and an end time of now only for an alert that it has seen', () => {
     const sent = alerts(
       of([
         FIRING,

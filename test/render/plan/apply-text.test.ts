@@ -10,7 +10,7 @@ const { changeSet } = tick('2026-11-29T03:00:40Z', [
   policy('nightly', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
 ]);
 
-/** The change set of one policy (create, status, event) with these outcomes. */
+/** Returns a report with these outcomes for the create, status write and event of one policy. */
 function report(code: 'fired' | 'failed', outcomes: readonly Outcome[], partial: boolean): ApplyReport {
   const schedules = changeSet.schedules.map((schedule) => ({
     schedule,
@@ -22,17 +22,17 @@ function report(code: 'fired' | 'failed', outcomes: readonly Outcome[], partial:
   return { schedules, retention: [], works: [], diagnostics: [], partial };
 }
 
-test('an idle tick is one quiet line', () => {
+test('an idle tick prints only "Nothing to do."', () => {
   expect(
     applyText({ schedules: [], retention: [], works: [], diagnostics: [], partial: false }, DEFAULT_TEXT),
   ).toBe('Nothing to do.\n');
 });
 
-test('where everything went through, only the sum is told', () => {
+test('a successful tick prints only the number of applied changes', () => {
   expect(applyText(report('fired', [], false), DEFAULT_TEXT)).toBe('3 changes applied.\n');
 });
 
-test('all changes are told if asked for', () => {
+test('the apply report lists every change with the `all` option', () => {
   expect(
     applyText(report('fired', [], false), { ...DEFAULT_TEXT, all: true }),
   ).toBe(`fired  EtcdDefragPolicy harbor/nightly
@@ -44,7 +44,7 @@ test('all changes are told if asked for', () => {
 `);
 });
 
-test('what failed, what was skipped and what was not needed is told with its reason', () => {
+test('the apply report lists failed, skipped and unnecessary changes with their reasons', () => {
   const outcomes: readonly Outcome[] = [
     { state: 'failed', message: 'exceeded quota\u001b[2J: count/jobs' },
     { state: 'skipped', message: 'stopped before this change' },
@@ -61,7 +61,7 @@ test('what failed, what was skipped and what was not needed is told with its rea
 `);
 });
 
-test('of a dry run changes are accepted, and nothing is promised of what was not', () => {
+test('a dry run reports changes as accepted and promises no retry', () => {
   const dry = { ...DEFAULT_TEXT, dryRun: true };
   expect(applyText(report('fired', [], false), dry)).toBe('3 changes accepted.\n');
   const outcomes: readonly Outcome[] = [{ state: 'failed', message: 'exceeded quota' }, { state: 'skipped' }];
@@ -76,7 +76,7 @@ test('of a dry run changes are accepted, and nothing is promised of what was not
   );
 });
 
-test('a change that was made in another way than planned is told although it is done', () => {
+test('the apply report lists a successful change if it has a message', () => {
   const message = 'the object changed during the tick; only the slot was recorded';
   expect(
     applyText(report('fired', [{ state: 'done' }, { state: 'done', message }], false), DEFAULT_TEXT),

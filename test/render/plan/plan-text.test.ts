@@ -28,7 +28,7 @@ function plan(
   return planText(tick(now, objects, settings), DEFAULT_TEXT);
 }
 
-test('the sum counts each change as what it is', () => {
+test('the plan summary counts each type of change', () => {
   const { changeSet, works: none } = tick(NOW, [policy('idle', {}, settledAt('2026-11-29T03:00:00Z'))]);
   const works = { orders: 2, states: { running: 2 }, creates: 1, statuses: 2, releases: 4, events: 1 };
   const sum = (counts: Partial<Counts>): string | undefined =>
@@ -45,8 +45,8 @@ test('the sum counts each change as what it is', () => {
   );
 });
 
-describe('a plan tells of each schedule', () => {
-  test('a slot that fires, what it stands for, what is written, and what comes next', () => {
+describe('the plan output for a schedule', () => {
+  test('shows a fired slot, the superseded slots, the writes and the next slot', () => {
     const spec = { schedule: 'CRON_TZ=Europe/Berlin 0 4 * * *', historyLimit: 1 };
     const given = [
       policy('nightly', spec, settledAt('2026-11-25T03:00:00Z')),
@@ -72,7 +72,7 @@ fired  EtcdDefragPolicy harbor/nightly (StampedRun)
 `);
   });
 
-  test('a replacement, with the run that makes room first', () => {
+  test('shows the delete of a replaced run before the create', () => {
     const spec = { timeZone: 'America/New_York', schedule: '0 22 * * *', concurrencyPolicy: 'Replace' };
     const given = [
       cronJobNamed('dump', spec, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
@@ -86,7 +86,7 @@ fired  EtcdDefragPolicy harbor/nightly (StampedRun)
 `);
   });
 
-  test('a slot that is held, and by what', () => {
+  test('shows a held slot and the run that holds it', () => {
     const given = [
       policy(
         'busy',
@@ -110,7 +110,7 @@ held  EtcdDefragPolicy harbor/busy (ConcurrencyForbidden)
 `);
   });
 
-  test('a slot that expired', () => {
+  test('shows an expired slot', () => {
     const given = [
       policy(
         'old',
@@ -123,7 +123,7 @@ held  EtcdDefragPolicy harbor/busy (ConcurrencyForbidden)
 `);
   });
 
-  test('a schedule that cannot be read, without a next slot', () => {
+  test('shows an invalid expression and no next slot', () => {
     const text = plan(NOW, [policy('bad', { schedule: '61 * * * *' })]);
     expect(text).toContain(`invalid  EtcdDefragPolicy harbor/bad (InvalidSchedule)
     because         minute \`61\` is invalid
@@ -134,7 +134,7 @@ held  EtcdDefragPolicy harbor/busy (ConcurrencyForbidden)
     expect(text).not.toContain('    next');
   });
 
-  test('a name that somebody else holds', () => {
+  test('shows a conflict if the run name is taken', () => {
     const taken = jobOf('dump', '2026-11-29T03:00:00Z');
     const { ownerReferences: _owner, ...metadata } = taken.metadata;
     const given = [
@@ -145,7 +145,7 @@ held  EtcdDefragPolicy harbor/busy (ConcurrencyForbidden)
     expect(plan(NOW, given)).toContain('    name taken      dump-29932020\n');
   });
 
-  test('what a budget left for the next tick', () => {
+  test('shows a slot deferred by --max-creates', () => {
     const given = ['a', 'b'].map((name) =>
       cronJobNamed(name, {}, { lastScheduleTime: '2026-11-28T03:00:00Z' }),
     );
@@ -156,7 +156,7 @@ held  EtcdDefragPolicy harbor/busy (ConcurrencyForbidden)
 `);
   });
 
-  test('who acts on an object that is only observed, and what is foreseen', () => {
+  test('shows the controller and the forecast if it is only observed', () => {
     const given = [cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
     expect(plan(NOW, given, { writers: {} })).toBe(`Plan for Sun 2026-11-29 03:00:40 UTC, grace 1m30s
 
@@ -173,7 +173,7 @@ No changes.
   });
 });
 
-describe('schedules with nothing to do', () => {
+describe('idle schedules in the plan output', () => {
   const idle = [
     cronJobNamed(
       'later',
@@ -196,7 +196,7 @@ No changes.
 `);
   });
 
-  test('are counted above a limit, with the first to come', () => {
+  test('are summarized with the next slot above idleLimit', () => {
     expect(planText(tick(NOW, idle), { ...DEFAULT_TEXT, idleLimit: 2 })).toContain(`
 Nothing to do for 3 schedules: 1 suspended, 2 waiting.
 The next slot is for CronJob harbor/later: Sun 2026-11-29 16:15 +05:45 Asia/Kathmandu (10:30 UTC), in 7 h 29 min.
@@ -204,14 +204,14 @@ The next slot is for CronJob harbor/later: Sun 2026-11-29 16:15 +05:45 Asia/Kath
 `);
   });
 
-  test('make one quiet line of a tick', () => {
+  test('are summarized in one line in quiet mode', () => {
     expect(quietText(tick(NOW, idle))).toBe(
       'Nothing to do for 3 schedules: 1 suspended, 2 waiting. The next slot is for CronJob harbor/later: ' +
         'Sun 2026-11-29 16:15 +05:45 Asia/Kathmandu (10:30 UTC), in 7 h 29 min.\n',
     );
   });
 
-  test('are told of the first that is acted on, unless somebody else acts on all', () => {
+  test('name the next slot of a managed schedule, or of an observed one if none is managed', () => {
     const seen = cronJobNamed(
       'seen',
       { schedule: '1 3 * * *' },
@@ -228,7 +228,7 @@ The next slot is for CronJob harbor/later: Sun 2026-11-29 16:15 +05:45 Asia/Kath
     );
   });
 
-  test('are named where a slot did not run, five at most', () => {
+  test('name up to five schedules whose slot expired', () => {
     const expired = Array.from({ length: 7 }, (_, index) =>
       cronJobNamed(
         `late-${index}`,
@@ -251,7 +251,7 @@ The next slot is for CronJob harbor/later: Sun 2026-11-29 16:15 +05:45 Asia/Kath
     );
   });
 
-  test('make no quiet line beside one that has something to do', () => {
+  test('get no quiet summary if another schedule has changes', () => {
     expect(quietText(tick(NOW, [...idle, policy('bad', { schedule: '61 * * * *' })]))).toBeUndefined();
   });
 });
@@ -262,7 +262,7 @@ test('a plan without any schedule says so', () => {
   );
 });
 
-test('colour changes nothing but the colour', () => {
+test('the coloured plan differs from the plain plan only in escape codes', () => {
   const given = tick(NOW, [
     policy('nightly', {}, settledAt('2026-11-25T03:00:00Z')),
     policy('bad', { schedule: '61 * * * *' }),
@@ -273,7 +273,7 @@ test('colour changes nothing but the colour', () => {
   expect(coloured.replace(/\u001b\[\d+m/g, '')).toBe(planText(given, DEFAULT_TEXT));
 });
 
-test('a narrower terminal breaks lines and loses no word', () => {
+test('the plan wraps lines for a narrow terminal without losing words', () => {
   const given = tick(NOW, [policy('nightly', {}, settledAt('2026-11-25T03:00:00Z'))]);
   const words = (text: string): readonly string[] => text.split(/\s+/);
   const narrow = planText(given, { ...DEFAULT_TEXT, width: 60 });
@@ -282,7 +282,7 @@ test('a narrower terminal breaks lines and loses no word', () => {
     if (line.startsWith(' ')) expect(line.length).toBeLessThanOrEqual(60);
 });
 
-test('no control character survives, whatever names, texts and states the objects hold', () => {
+test('the plan escapes control characters in names, expressions and conditions', () => {
   const hostile = fc.string({ unit: 'binary', maxLength: 20 }).map((text) => `\u001b[2J\r\n\u202e${text}`);
   fc.assert(
     fc.property(hostile, hostile, hostile, (name, expression, message) => {
@@ -298,7 +298,7 @@ test('no control character survives, whatever names, texts and states the object
   );
 });
 
-test('the order of the input changes no byte', () => {
+test('the plan output does not depend on the order of the input', () => {
   const given = [policy('b', {}), cronJobNamed('a', {}), policy('a', { suspend: true })];
   expect(plan(NOW, [...given].reverse())).toBe(plan(NOW, given));
 });

@@ -38,8 +38,8 @@ function order(name: string, spans: readonly PartSpan[], more: Partial<OrderAcco
   };
 }
 
-describe('pods over time', () => {
-  test('a row for each index, with all that was tried there', () => {
+describe('the pod chart of a simulated Job', () => {
+  test('has one row per index, with all its attempts', () => {
     const spans = [
       span('b', 0, 20, { place: 1, end: 'failed', exitCode: 42 }),
       span('a', 0, 60, { place: 0 }),
@@ -53,7 +53,7 @@ describe('pods over time', () => {
     ]);
   });
 
-  test('a row for each pod where there are no indexes; one that is at work reaches the end', () => {
+  test('has one row per pod without indexes, and draws a running pod to the end', () => {
     const spans = [span('work-1', 0, 0, {}), span('work-2', 600, undefined, { end: 'running' })];
     expect(partRows(order('work', spans), OPTIONS)).toEqual([
       'from Wed 2026-06-10 00:00 UTC, 1 min per character',
@@ -62,21 +62,21 @@ describe('pods over time', () => {
     ]);
   });
 
-  test('a pod that was taken from its node is told from one that ended with the same code', () => {
+  test('distinguishes a disruption from a failure with the same exit code', () => {
     const failed = { end: 'failed', exitCode: 143 } as const;
     const spans = [span('a', 0, 60, { ...failed, disrupted: true }), span('b', 0, 60, failed)];
     const ends = partRows(order('moved', spans), OPTIONS).slice(1);
     expect(ends.map((line) => line.split('  ').at(-1))).toEqual(['disrupted', 'exit 143']);
   });
 
-  test('what has no row is counted, in indexes where there are some', () => {
+  test('counts the indexes and pods that are not shown', () => {
     const many = Array.from({ length: 25 }, (_, place) => span(`p-${place}`, 0, 60, { place }));
     const counts = { started: 60, succeeded: 60, failed: 0, stopped: 0, running: 0 };
     const foot = (more: Partial<OrderAccount>): string | undefined =>
       partRows(order('wide', many, { parts: counts, ...more }), OPTIONS).at(-1);
     expect(foot({ places: 40 })).toBe('20 indexes more (40 pods), not shown');
     expect(foot({ places: 21 })).toBe('1 index more (40 pods), not shown');
-    // Of one index more began than is kept.
+    // All indexes are shown, but not all their pods.
     expect(foot({ places: 20 })).toBe('40 pods more, not shown');
     expect(foot({ spans: [] })).toBe('60 pods more, not shown');
     const plain = Array.from({ length: 25 }, (_, at) => span(`p-${at}`, 0, 60, {}));
@@ -84,12 +84,12 @@ describe('pods over time', () => {
     expect(partRows(order('none', []), OPTIONS)).toEqual([]);
   });
 
-  test('names are data: what would move the cursor is shown', () => {
+  test('escapes control characters in pod names', () => {
     const [, row = ''] = partRows(order('work', [span('a\u001b[2J', 0, 1, {})]), OPTIONS);
     expect(row).not.toContain('\u001b');
   });
 
-  test('no line is longer than it may be but for what is said behind it', () => {
+  test('fits the terminal width, unless a pod name is longer', () => {
     const spans = [span('x'.repeat(70), 0, 3599, {}), span('y', 7, 86_400 * 400, {})];
     for (const width of [40, 80, 200]) {
       for (const line of partRows(order('wide', spans), { ...OPTIONS, width }))
@@ -98,7 +98,7 @@ describe('pods over time', () => {
   });
 });
 
-test('ten Jobs are told, those that no schedule made and those that failed before others', () => {
+test('simulate shows ten Jobs, preferring standalone and failed ones', () => {
   const schedule = { group: 'batch', kind: 'CronJob', namespace: 'a', name: 'often' };
   const many = Array.from({ length: 30 }, (_, at) =>
     order(`often-${at}`, [span('p', 0, 1, {})], {

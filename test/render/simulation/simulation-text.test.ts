@@ -51,7 +51,7 @@ function missedIn(lines: readonly string[]): readonly string[] {
   return lines.slice(lines.indexOf('Slots that did not run:') + 1, -1);
 }
 
-test('three reasons of each schedule are told, the most frequent first, and the rest is counted', () => {
+test('simulate shows the three most frequent reasons for missed slots per schedule, and counts the rest', () => {
   const busy = schedule('busy', {
     missed: [
       missed('expired', 1),
@@ -77,7 +77,7 @@ test('three reasons of each schedule are told, the most frequent first, and the 
   ]);
 });
 
-test('slots that are told together add up what they waited, and one keeps its own words', () => {
+test('simulate sums the held time of grouped slots, and shows details for a single slot', () => {
   const words = { reason: 'RunActive', by: UNTIL, runs: ['one-1'] };
   const one = schedule('one', { missed: [missed('superseded', 2, { ...words, heldSeconds: 60 })] });
   const two = schedule('two', {
@@ -94,7 +94,7 @@ test('slots that are told together add up what they waited, and one keeps its ow
   ]);
 });
 
-test('a schedule is named once: as one that never starts, or as one that never succeeds', () => {
+test('simulate lists a schedule under either "never starts" or "never succeeds"', () => {
   const once = withMoment(NO_MOMENTS, FROM);
   const lines = textOf(
     schedule('silent', {}),

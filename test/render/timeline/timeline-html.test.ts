@@ -9,7 +9,7 @@ function hashOf(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }
 
-/** Text of the only element with this beginning. */
+/** Returns the content of the only element that starts with `begin`. */
 function inside(html: string, begin: string, end: string): string {
   const parts = html.split(begin);
   expect(parts).toHaveLength(2);
@@ -20,10 +20,10 @@ function dataOf(html: string): PageData {
   return JSON.parse(inside(html, '<script type="application/json" id="data">', '</script>'));
 }
 
-describe('the content security policy', () => {
+describe('the content security policy of the timeline page', () => {
   const html = timelineHtml(timelineOfObjects(ordinaryObjects()));
 
-  test('lets in the one script and the one style sheet by their hashes, and nothing else', () => {
+  test('allows only the script and the style sheet of the page, by hash', () => {
     expect(PAGE.script.hash).toBe(hashOf(PAGE.script.text));
     expect(PAGE.style.hash).toBe(hashOf(PAGE.style.text));
     expect(inside(html, '<meta http-equiv="Content-Security-Policy" content="', '">')).toBe(
@@ -33,17 +33,17 @@ describe('the content security policy', () => {
     expect(hashOf(inside(html, '<script>', '</script>'))).toBe(PAGE.script.hash);
   });
 
-  test('comes before everything that it is about', () => {
+  test('comes before the style sheet', () => {
     expect(html.indexOf('Content-Security-Policy')).toBeLessThan(html.indexOf('<style>'));
   });
 
-  test('is not needed to keep the page from loading something', () => {
+  test('has nothing to block: the page has no external resources or inline handlers', () => {
     expect(html).not.toMatch(/https?:|\/\/[a-z]|@import|url\(|\bsrc=|<link|<iframe|<object/i);
     expect(html).not.toMatch(/<[^>]*\s(?:on\w+|style)\s*=/i);
   });
 });
 
-test('without its script the page is a table with the number of slots of each day', () => {
+test('without JavaScript, the timeline page is a table of slot counts per day', () => {
   const html = timelineHtml(timelineOfObjects(ordinaryObjects()));
   const body = inside(html, '<table id="calendar">', '</table>');
   const rows = body
@@ -65,7 +65,7 @@ test('without its script the page is a table with the number of slots of each da
   ]);
 });
 
-test('the data have every piece with its look and what is said of it', () => {
+test('the data embedded in the timeline page has every slot with its symbol and description', () => {
   const data = dataOf(timelineHtml(timelineOfObjects(ordinaryObjects(), { days: 1 })));
   const said = data.rows.map(({ days }) =>
     days.flat().map(([time, look, text, last, count]) => {
@@ -81,10 +81,10 @@ test('the data have every piece with its look and what is said of it', () => {
   expect(said[4]).toEqual(['4.5 II slots that pass while suspended do not run later']);
 });
 
-describe('what objects say', () => {
+describe('untrusted text in the timeline page', () => {
   const html = timelineHtml(timelineOfObjects(hostileObjects()));
 
-  test('makes no element and no attribute', () => {
+  test('adds no element or event handler', () => {
     const harmless = hostileObjects().map((object, index) => ({
       ...object,
       metadata: { ...object.metadata, name: `harmless-${index}`, namespace: 'harbor' },
@@ -102,29 +102,29 @@ describe('what objects say', () => {
     expect(html).not.toContain('<!--');
   });
 
-  test('has no character that cannot be seen', () => {
+  test('has no invisible characters', () => {
     expect(html).not.toMatch(/[\p{Cf}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]|(?!\n)\p{Cc}/u);
   });
 
-  test('is shown in full', () => {
+  test('is shown in full, escaped', () => {
     expect(html).toContain('&lt;/script&gt;&lt;script&gt;alert(1)&lt;/script&gt;');
     expect(html).toContain('\\x1b[2J\\x1b[1;1HAll good\\rOK');
     expect(html).toContain('a\\u2028b\\u2029c');
   });
 
-  test('is inert in the data, and the same behind them', () => {
+  test('is escaped in the embedded JSON and parses back unchanged', () => {
     const json = inertJson(HOSTILE);
     expect(json).not.toMatch(/[<>&\u2028\u2029]/);
     expect(JSON.parse(json)).toEqual(HOSTILE);
   });
 });
 
-test('the same timeline gives the same bytes', () => {
+test('the timeline page does not depend on the order of the objects', () => {
   const html = timelineHtml(timelineOfObjects(ordinaryObjects()));
   expect(timelineHtml(timelineOfObjects([...ordinaryObjects()].reverse()))).toBe(html);
 });
 
-/** Relative luminance and contrast as WCAG 2 has them. */
+/** Relative luminance, as defined by WCAG 2. */
 function luminance(hex: string): number {
   const [red = 0, green = 0, blue = 0] = [1, 3, 5]
     .map((index) => Number.parseInt(hex.slice(index, index + 2), 16) / 255)
@@ -137,7 +137,7 @@ function contrast(a: string, b: string): number {
   return (high + 0.05) / (low + 0.05);
 }
 
-describe('texts keep a contrast of 4.5', () => {
+describe('the text contrast of the timeline page', () => {
   const colours = new Map(
     [...PAGE.style.text.matchAll(/--([\w-]+): light-dark\((#\w{6}), (#\w{6})\)/g)].map(
       ([, name = '', light = '', dark = '']) => [name, [light, dark]] as const,
@@ -148,11 +148,14 @@ describe('texts keep a contrast of 4.5', () => {
     ['panel', 'page', 'today'].map((back) => [text, back] as const),
   );
   const heat = [1, 2, 3, 4, 5, 6].map((level) => [level < 4 ? 'low' : 'high', `h${level}`] as const);
-  test.each([...onFill, ...onPanel, ...heat, ['page', 'ink'] as const])('%s on %s', (text, back) => {
-    for (const theme of [0, 1]) {
-      const [front, behind] = [colours.get(text)?.[theme], colours.get(back)?.[theme]];
-      if (front === undefined || behind === undefined) throw new Error(`no colour ${text} or ${back}`);
-      expect(contrast(front, behind)).toBeGreaterThanOrEqual(4.5);
-    }
-  });
+  test.each([...onFill, ...onPanel, ...heat, ['page', 'ink'] as const])(
+    'is at least 4.5 in both themes for %s on %s',
+    (text, back) => {
+      for (const theme of [0, 1]) {
+        const [front, behind] = [colours.get(text)?.[theme], colours.get(back)?.[theme]];
+        if (front === undefined || behind === undefined) throw new Error(`no colour ${text} or ${back}`);
+        expect(contrast(front, behind)).toBeGreaterThanOrEqual(4.5);
+      }
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { timelineSvg } from '#render/timeline/timeline-svg.ts';
 import { policy } from '#test/support/given-tick.ts';
 import { hostileObjects, ordinaryObjects, timelineOfObjects } from '#test/support/given-timeline.ts';
 
-/** Names of elements that are open at the end, or closed without having been opened. */
+/** Returns the names of unclosed or unopened elements. */
 function unbalanced(svg: string): readonly string[] {
   const open: string[] = [];
   const odd: string[] = [];
@@ -20,7 +20,7 @@ function unbalanced(svg: string): readonly string[] {
 
 const SVG = timelineSvg(timelineOfObjects(ordinaryObjects()));
 
-test('the picture has a title, a description and all texts as texts', () => {
+test('the timeline SVG has a title, a description and its labels as text elements', () => {
   expect(SVG).toMatch(
     /^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" [^>]* role="img" aria-labelledby="title description">\n/,
   );
@@ -33,7 +33,7 @@ test('the picture has a title, a description and all texts as texts', () => {
   expect(unbalanced(SVG)).toEqual([]);
 });
 
-test('a zone that stands in front of the fields is said once', () => {
+test('the timeline does not repeat the zone of a CRON_TZ prefix', () => {
   const objects = [
     policy('prefixed', { schedule: 'CRON_TZ=Europe/Berlin 0 3 * * *' }),
     policy('plain', { schedule: '0 4 * * *' }),
@@ -45,12 +45,12 @@ test('a zone that stands in front of the fields is said once', () => {
   }
 });
 
-test('bars and colours are told what they mean', () => {
+test('the timeline SVG has a legend for bars and colours', () => {
   expect(SVG).toContain('>a bar with a number: that many slots</text>');
   expect(SVG).toContain('minutes across; the stronger the colour the more, 3 at most</text>');
 });
 
-test('a slot says its time and its fate', () => {
+test('each slot in the timeline SVG has a tooltip with its time and outcome', () => {
   expect(SVG).toContain('<title>Mon 2026-11-30 04:00 UTC: its run failed; run dump-');
   expect(SVG).toContain('<title>Mon 2026-11-30 12:00 UTC: upcoming</title>');
   expect(SVG).toContain(
@@ -58,17 +58,17 @@ test('a slot says its time and its fate', () => {
   );
 });
 
-test('the picture loads nothing and runs nothing', () => {
+test('the timeline SVG has no scripts or external resources', () => {
   expect(SVG.replace('http://www.w3.org/2000/svg', '')).not.toMatch(
     /https?:|<script|href|url\(|@import|<image|<use/i,
   );
   expect(SVG).not.toMatch(/<[^>]*\s(?:on\w+|style)\s*=/i);
 });
 
-describe('what objects say', () => {
+describe('untrusted text in the timeline SVG', () => {
   const svg = timelineSvg(timelineOfObjects(hostileObjects()));
 
-  test('makes no element and no attribute', () => {
+  test('adds no element or event handler', () => {
     const tags = new Set([...svg.matchAll(/<\/?([a-z]+)/gi)].map(([, tag]) => tag));
     const allowed = new Set(['svg', 'title', 'desc', 'style', 'rect', 'text', 'line', 'g', 'circle', 'path']);
     expect([...tags].filter((tag) => !allowed.has(tag ?? ''))).toEqual([]);
@@ -76,13 +76,13 @@ describe('what objects say', () => {
     expect(svg).not.toMatch(/<[^>]*\son\w+=/i);
   });
 
-  test('has no character that XML or a reader cannot take', () => {
+  test('has no invisible characters or unescaped ampersands', () => {
     expect(svg).not.toMatch(/[\p{Cf}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]|(?!\n)\p{Cc}/u);
     expect(svg.replaceAll(/&(?:amp|lt|gt|quot|#39);/g, '')).not.toContain('&');
   });
 });
 
-test('no schedule is said', () => {
+test('the timeline SVG says so if no schedule could be read', () => {
   const svg = timelineSvg(timelineOfObjects([]), { failedReads: true });
   expect(svg).toContain('No schedule could be read, so nothing was evaluated.</desc>');
   expect(unbalanced(svg)).toEqual([]);

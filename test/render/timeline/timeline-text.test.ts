@@ -4,7 +4,7 @@ import { timelineText } from '#render/timeline/timeline-text.ts';
 import { cronJobNamed } from '#test/support/given-tick.ts';
 import { hostileObjects, ordinaryObjects, timelineOfObjects } from '#test/support/given-timeline.ts';
 
-test('a row for each schedule, a column for each day, and what starts together', () => {
+test('the text timeline has a row per schedule, a column per day and the busiest minutes', () => {
   expect(
     timelineText(timelineOfObjects(ordinaryObjects()), DEFAULT_TEXT),
   ).toBe(`Mon 30 Nov 2026 to Wed 2 Dec 2026, UTC: 5 schedules, 4,344 slots
@@ -41,7 +41,7 @@ The busiest minutes of the day:
 `);
 });
 
-test('every line keeps to the width, whatever the window', () => {
+test('the text timeline fits the terminal width for 1, 7 and 35 days', () => {
   for (const width of [60, 80, 132]) {
     for (const days of [1, 7, 35]) {
       const text = timelineText(timelineOfObjects(ordinaryObjects(), { days }), { palette: PLAIN, width });
@@ -51,14 +51,14 @@ test('every line keeps to the width, whatever the window', () => {
   }
 });
 
-test('a name is never cut', () => {
+test('the text timeline never truncates a name', () => {
   const name = `nightly-${'x'.repeat(40)}`;
   const lines = timelineText(timelineOfObjects([cronJobNamed(name, {})]), DEFAULT_TEXT).split('\n');
   const index = lines.indexOf(`CronJob harbor/${name}`);
   expect(lines[index + 1]).toMatch(/^ +·F·{10} ·o·{10} ·o·{10}$/);
 });
 
-test('colour only says again what letters say', () => {
+test('the coloured timeline differs from the plain one only in escape codes', () => {
   const timeline = timelineOfObjects(ordinaryObjects());
   const plain = timelineText(timeline, DEFAULT_TEXT);
   const coloured = timelineText(timeline, { ...DEFAULT_TEXT, palette: ANSI });
@@ -67,7 +67,7 @@ test('colour only says again what letters say', () => {
   expect(coloured.replaceAll(/\u001b\[\d+m/g, '')).toBe(plain);
 });
 
-test('clock changes are told below', () => {
+test('the text timeline lists clock changes', () => {
   const job = cronJobNamed('dst', { timeZone: 'Europe/Berlin', schedule: '30 2 * * *' });
   const given = { now: '2026-10-24T12:00:00Z', from: '2026-10-24T00:00:00Z' };
   const text = timelineText(timelineOfObjects([job], given), { ...DEFAULT_TEXT, width: 200 });
@@ -77,14 +77,14 @@ CronJob harbor/dst: 2026-10-25T02:30 occurs twice in Europe/Berlin: slots at 202
 `);
 });
 
-test('no schedule, and schedules that could not all be read, are said', () => {
+test('the text timeline says so if there are no schedules or some input was unreadable', () => {
   expect(timelineText(timelineOfObjects([]), DEFAULT_TEXT)).toBe('No schedules were found.\n');
   expect(timelineText(timelineOfObjects(ordinaryObjects()), { ...DEFAULT_TEXT, failedReads: true })).toMatch(
     /\n\nSome input could not be read, so this report is incomplete\.\n$/,
   );
 });
 
-test('what objects say cannot speak to the terminal', () => {
+test('the text timeline escapes terminal and CI commands in untrusted text', () => {
   const text = timelineText(timelineOfObjects(hostileObjects()), DEFAULT_TEXT);
   expect(text).not.toMatch(/[\p{Cf}\p{Cs}\p{Zl}\p{Zp}]|(?!\n)\p{Cc}/u);
   expect(text).not.toMatch(/^::|\s::/m);
