@@ -27,7 +27,7 @@ test.each([
   );
 });
 
-test('reads the variable for the scheme, in either case and with an optional http://', () => {
+test('the proxy comes from the variable for the URL scheme, in either case, with an optional http://', () => {
   expect(proxyFromEnvironment('https://a.example', { https_proxy: 'proxy.example:3128' })).toBe(PROXY);
   expect(proxyFromEnvironment('https://a.example', { HTTP_PROXY: PROXY })).toBeUndefined();
   expect(() => proxyFromEnvironment('http://a.example', { HTTP_PROXY: 'ftp://a' })).toThrow(ProxyError);

@@ -14,7 +14,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const SERVER = selfSigned('collector');
 const CLIENT = selfSigned('tick');
 
-/** An HTTPS server that answers with the name on the certificate that it is shown. */
+/** Starts an HTTPS server that responds with the name in the client certificate. */
 async function secureReceiver(options: ServerOptions = {}): Promise<string> {
   const server = createServer({ cert: SERVER.cert, key: SERVER.key, ...options }, (asked, reply) => {
     asked.resume();
@@ -32,13 +32,13 @@ function send(request: PushRequest): ReturnType<typeof sendPush> {
   return sendPush(request, new AbortController().signal);
 }
 
-describe('a push', () => {
-  test('goes to nobody who is not trusted', async () => {
+describe('a push request', () => {
+  test('fails on an untrusted server certificate', async () => {
     const reply = await send(get(await secureReceiver()));
     expect(reply).toEqual({ state: 'refused', reason: 'DEPTH_ZERO_SELF_SIGNED_CERT' });
   });
 
-  test('trusts whom it is told to, and shows who it is', async () => {
+  test('trusts a configured CA and presents a client certificate', async () => {
     const url = await secureReceiver({ requestCert: true, rejectUnauthorized: false });
     const trusting = await send(get(url, { tls: { ca: SERVER.cert } }));
     expect(trusting).toEqual({ state: 'refused', reason: 'the response was 418: undefined' });
@@ -46,7 +46,7 @@ describe('a push', () => {
     expect(shown).toEqual({ state: 'refused', reason: 'the response was 418: tick' });
   });
 
-  test('reads the files that the environment of OpenTelemetry names', async () => {
+  test('uses the certificate files named by the OTEL_EXPORTER_OTLP variables', async () => {
     const url = await secureReceiver({ requestCert: true, rejectUnauthorized: false });
     const cwd = await temporaryFolder({ 'ca.pem': SERVER.cert, 'c.pem': CLIENT.cert, 'k.pem': CLIENT.key });
     const { stderr } = await freshTick([], {
@@ -61,22 +61,18 @@ describe('a push', () => {
   });
 
   const FAULTS: readonly (readonly [string, (url: string) => PushRequest, string])[] = [
-    [
-      'a header that cannot be sent',
-      (url) => get(url, { headers: { 'x-5ecret': 'a\nb' } }),
-      'ERR_INVALID_CHAR',
-    ],
-    ['a path that cannot be sent', (url) => get(`${url}/%zz 5ecret`), 'taken'],
-    ['a name that is no percent-encoding', (url) => get(url.replace('//', '//%zz:5ecret@')), 'URIError'],
-    ['no URL', () => get('5ecret'), 'ERR_INVALID_URL'],
+    ['a newline in a header', (url) => get(url, { headers: { 'x-5ecret': 'a\nb' } }), 'ERR_INVALID_CHAR'],
+    ['a malformed path', (url) => get(`${url}/%zz 5ecret`), 'taken'],
+    ['a malformed user name', (url) => get(url.replace('//', '//%zz:5ecret@')), 'URIError'],
+    ['an invalid URL', () => get('5ecret'), 'ERR_INVALID_URL'],
   ];
-  test.each(FAULTS)('with %s throws nothing and says no secret', async (_name, request, want) => {
+  test.each(FAULTS)('with %s neither throws nor reveals a secret', async (_name, request, want) => {
     const { url } = await startReceiver();
     const reply = await send(request(url));
     expect(reply.state === 'taken' ? 'taken' : reply.reason).toBe(want);
   });
 
-  /** What is asked with, what the receiver makes of it, and what is told of that. */
+  /** A request, the response that echoes it, and the expected redacted message. */
   const REPEATED: readonly (readonly [
     what: string,
     path: string,
@@ -113,18 +109,24 @@ describe('a push', () => {
       ({ path }) => `${path}, "sword\\"fish", sword"fish, 10`,
       '/?***, "***", ***, 10',
     ],
-    ['what it broke off', '/', { 'X-Key': 'swordfish' }, () => 'no swordfish, no swordf', 'no ***, no ***'],
+    ['a truncated secret', '/', { 'X-Key': 'swordfish' }, () => 'no swordfish, no swordf', 'no ***, no ***'],
     [
-      'what stands where reading ends',
+      'a secret at the read limit',
       '/',
       { 'X-Key': 'swordfish-7' },
       () => 'swordfish-7'.repeat(10_000),
       '***'.repeat(373),
     ],
-    ['nothing', '/', { 'Content-Type': 'text/plain' }, () => 'no text/plain at /', 'no text/plain at /'],
+    [
+      'no secret (unchanged)',
+      '/',
+      { 'Content-Type': 'text/plain' },
+      () => 'no text/plain at /',
+      'no text/plain at /',
+    ],
   ];
   test.each(REPEATED)(
-    'strikes %s out of an answer that repeats it',
+    'redacts an error response that echoes %s',
     async (_what, path, headers, text, told) => {
       const { url } = await startReceiver({ status: 500, text });
       expect(await send(get(url + path, { headers }))).toEqual({
@@ -134,7 +136,7 @@ describe('a push', () => {
     },
   );
 
-  test('strikes the user and the password of its URL out, however they are written', async () => {
+  test('redacts the user and password of its URL from an error response, in any encoding', async () => {
     const text = ({ headers }: Received): string =>
       `${headers.authorization} is sword/fish:hunter two, sword/fish, sword%2Ffish and hunter two`;
     const { url } = await startReceiver({ status: 401, text });
@@ -144,7 +146,7 @@ describe('a push', () => {
     });
   });
 
-  test('ends where this process is told to', async () => {
+  test('is cancelled by the abort signal', async () => {
     const { url } = await startReceiver('hang');
     const stop = new AbortController();
     const reply = sendPush(get(url), stop.signal);
@@ -159,14 +161,17 @@ describe('a push through a proxy', () => {
     ['http', 'deny', 20_000, { state: 'taken' }],
     ['https', 'deny', 20_000, { state: 'refused', reason: expect.stringContaining('404') }],
     ['https', 'hang', 500, { state: 'late' }],
-  ] as const)('over %s when tunnels %s', async (scheme, tunnel, timeoutMs, reply) => {
-    const { url } = await startForwardProxy(tunnel);
-    // The target is a closed port. Only lower-case localhost bypasses the proxy.
-    const request = get(`${scheme}://LOCALHOST:${new URL(await deadAddress()).port}/ping`, { timeoutMs });
-    expect(
-      await sendPush(request, new AbortController().signal, { HTTP_PROXY: url, HTTPS_PROXY: url }),
-    ).toMatchObject(reply);
-  });
+  ] as const)(
+    'over %s gives the expected result when the proxy is set to %s tunnels',
+    async (scheme, tunnel, timeoutMs, reply) => {
+      const { url } = await startForwardProxy(tunnel);
+      // The target is a closed port. Only lower-case localhost bypasses the proxy.
+      const request = get(`${scheme}://LOCALHOST:${new URL(await deadAddress()).port}/ping`, { timeoutMs });
+      expect(
+        await sendPush(request, new AbortController().signal, { HTTP_PROXY: url, HTTPS_PROXY: url }),
+      ).toMatchObject(reply);
+    },
+  );
 });
 
 test.each([

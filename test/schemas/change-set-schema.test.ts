@@ -5,7 +5,7 @@ import { cronJob, job, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** Read back from the published file, so that it is the file which is tested and not what made it. */
+/** Loaded from the published file, so that the file is tested and not its generator. */
 let published: ZodType;
 
 beforeAll(async () => {
@@ -27,12 +27,12 @@ describe('the published schema of the change set', () => {
     ['examples/cron-job-dump', []],
     ['examples/cron-job-dump', ['--config', 'examples/cron-job-dump/config/managed.yaml']],
     ['examples/demo/manifests', []],
-  ])('takes the plan of %s %j', async (folder, more) => {
+  ])('accepts the plan of %s with the flags %j', async (folder, more) => {
     const { stdout } = await runMinutehand(['plan', '-f', folder, '-o', 'json', ...NOW, ...more]);
     expect(faults(JSON.parse(stdout))).toEqual([]);
   });
 
-  test('takes every verb, and verdicts of every sort', async () => {
+  test('accepts a plan with eight different verdicts', async () => {
     const hourly = { schedule: '0 * * * *' };
     const cwd = await temporaryFolder({
       'config/c.yaml': 'cronJob: manage\n',
@@ -72,7 +72,7 @@ describe('the published schema of the change set', () => {
     expect(faults(document)).toEqual([]);
   });
 
-  test('refuses what it does not know', async () => {
+  test('rejects another formatVersion, an unknown field and an invalid time', async () => {
     const document = JSON.parse(
       (await runMinutehand(['plan', '-f', 'examples/etcd-defrag', '-o', 'json', ...NOW])).stdout,
     );
