@@ -5,14 +5,14 @@ import { instant } from '#core/time/instant.ts';
 import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import { compiled } from '#test/core/slot/support/compiled.ts';
 
-describe('an extended day', () => {
+describe('parsing L and # in a cron expression', () => {
   it.each([
     ['day of month', 'L', { kind: 'last-day' }],
     ['day of week', '5L', { kind: 'last-weekday', weekday: 5 }],
     ['day of week', '7L', { kind: 'last-weekday', weekday: 0 }],
     ['day of week', '2#3', { kind: 'nth-weekday', weekday: 2, nth: 3 }],
     ['day of week', '0#5', { kind: 'nth-weekday', weekday: 0, nth: 5 }],
-  ] as const)('of the %s, %s, is read', (field, element, day) => {
+  ] as const)('accepts in the %s: %s', (field, element, day) => {
     expect(parseExtendedDays(field, element)).toEqual(day);
   });
 
@@ -29,12 +29,12 @@ describe('an extended day', () => {
     ['day of week', '#1'],
     ['day of week', '1-5L'],
     ['day of week', ''],
-  ] as const)('of the %s, %j, is none', (field, element) => {
+  ] as const)('rejects in the %s: %j', (field, element) => {
     expect(parseExtendedDays(field, element)).toBeUndefined();
   });
 });
 
-describe('the parser', () => {
+describe('the extended cron parser', () => {
   it.each(['0 6 L * *', '0 6 1,L * *', '0 6 * * 5L', '0 6 * * friL', '0 6 * * 1#2'])(
     'is needed for %s',
     (expression) => {
@@ -50,7 +50,7 @@ describe('the parser', () => {
   );
 });
 
-describe('days from the end and by number', () => {
+describe('cron expressions with L and #', () => {
   const isLast = (date: Date) => new Date(date.getTime() + 86_400_000).getUTCDate() === 1;
   const isLastOfItsWeekday = (date: Date) =>
     new Date(date.getTime() + 7 * 86_400_000).getUTCMonth() !== date.getUTCMonth();
@@ -69,7 +69,7 @@ describe('days from the end and by number', () => {
     ],
     ['0 0 * * 2#5', (date) => date.getUTCDay() === 2 && week(date) === 5],
     ['0 0 L * 3#1', (date) => isLast(date) || (date.getUTCDay() === 3 && week(date) === 1)],
-  ])('%s fires on every such day of a century and on no other', (expression, matches) => {
+  ])('%s fires on exactly the expected days of a century', (expression, matches) => {
     const timing = compiled(expression, { dialect: 'kopiur', extend: parseExtendedDays });
     const [from, end] = [Date.UTC(2000, 0, 1) / 1000, Date.UTC(2100, 0, 1) / 1000];
     const wanted: number[] = [];

@@ -44,8 +44,8 @@ const fine = (...names: readonly string[]): Summary => ({
   complete: true,
 });
 
-describe('the manifests of a revision', () => {
-  it('are those that were committed, whatever the work tree and the index hold', async () => {
+describe('the manifests of a Git revision', () => {
+  it('come from the commit, not from the work tree or the index', async () => {
     const repository = await newRepository();
     await repository.lay({ 'm/a.yaml': cronJob('old'), 'm/b.yaml': cronJob('b') });
     const id = repository.commit();
@@ -59,7 +59,7 @@ describe('the manifests of a revision', () => {
     expect(repository.git('status', '--porcelain')).toBe(before);
   });
 
-  it('are picked from folders as they are on disk', async () => {
+  it('are selected from directories by the same rules as on disk', async () => {
     const repository = await newRepository();
     await repository.lay({
       'm/c.yaml': cronJob('c'),
@@ -97,7 +97,7 @@ describe('the manifests of a revision', () => {
     expect((await read(repository, ['m', 'n', 'empty'], { recursive: true })).objects).toHaveLength(6);
   });
 
-  it('are named by the revision and the path from the top of the repository', async () => {
+  it('are named revision:path, relative to the repository root', async () => {
     const repository = await newRepository();
     await repository.lay({ 'deploy/apps/a.yaml': cronJob('a'), 'b.yaml': cronJob('b') });
     repository.commit();
@@ -120,7 +120,7 @@ describe('the manifests of a revision', () => {
     expect(repository.git('show', file)).toBe(cronJob('a').trim());
   });
 
-  it('have the places that they have on disk', async () => {
+  it('have the same line and column positions as on disk', async () => {
     const repository = await newRepository();
     await repository.lay({ 'a.yaml': `# c\n---\n${cronJob('a')}spec:\n  suspend: off\n` });
     repository.commit();
@@ -136,11 +136,11 @@ describe('the manifests of a revision', () => {
 
   it.each([
     ['a branch', 'main', 'second'],
-    ['a tag with a message', 'v1', 'first'],
+    ['an annotated tag', 'v1', 'first'],
     ['a parent', 'HEAD~1', 'first'],
     ['a full ref', 'refs/heads/main', 'second'],
-    ['a search', 'main^{/fir}', 'first'],
-  ])('are found by %s', async (_, revision, name) => {
+    ['a commit message search', 'main^{/fir}', 'first'],
+  ])('can be selected by %s', async (_, revision, name) => {
     const repository = await newRepository();
     await repository.lay({ 'a.yaml': cronJob('first') });
     repository.commit('first');
@@ -150,7 +150,7 @@ describe('the manifests of a revision', () => {
     expect(await read(repository, ['a.yaml'], { revision })).toEqual(fine(name));
   });
 
-  it('keep names that are hard to write', async () => {
+  it('keep file names with special characters', async () => {
     const repository = await newRepository();
     const names = [' blank', '-dash', 'täb\there', 'line\nbreak', '"quoted"', '[x]*', ':(top)y'];
     await repository.lay(
@@ -163,7 +163,7 @@ describe('the manifests of a revision', () => {
     expect(await read(repository, ['m/[x]*.yaml', 'm/:(top)y.yaml'])).toEqual(fine('n5', 'n6'));
   });
 
-  it('are the same twice: an object in two files is told with both places', async () => {
+  it('report an object that is defined twice, with both positions', async () => {
     const repository = await newRepository();
     await repository.lay({ 'm/a.yaml': cronJob('a'), 'm/b.yaml': cronJob('a') });
     repository.commit();
@@ -175,8 +175,8 @@ describe('the manifests of a revision', () => {
   });
 });
 
-describe('what a revision does not have', () => {
-  it('is no fault by itself, since the other side may bring it in', async () => {
+describe('a path that a Git revision lacks', () => {
+  it('is reported as absent, not as an error', async () => {
     const repository = await newRepository();
     await repository.lay({ 'a.yaml': cronJob('a') });
     repository.commit();
@@ -186,7 +186,7 @@ describe('what a revision does not have', () => {
     expect({ diagnostics, absent }).toEqual({ diagnostics: [], absent: ['new', 'a.yaml/x'] });
   });
 
-  it('may be the working directory itself: what goes up from there is found', async () => {
+  it('may be the working directory, and relative paths from it still resolve', async () => {
     const repository = await newRepository();
     await repository.lay({ 'apps/a.yaml': cronJob('a'), 'b.yaml': cronJob('b') });
     repository.commit();
@@ -202,7 +202,7 @@ describe('what a revision does not have', () => {
     expect(beyond.diagnostics[0]?.what).toBe('../../../.. is outside the repository');
   });
 
-  it('is an error where no revision could have it', async () => {
+  it('is an error if it is standard input or outside the repository', async () => {
     const repository = await newRepository();
     repository.commit();
     const elsewhere = await temporaryFolder({ 'a.yaml': cronJob('a') });
@@ -216,8 +216,8 @@ describe('what a revision does not have', () => {
   });
 });
 
-describe('links of a revision', () => {
-  it('are followed inside the folder, and refused by name and target where they leave it', async () => {
+describe('symbolic links in a Git revision', () => {
+  it('are followed inside the directory, and rejected if they leave it or are broken', async () => {
     const repository = await newRepository();
     await repository.lay({
       'm/a.yaml': cronJob('a'),
@@ -254,7 +254,7 @@ describe('links of a revision', () => {
     expect(all.objects).toHaveLength(2);
   });
 
-  it('that the user names lead anywhere in the repository, folders too', async () => {
+  it('may point anywhere in the repository if the user names them', async () => {
     const repository = await newRepository();
     await repository.lay({ 'real/deep/a.yaml': cronJob('a'), 'real/b.yaml': cronJob('b') });
     await symlink('real/deep', join(repository.cwd, 'link'));
@@ -266,8 +266,8 @@ describe('links of a revision', () => {
   });
 });
 
-describe('files of a revision whose content is not there', () => {
-  it('as submodules, are told by name', async () => {
+describe('special files in a Git revision', () => {
+  it('reports a submodule by name', async () => {
     const inner = await newRepository();
     await inner.lay({ 'a.yaml': cronJob('a') });
     inner.commit();
@@ -285,7 +285,7 @@ describe('files of a revision whose content is not there', () => {
     expect([whole.complete, named.complete]).toEqual([false, false]);
   });
 
-  it('as pointers of Git LFS, are told by name', async () => {
+  it('reports a Git LFS pointer', async () => {
     const repository = await newRepository();
     const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${'0'.repeat(64)}\nsize 12345\n`;
     await repository.lay({ 'm/a.yaml': pointer, 'm/b.yaml': cronJob('b') });
@@ -301,7 +301,7 @@ describe('files of a revision whose content is not there', () => {
     ]);
   });
 
-  it('as objects that a partial clone left out, are told and not fetched', async () => {
+  it('reports files missing from a partial clone without fetching them', async () => {
     const origin = await newRepository();
     await origin.lay({ 'm/a.yaml': cronJob('a') });
     origin.commit();
@@ -319,7 +319,7 @@ describe('files of a revision whose content is not there', () => {
     expect(await objects()).toBe(before);
   });
 
-  it('beyond the limit of one file, are refused and cost the others nothing', async () => {
+  it('rejects a file over the size limit and reads the others', async () => {
     const repository = await newRepository();
     await repository.lay({ 'm/a.yaml': Buffer.alloc(16 * 1024 * 1024 + 1, '#'), 'm/b.yaml': cronJob('b') });
     repository.commit();
@@ -330,7 +330,7 @@ describe('files of a revision whose content is not there', () => {
     ]);
   });
 
-  it('beyond what one run of git hands over, are read in several', async () => {
+  it('reads files that together exceed the output limit of one git call', async () => {
     const repository = await newRepository();
     const large = '#'.repeat(15 * 1024 * 1024);
     const names = ['a', 'b', 'c'];
@@ -342,7 +342,7 @@ describe('files of a revision whose content is not there', () => {
   });
 });
 
-describe('a revision that cannot be read', () => {
+describe('an unreadable Git revision', () => {
   it.each([
     ['-x', '"-x" is not a Git revision'],
     ['--output=/tmp/x', '"--output=/tmp/x" is not a Git revision'],
@@ -352,7 +352,7 @@ describe('a revision that cannot be read', () => {
     ['nope', 'the revision nope is not in this clone'],
     ['main..HEAD', 'the revision main..HEAD is not in this clone'],
     ['main^{tree}', 'the revision main^{tree} is not in this clone'],
-  ])('%j is refused', async (revision, what) => {
+  ])('%j is rejected', async (revision, what) => {
     const repository = await newRepository();
     repository.commit();
     const { objects, diagnostics, complete, commit } = await readAll(repository, ['.'], { revision });
@@ -360,7 +360,7 @@ describe('a revision that cannot be read', () => {
     expect(diagnostics).toMatchObject([{ code: 'RevisionUnreadable', severity: 'error', what }]);
   });
 
-  it('in a shallow clone is told with the ways to get it', async () => {
+  it('in a shallow clone gets a fix that says how to fetch it', async () => {
     const origin = await newRepository();
     origin.commit('one');
     origin.commit('two');
@@ -373,14 +373,14 @@ describe('a revision that cannot be read', () => {
     expect(branch?.fix).toContain('`git fetch origin release/1.0`');
   });
 
-  it('outside of any repository is told as that', async () => {
+  it('is reported if the working directory is not in a repository', async () => {
     const cwd = await temporaryFolder({ 'a.yaml': cronJob('a') });
     expect((await readAll({ cwd }, ['.'])).diagnostics).toMatchObject([
       { what: 'the working directory is not in a Git repository' },
     ]);
   });
 
-  it('in a repository of somebody else is told with the setting that allows it', async ({ skip }) => {
+  it('in a repository of another user gets a fix with safe.directory', async ({ skip }) => {
     if (process.getuid?.() !== 0) skip('only root can give a folder away');
     const { chown } = await import('node:fs/promises');
     const repository = await newRepository();
@@ -393,7 +393,7 @@ describe('a revision that cannot be read', () => {
     expect(found?.fix).toBe(`git config --global --add safe.directory ${repository.cwd}`);
   });
 
-  it('without git is told as that', async () => {
+  it('is reported if git is not installed', async () => {
     const repository = await newRepository();
     repository.commit();
     const env = { PATH: await temporaryFolder() };
@@ -403,8 +403,8 @@ describe('a revision that cannot be read', () => {
   });
 });
 
-describe('reading a revision', () => {
-  it('starts nothing that the repository configures', async () => {
+describe('reading a Git revision', () => {
+  it('runs no hook, filter or other program that the repository configures', async () => {
     const repository = await newRepository();
     await repository.lay({ 'm/a.yaml': cronJob('a'), '.gitattributes': '* filter=evil diff=evil\n' });
     repository.commit();
@@ -435,7 +435,7 @@ describe('reading a revision', () => {
     expect(await exists(mark)).toBe(false);
   });
 
-  it('leaves the repository as it was, to the last file', async () => {
+  it('creates and removes no files in the repository', async () => {
     const repository = await newRepository();
     await repository.lay({ 'm/a.yaml': cronJob('a') });
     repository.commit();

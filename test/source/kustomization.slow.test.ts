@@ -13,7 +13,7 @@ const OVERLAY = {
   'prod/kustomization.yaml': 'resources: [../base]\nnamespace: live\nnamePrefix: prod-\n',
 };
 
-/** Small programs in a folder that is all of the PATH. */
+/** Writes shell scripts to a directory and returns a PATH with only that directory. */
 async function programs(
   scripts: Readonly<Record<string, string>>,
 ): Promise<Readonly<Record<string, string>>> {
@@ -42,7 +42,7 @@ function hasKubectl(): boolean {
 }
 
 describe('a kustomization', () => {
-  it('is built by the real kubectl, and read as kubectl would apply it', async ({ skip }) => {
+  it('is built with the real kubectl, which applies its namespace and prefix', async ({ skip }) => {
     if (!hasKubectl()) skip('kubectl is not on the PATH');
     const cwd = await temporaryFolder(OVERLAY);
     const { objects, diagnostics, complete } = await readKustomization({ dir: 'prod', cwd });
@@ -53,7 +53,7 @@ describe('a kustomization', () => {
     expect(objects[0]?.object.spec).toEqual({ schedule: '0 3 * * *', suspend: true });
   });
 
-  it('that is broken is told with what the real kubectl says', async ({ skip }) => {
+  it('that is broken is reported with the error of the real kubectl', async ({ skip }) => {
     if (!hasKubectl()) skip('kubectl is not on the PATH');
     const cwd = await temporaryFolder({ 'prod/kustomization.yaml': 'resources: [gone.yaml]\n' });
     const { diagnostics, complete } = await readKustomization({ dir: 'prod', cwd });
@@ -63,14 +63,14 @@ describe('a kustomization', () => {
     expect(diagnostics[0]?.what).not.toContain('\n');
   });
 
-  it('is built by kustomize where it is, in the working directory, with the folder as it was given', async () => {
+  it('is built with kustomize if it is installed, using the path as given', async () => {
     const kustomize = `echo "# $PWD $*"; echo 'kind: A'; echo 'apiVersion: v1'; echo "metadata: {name: $2}"`;
     const { objects } = await built({ kustomize, kubectl: 'exit 1' });
     expect(objects.map(({ object }) => object.metadata.name)).toEqual(['prod']);
     expect(objects[0]?.placeOf?.(['metadata'])).toMatchObject({ file: 'kustomize build prod', line: 4 });
   });
 
-  it('is built by kubectl where kustomize is not', async () => {
+  it('is built with kubectl if kustomize is not installed', async () => {
     const kubectl = `[ "$1" = kustomize ] && echo 'kind: A
 apiVersion: v1
 metadata: {name: x}'`;
@@ -78,13 +78,13 @@ metadata: {name: x}'`;
     expect(objects[0]?.placeOf?.([])).toMatchObject({ file: 'kubectl kustomize prod' });
   });
 
-  it('without either of them says what to install', async () => {
+  it('is an error if neither kustomize nor kubectl is installed', async () => {
     expect((await built({})).diagnostics).toMatchObject([
       { code: 'BuildFailed', what: 'prod cannot be built: neither kustomize nor kubectl is on the PATH' },
     ]);
   });
 
-  it('in a folder whose name begins with a dash is no option of the builder', async () => {
+  it('in a directory that starts with a dash is not passed as an option', async () => {
     const cwd = await temporaryFolder({ '--enable-helm/kustomization.yaml': '' });
     const kustomize = `echo "{kind: A, apiVersion: v1, metadata: {name: '$2'}}"`;
     const { objects } = await built({ kustomize }, { cwd, dir: '--enable-helm' });
@@ -99,7 +99,7 @@ metadata: {name: x}'`;
       'https://example.org/x is not a directory',
       /^only local directories can be built/,
     ],
-  ])('%s is refused before anything is started', async (dir, what, fix) => {
+  ])('at %s is rejected before a builder starts', async (dir, what, fix) => {
     const { diagnostics } = await built({ kustomize: 'echo "kind: A"' }, { dir });
     expect(diagnostics).toMatchObject([{ code: 'BuildFailed', what, fix: expect.stringMatching(fix) }]);
   });
@@ -109,7 +109,7 @@ metadata: {name: x}'`;
     ['prod/kustomization.yaml/below', ['prod/kustomization.yaml/below']],
     ['prod/kustomization.yaml', []],
     ['https://example.org/x', []],
-  ])('%s, where a folder may be absent: %j', async (dir, want) => {
+  ])('at %s with mayBeAbsent gives the absent paths %j', async (dir, want) => {
     const { diagnostics, complete, absent } = await built({}, { dir, mayBeAbsent: true });
     expect(absent).toEqual(want);
     expect({ complete, told: diagnostics.length }).toEqual({
@@ -119,8 +119,8 @@ metadata: {name: x}'`;
   });
 });
 
-describe('a build that fails', () => {
-  it('gives nothing, however much it printed, and what it said stands on one bounded line', async () => {
+describe('a failing kustomize build', () => {
+  it('returns no objects, and its stderr is reported on one truncated line', async () => {
     const kustomize = `echo "kind: A
 apiVersion: v1
 metadata: {name: x}"
@@ -132,7 +132,7 @@ i=0; while [ $i -lt 200 ]; do echo "line $i ............" >&2; i=$((i + 1)); don
     expect(diagnostics[0]?.what.length).toBeLessThan(1100);
   });
 
-  it('by printing without end is stopped', async () => {
+  it('is stopped when its output exceeds the limit', async () => {
     const { objects, diagnostics } = await built({
       kustomize:
         'while :; do echo "kind: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"; done',
@@ -143,7 +143,7 @@ i=0; while [ $i -lt 200 ]; do echo "line $i ............" >&2; i=$((i + 1)); don
     ]);
   });
 
-  it('by not ending is stopped', async () => {
+  it('is stopped at the timeout', async () => {
     const kustomize = 'while :; do :; done';
     const { diagnostics } = await built({ kustomize }, { timeoutMs: 500 });
     expect(diagnostics).toMatchObject([
@@ -151,7 +151,7 @@ i=0; while [ $i -lt 200 ]; do echo "line $i ............" >&2; i=$((i + 1)); don
     ]);
   });
 
-  it('in what it prints is told with the place in it', async () => {
+  it('with invalid YAML output is reported with the line', async () => {
     const { objects, diagnostics } = await built({
       kustomize: 'echo "kind: A"; echo "apiVersion: v1"; echo "metadata: {name: a, name: b}"',
     });

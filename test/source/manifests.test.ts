@@ -37,8 +37,8 @@ const fine = (...names: readonly string[]): Summary => ({
   complete: true,
 });
 
-describe('a folder', () => {
-  it('gives its *.yaml, *.yml and *.json by name, and nothing else', async () => {
+describe('a manifest directory', () => {
+  it('yields only its *.yaml, *.yml and *.json files, sorted by name', async () => {
     await lay({
       'm/c.yaml': cronJob('c'),
       'm/B.yml': cronJob('b'),
@@ -50,7 +50,7 @@ describe('a folder', () => {
     expect(await read(['m'])).toEqual({ ...fine('b', 'a', 'c'), found: ['note FoldersPassed'] });
   });
 
-  it('gives its sub-folders only when asked', async () => {
+  it('includes subdirectories only if it is read recursively', async () => {
     await lay({ 'm/sub/deep/e.yaml': cronJob('e'), 'm/a.yaml': cronJob('a'), 'm/.git/x.yaml': 'x' });
     expect(await read(['m'])).toEqual({ ...fine('a'), found: ['note FoldersPassed'] });
     expect(await read(['m'], { recursive: true })).toEqual(fine('a', 'e'));
@@ -66,7 +66,7 @@ describe('a folder', () => {
     expect(await shown(join(cwd, 'm'))).toEqual([join(cwd, 'm/a.yaml'), join(cwd, 'm/sub/b.yaml')]);
   });
 
-  it('without manifests is reported, with the flag that would find some', async () => {
+  it('without manifests gets a warning, which suggests -R if it has subdirectories', async () => {
     await lay({ 'm/sub/a.yaml': cronJob('a'), 'empty/README.md': '' });
     const { diagnostics, complete } = await readAll(['m', 'empty']);
     expect(complete).toBe(true);
@@ -86,7 +86,7 @@ describe('a folder', () => {
     ]);
   });
 
-  it('with a file that is no manifest warns, and the same file named by the user is an error', async () => {
+  it('gets a warning for a file that is not a manifest, or an error if the user names that file', async () => {
     await lay({ 'm/values.yaml': 'replicas: 1\n', 'm/a.yaml': cronJob('a') });
     expect(await read(['m'])).toEqual({
       objects: ['CronJob harbor/a'],
@@ -99,7 +99,7 @@ describe('a folder', () => {
     });
   });
 
-  it('that the kubelet mounted is read once, by the names that people know', async () => {
+  it('mounted from a ConfigMap is read once, by its visible file names', async () => {
     await lay({ 'm/..2026_01_01/a.yaml': cronJob('a') });
     await symlink('..2026_01_01', join(cwd, 'm/..data'));
     await symlink('..data/a.yaml', join(cwd, 'm/a.yaml'));
@@ -108,7 +108,7 @@ describe('a folder', () => {
     expect(objects.map(({ placeOf }) => placeOf?.([]).file)).toEqual(['m/a.yaml']);
   });
 
-  it('named like a manifest inside another folder is reported, or entered when asked', async () => {
+  it('named x.yaml inside another is a warning, unless it is read recursively', async () => {
     await lay({ 'm/x.yaml/a.yaml': cronJob('a'), 'm/b.yaml': cronJob('b') });
     expect(await read(['m'])).toEqual({
       objects: ['CronJob harbor/b'],
@@ -119,8 +119,8 @@ describe('a folder', () => {
   });
 });
 
-describe('symbolic links', () => {
-  it('that lead out of the folder are refused by name and target', async () => {
+describe('symbolic links in a manifest directory', () => {
+  it('are rejected if they point outside it', async () => {
     await lay({ 'm/a.yaml': cronJob('a'), 'secret/b.yaml': cronJob('b') });
     await symlink('../secret/b.yaml', join(cwd, 'm/b.yaml'));
     await symlink('../secret', join(cwd, 'm/sub'));
@@ -134,13 +134,13 @@ describe('symbolic links', () => {
     ]);
   });
 
-  it('to a folder whose name only begins like that of the tree lead out of it', async () => {
+  it('are rejected if they point to a sibling directory with the same name prefix', async () => {
     await lay({ 'm/a.yaml': cronJob('a'), 'm-other/b.yaml': cronJob('b') });
     await symlink('../m-other/b.yaml', join(cwd, 'm/b.yaml'));
     expect((await read(['m'])).found).toEqual(['error LinkLeavesTree']);
   });
 
-  it('inside the folder are followed, and what they lead to is read once', async () => {
+  it('are followed inside it, and each target is read once', async () => {
     await lay({ 'm/a.yaml': cronJob('a'), 'm/parts/b.yaml': cronJob('b') });
     await symlink('parts/b.yaml', join(cwd, 'm/b.yaml'));
     await symlink('a.yaml', join(cwd, 'm/again.yaml'));
@@ -148,7 +148,7 @@ describe('symbolic links', () => {
     expect(await read(['m'], { recursive: true })).toEqual(fine('a', 'b'));
   });
 
-  it('that make a loop of folders are not followed', async () => {
+  it('are not followed in a directory loop', async () => {
     await lay({ 'm/a.yaml': cronJob('a') });
     await symlink('..', join(cwd, 'm/up'));
     await mkdir(join(cwd, 'm/sub'));
@@ -157,7 +157,7 @@ describe('symbolic links', () => {
     expect(await read(['m'], { recursive: true })).toEqual(fine('a'));
   });
 
-  it('that lead nowhere or to themselves are reported', async () => {
+  it('are reported if they are dangling or point to themselves', async () => {
     await lay({ 'm/a.yaml': cronJob('a') });
     await symlink('gone.yaml', join(cwd, 'm/b.yaml'));
     await symlink('c.yaml', join(cwd, 'm/c.yaml'));
@@ -168,7 +168,7 @@ describe('symbolic links', () => {
     });
   });
 
-  it('named by the user may lead anywhere', async () => {
+  it('may point anywhere if the user names them', async () => {
     await lay({ 'real/a.yaml': cronJob('a'), 'other.yaml': cronJob('b') });
     await symlink('real', join(cwd, 'm'));
     await symlink('../other.yaml', join(cwd, 'real/link.txt'));
@@ -182,12 +182,12 @@ describe('files named by the user', () => {
     expect(await read(['a.txt', 'b'])).toEqual(fine('a', 'b'));
   });
 
-  it('are read once however they are named', async () => {
+  it('are read once, even if several paths refer to them', async () => {
     await lay({ 'm/a.yaml': cronJob('a') });
     expect(await read(['m/a.yaml', './m/a.yaml', join(cwd, 'm/a.yaml'), 'm'])).toEqual(fine('a'));
   });
 
-  it('that are missing, and web addresses, are reported; the others go on', async () => {
+  it('are reported if they are missing or URLs, and the others are still read', async () => {
     await lay({ 'a.yaml': cronJob('a') });
     const { objects, diagnostics, complete } = await readAll([
       'gone.yaml',
@@ -207,7 +207,7 @@ describe('files named by the user', () => {
     ]);
   });
 
-  it('that this user may not read are reported; the others go on', async ({ skip }) => {
+  it('are reported if permission is denied, and the others are still read', async ({ skip }) => {
     if (process.getuid?.() === 0) skip('root may read everything');
     await lay({ 'm/a.yaml': cronJob('a'), 'm/b.yaml': cronJob('b') });
     await chmod(join(cwd, 'm/b.yaml'), 0);
@@ -217,7 +217,7 @@ describe('files named by the user', () => {
     });
   });
 
-  it('that are pipes without a writer do not hold the tick', async () => {
+  it('are reported without blocking if they are named pipes', async () => {
     await lay({ 'm/a.yaml': cronJob('a') });
     execFileSync('mkfifo', [join(cwd, 'm/b.yaml')]);
     const { objects, diagnostics } = await readAll(['m']);
@@ -227,11 +227,11 @@ describe('files named by the user', () => {
     ]);
   });
 
-  it('that are devices are refused', async () => {
+  it('are rejected if they are devices', async () => {
     expect((await read(['/dev/zero'])).found).toEqual(['error FileUnreadable']);
   });
 
-  it('in another encoding are reported; the others go on', async () => {
+  it('are reported if their encoding is invalid, and the others are still read', async () => {
     await lay({
       'm/a.yaml': cronJob('a'),
       'm/b.yaml': Buffer.from('a: b\nc: ß\n', 'latin1'),
@@ -244,7 +244,7 @@ describe('files named by the user', () => {
     });
   });
 
-  it('that are larger than the limit are refused before they are parsed', async () => {
+  it('are rejected before parsing if they exceed the size limit', async () => {
     await lay({ 'm/a.yaml': cronJob('a'), 'm/b.yaml': Buffer.alloc(16 * 1024 * 1024 + 1, '#') });
     const { objects, diagnostics } = await readAll(['m']);
     expect(objects).toHaveLength(1);
@@ -254,8 +254,8 @@ describe('files named by the user', () => {
   });
 });
 
-describe('the same object', () => {
-  it('in two files is an error with both places, and neither is used', async () => {
+describe('a duplicate object', () => {
+  it('in two files is an error with both positions, and neither copy is used', async () => {
     await lay({ 'm/a.yaml': cronJob('a'), 'm/b.yaml': `# again\n${cronJob('a')}---\n${cronJob('b')}` });
     const { objects, diagnostics, complete } = await readAll(['m']);
     expect(objects.map(({ object }) => object.metadata.name)).toEqual(['b']);
@@ -273,7 +273,7 @@ describe('the same object', () => {
     ]);
   });
 
-  it('twice in one file and once in another is found three times', async () => {
+  it('twice in one file and once in another is reported as defined 3 times', async () => {
     await lay({ 'm/a.yaml': `${cronJob('a')}---\n${cronJob('a')}`, 'm/b.yaml': cronJob('a') });
     const { objects, diagnostics } = await readAll(['m']);
     expect(objects).toEqual([]);
@@ -286,7 +286,7 @@ describe('the same object', () => {
 describe('standard input', () => {
   const stdin = (text: string) => () => Promise.resolve(Buffer.from(text));
 
-  it('is read as `-`, once, among the files', async () => {
+  it('is read once, in argument order, even if `-` is given twice', async () => {
     await lay({ 'a.yaml': cronJob('a') });
     let calls = 0;
     const counted = (): Promise<Uint8Array> => {
@@ -297,31 +297,31 @@ describe('standard input', () => {
     expect(calls).toBe(1);
   });
 
-  it('has places in `-`, and is as strict as a file that was named', async () => {
+  it('has positions in the file `-`, and a non-manifest is an error', async () => {
     expect((await read(['-'], { stdin: stdin('a: b\n') })).found).toEqual(['error NotAnObject -:1:1 (1)']);
   });
 
   it.each([
-    ['that is not there', undefined, 'FileUnreadable', '- means standard input, which is not available'],
+    ['is not available', undefined, 'FileUnreadable', '- means standard input, which is not available'],
     [
-      'that breaks off',
+      'fails while it is read',
       () => Promise.reject(new Error('reset')),
       'FileUnreadable',
       '- cannot be read (Error: reset)',
     ],
     [
-      'that is too large',
+      'is too large',
       () => Promise.resolve(Buffer.alloc(16 * 1024 * 1024 + 1)),
       'LimitExceeded',
       '- is larger than 16777216 bytes',
     ],
-  ])('%s is reported', async (_, input, code, what) => {
+  ])('is reported if it %s', async (_, input, code, what) => {
     const { diagnostics, complete } = await readAll(['-'], input === undefined ? {} : { stdin: input });
     expect(complete).toBe(false);
     expect(diagnostics).toMatchObject([{ code, severity: 'error', what }]);
   });
 
-  it('is not asked for when nobody names it', async () => {
+  it('is not read unless `-` is given', async () => {
     await lay({ 'a.yaml': cronJob('a') });
     const never = (): Promise<Uint8Array> => Promise.reject(new Error('asked'));
     expect(await read(['a.yaml'], { stdin: never })).toEqual(fine('a'));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseData } from '#source/parse-data.ts';
 
-describe('data that is no object of the API', () => {
-  test('comes with the places of its values', () => {
+describe('parsing a configuration file', () => {
+  test('gives the position of each value', () => {
     const { value, placeOf, diagnostics } = parseData(
       'c.yaml',
       '# settings\ncronJob: manage\ndefaults:\n  grace: 90s\n',
@@ -16,15 +16,15 @@ describe('data that is no object of the API', () => {
     expect(placeOf([])).toEqual({ file: 'c.yaml', line: 2, column: 1 });
   });
 
-  test.each(['', '\n', '# nothing\n', '---\n'])('of %j is null', (text) => {
+  test.each(['', '\n', '# nothing\n', '---\n'])('returns null for %j', (text) => {
     expect(parseData('c.yaml', text)).toMatchObject({ value: null, diagnostics: [] });
   });
 
-  test('may be JSON', () => {
+  test('accepts JSON', () => {
     expect(parseData('c.json', '{"a": [1, true, null]}').value).toEqual({ a: [1, true, null] });
   });
 
-  test('is YAML 1.2, where words and numbers of older versions are texts', () => {
+  test('uses YAML 1.2, where off, Yes and 1_000 are strings', () => {
     const { value, diagnostics } = parseData(
       'c.yaml',
       'cronJob: off\nnames: [n, Yes, on, 0777, 0o17, 1_000, 12:30:45, .5, TRUE, ~]\noff: x\n',
@@ -39,7 +39,7 @@ describe('data that is no object of the API', () => {
     });
   });
 
-  test('keeps to an explicit tag', () => {
+  test('honours explicit tags', () => {
     expect(parseData('c.yaml', 'a: !!bool off\nb: !!str false\n').value).toEqual({ a: false, b: 'false' });
   });
 
@@ -50,7 +50,7 @@ describe('data that is no object of the API', () => {
     ['a: 1\n---\nb: 2\n', 'InvalidYaml'],
     ['{"a": 1}{"b": 2}', 'InvalidYaml'],
     ['a: !!js/function x\n', 'UnknownTag'],
-  ])('with a fault is reported: %j', (text, code) => {
+  ])('reports an error for %j', (text, code) => {
     const { diagnostics } = parseData('c.yaml', text);
     expect(diagnostics).toEqual([
       expect.objectContaining({

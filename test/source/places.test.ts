@@ -45,7 +45,7 @@ const { json } = fc.letrec<{ json: Json }>((tie) => ({
   ),
 }));
 
-// What kubectl would read differently is quoted, so that the text means the value.
+// Quote all strings, so that kubectl's YAML 1.1 rules do not change their type.
 function asYaml(value: Json, flow: boolean): string {
   return stringify(value, {
     defaultStringType: 'QUOTE_DOUBLE',
@@ -74,7 +74,7 @@ function offsetOf(text: string, { line, column }: Place): number {
   );
 }
 
-/** Where the parser of the library says that the value stands. */
+/** Returns the offset of the value according to the yaml library. */
 function offsetInDocument(document: Document, path: FieldPath): number | undefined {
   const node = path.length === 0 ? document.contents : document.getIn(path, true);
   return isScalar(node) || isCollection(node) ? node.range?.[0] : undefined;
@@ -92,8 +92,8 @@ function expectSame(text: string, object: JsonObject): void {
   }
 }
 
-describe('an object that was written out', () => {
-  it('comes back from YAML with the place of every value', () => {
+describe('parsing a serialized object', () => {
+  it('restores it from YAML with the position of every value', () => {
     fc.assert(
       fc.property(json, fc.boolean(), (spec, flow) =>
         expectSame(asYaml({ ...HEAD, spec }, flow), { ...HEAD, spec }),
@@ -101,7 +101,7 @@ describe('an object that was written out', () => {
     );
   });
 
-  it('comes back from JSON with the place of every value', () => {
+  it('restores it from JSON with the position of every value', () => {
     fc.assert(
       fc.property(json, fc.constantFrom(0, 2), (spec, indent) => {
         expectSame(JSON.stringify({ ...HEAD, spec }, null, indent), { ...HEAD, spec });
@@ -109,7 +109,7 @@ describe('an object that was written out', () => {
     );
   });
 
-  it('keeps hostile keys as plain data of their own', () => {
+  it('keeps __proto__ and constructor as ordinary keys', () => {
     const text =
       '{"apiVersion":"v1","kind":"A","metadata":{"name":"a"},"__proto__":{"polluted":true},"spec":{"__proto__":1,"constructor":2,"toString":3}}';
     for (const form of [text, text.replaceAll('"', "'")]) {
@@ -123,7 +123,7 @@ describe('an object that was written out', () => {
     }
   });
 
-  it('keeps hostile labels and names', () => {
+  it('keeps __proto__ and constructor as names and labels', () => {
     const text =
       'apiVersion: v1\nkind: A\nmetadata:\n  name: constructor\n  namespace: __proto__\n  labels: {__proto__: a, toString: b}\n';
     const { metadata } = parseManifest('f.yaml', text).objects[0]?.object ?? {};
@@ -157,32 +157,32 @@ items:
 - {apiVersion: batch/v1, kind: CronJob, metadata: {name: second}}
 `;
 
-describe('the place of', () => {
+describe('the source position of', () => {
   const [first, second] = parseManifest('dir/f.yaml', TEXT).objects;
 
   it.each<[string, FieldPath, number, number]>([
     ['an object is its first key', [], 6, 3],
-    ['a scalar', ['spec', 'list', 1], 15, 7],
+    ['a scalar is its first character', ['spec', 'list', 1], 15, 7],
     ['a block mapping is its first key', ['spec', 'base'], 12, 7],
     ['a flow mapping is its brace', ['spec', 'flow'], 16, 11],
-    ['a value in a flow list', ['spec', 'flow', 'b', 1], 16, 25],
+    ['a value in a flow list is its first character', ['spec', 'flow', 'b', 1], 16, 25],
     ['an empty value is its key', ['spec', 'empty'], 17, 5],
-    ['an alias', ['spec', 'copy'], 18, 11],
-    ['what is inside an alias is at the anchor', ['spec', 'copy', 'image'], 12, 14],
+    ['an alias is the alias itself', ['spec', 'copy'], 18, 11],
+    ['a field inside an alias is at the anchor', ['spec', 'copy', 'image'], 12, 14],
     ['a merged key is at the anchor', ['spec', 'merged', 'image'], 12, 14],
-    ['a key beside a merge key', ['spec', 'merged', 'own'], 21, 12],
+    ['a field next to a merge key is its own value', ['spec', 'merged', 'own'], 21, 12],
     ['an absent field is the key of its parent', ['spec', 'base', 'absent'], 11, 5],
     ['an absent branch is the nearest parent that is written', ['metadata', 'labels', 'app'], 8, 3],
     ['an absent item is the key of its list', ['spec', 'list', 7], 13, 5],
     ['an absent field of an item is the item', ['spec', 'list', 0, 'x'], 14, 7],
     ['an absent field of the object is the object', ['status'], 6, 3],
     ['a field below a scalar is the key of the scalar', ['metadata', 'name', 'x'], 9, 5],
-    ['a name that only objects have', ['spec', 'constructor'], 10, 3],
+    ['an absent field named constructor is the key of its parent', ['spec', 'constructor'], 10, 3],
   ])('%s', (_, path, line, column) => {
     expect(first?.placeOf?.(path)).toEqual({ file: 'dir/f.yaml', line, column, document: 1 });
   });
 
-  it('an item of a list is its own', () => {
+  it('an object in a List is that of its item', () => {
     expect(second?.placeOf?.([])).toEqual({ file: 'dir/f.yaml', line: 22, column: 3, document: 1 });
     expect(second?.placeOf?.(['metadata', 'name'])).toEqual({
       file: 'dir/f.yaml',

@@ -23,11 +23,11 @@ metadata: {name: u, namespace: harbor, labels: {on: yes, country: NO}}
 spec: {schedule: "0 3 * * *", suspend: "false"}
 `;
 
-describe('pub-001: words that YAML 1.1 reads as booleans', () => {
+describe('words that YAML 1.1 reads as booleans', () => {
   it.each([
     ['no', S],
     ['off', T],
-  ])('`suspend: %s` is the boolean false, and reported as a trap', (word, text) => {
+  ])('`suspend: %s` is read as false, with a warning', (word, text) => {
     const { objects, diagnostics } = parseManifest('s.yaml', text);
     expect(objects[0]?.object.spec).toMatchObject({ suspend: false });
     expect(diagnostics[0]).toMatchObject({
@@ -39,7 +39,7 @@ describe('pub-001: words that YAML 1.1 reads as booleans', () => {
     });
   });
 
-  it('a label that becomes a boolean is an error with the place of its value, and so is its key a trap', () => {
+  it('a label that becomes a boolean is an error, and a key that does is a warning', () => {
     const { objects, diagnostics, complete } = parseManifest('u.yaml', U);
     expect({ objects, complete }).toEqual({ objects: [], complete: false });
     expect(diagnostics.map(headline)).toEqual([
@@ -58,17 +58,17 @@ describe('pub-001: words that YAML 1.1 reads as booleans', () => {
     });
   });
 
-  it('a boolean in quotes stays text', () => {
+  it('a quoted "false" stays a string', () => {
     const text = 'apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: u}\nspec: {suspend: "false"}\n';
     expect(parseManifest('u.yaml', text).objects[0]?.object.spec).toEqual({ suspend: 'false' });
   });
 });
 
-describe('pub-063: expressions that begin with a star', () => {
+describe('an unquoted cron expression that starts with *', () => {
   const a =
     'apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: a, namespace: harbor}\nspec:\n  schedule: */5 * * * *\n';
 
-  it('is an error in its line that asks for quotes and names the object', () => {
+  it('is an error that names the line and object and suggests quotes', () => {
     const { objects, diagnostics, complete } = parseManifest('a.yaml', a);
     expect({ objects, complete }).toEqual({ objects: [], complete: false });
     expect(diagnostics).toEqual([
@@ -84,12 +84,12 @@ describe('pub-063: expressions that begin with a star', () => {
     ]);
   });
 
-  it('leaves the other documents of the file alone', () => {
+  it('does not affect the other documents in the file', () => {
     const b = a.replace('name: a', 'name: b').replace('*/5 * * * *', '"0 3 * * *"');
     expect(parsed(`${a}---\n${b}`).objects).toEqual(['CronJob harbor/b']);
   });
 
-  it('never takes the value of an anchor of another document', () => {
+  it('is never resolved as an alias to an anchor in another document', () => {
     const c = `spec: {x: &nightly "0 0 1 1 *"}\n---\n${a.replace('*/5 * * * *', '*nightly')}`;
     const { objects, diagnostics } = parseManifest('c.yaml', c);
     expect(objects).toEqual([]);
@@ -102,7 +102,7 @@ describe('pub-063: expressions that begin with a star', () => {
   });
 });
 
-describe('pub-064: the same key twice', () => {
+describe('duplicate keys and objects', () => {
   const good = (index: number): string =>
     `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: good-${index}}\n`;
   const dup = `---
@@ -117,7 +117,7 @@ spec:
   const after = '---\nkind: CronJob\napiVersion: batch/v1\nmetadata: {name: after, namespace: harbor}\n';
   const text = Array.from({ length: 38 }, (_, index) => good(index)).join('') + dup + after;
 
-  it('names file, document, both lines and the object, and uses the other 39 documents', () => {
+  it('a duplicate key is reported with both lines and its object, and the other documents are read', () => {
     const { objects, diagnostics, complete } = parseManifest('many.yaml', text);
     expect(objects.map(({ object }) => object.metadata.name)).toEqual([
       ...Array.from({ length: 38 }, (_, index) => `good-${index}`),
@@ -142,13 +142,13 @@ spec:
     ['its name', 'kind: A\nmetadata: {name: a, name: b}\n'],
     ['its kind', 'kind: A\nkind: B\nmetadata: {name: a}\n'],
     ['its metadata', 'kind: A\nmetadata: {name: a}\nmetadata: {name: b}\n'],
-  ])('does not guess which object it is when %s stands twice', (_, text) => {
+  ])('the error names no object if %s appears twice', (_, text) => {
     const [found] = parseManifest('f.yaml', `apiVersion: v1\n${text}`).diagnostics;
     expect(found).toMatchObject({ code: 'DuplicateKey' });
     expect(found).not.toHaveProperty('object');
   });
 
-  it('names the item of a list that it is in', () => {
+  it('the error names the List item that has the duplicate key', () => {
     const item = (name: string, spec: string): string =>
       `- {kind: A, apiVersion: v1, metadata: {name: ${name}}, spec: ${spec}}\n`;
     const text = `apiVersion: v1\nkind: List\nitems:\n${item('a', '{}')}${item('b', '{c: 1, c: 2}')}${item('d', '{}')}`;
@@ -157,7 +157,7 @@ spec:
     ]);
   });
 
-  it('refuses both definitions of one object, with both places', () => {
+  it('both definitions of an object are rejected, with both positions', () => {
     const { objects, diagnostics, complete } = parseManifest('two.yaml', `${after}---\nx\n${after}`);
     expect({ objects, complete }).toEqual({ objects: [], complete: false });
     expect(diagnostics[1]).toMatchObject({
@@ -168,7 +168,7 @@ spec:
   });
 });
 
-describe('pub-067: aliases that multiply', () => {
+describe('YAML alias expansion', () => {
   function bomb(levels: string): string {
     const rows = ['a: &a [x,x,x,x,x,x,x,x,x]'];
     let last = 'a';
@@ -180,7 +180,7 @@ describe('pub-067: aliases that multiply', () => {
   }
 
   it.each(['bcdefghi', 'bcdefg', 'bcdefghijklmopqrstuvwxz'])(
-    'a bomb of the levels a%s is refused',
+    'rejects an alias bomb with the levels a%s',
     (levels) => {
       const { objects, diagnostics } = parseManifest('bomb.yaml', bomb(levels));
       expect(objects).toEqual([]);
@@ -190,12 +190,12 @@ describe('pub-067: aliases that multiply', () => {
     },
   );
 
-  it('leaves the next document and its aliases alone', () => {
+  it('still reads the document after an alias bomb', () => {
     const next = '---\napiVersion: v1\nkind: A\nmetadata: {name: &n x, labels: {app: *n}}\n';
     expect(parsed(bomb('bcdefghi') + next).objects).toEqual(['A x']);
   });
 
-  it('adds up what the documents of one file expand to', () => {
+  it('is limited across all documents of a file', () => {
     const document = '---\napiVersion: v1\nkind: A\nmetadata: {name: x}\na: &a [x, w, z]\nb: [*a, *a, *a]\n';
     const text = document.replace('name: x', 'name: w') + document;
     expect(parsed(text, { limits: { aliasExpansion: 400 } })).toMatchObject({
@@ -204,7 +204,7 @@ describe('pub-067: aliases that multiply', () => {
     });
   });
 
-  it('does not charge a file for a document that was refused', () => {
+  it('does not count a rejected document towards the limit', () => {
     const document = '---\napiVersion: v1\nkind: A\nmetadata: {name: x}\na: &a [x, w, z]\nb: [*a, *a, *a]\n';
     const text = `${document}c: 1\nc: 2\n${document}`;
     expect(parsed(text, { limits: { aliasExpansion: 400 } })).toMatchObject({
@@ -213,14 +213,14 @@ describe('pub-067: aliases that multiply', () => {
     });
   });
 
-  it('counts the text that aliases repeat, not only the nodes', () => {
+  it('counts repeated text towards the limit, not only nodes', () => {
     const text = `a: &a "${'x'.repeat(1000)}"\nb: [${Array(20).fill('*a').join()}]\n`;
     expect(parsed(text, { limits: { aliasExpansion: 15_000 } }).found).toEqual([
       'error LimitExceeded f.yaml:2:47 (1)',
     ]);
   });
 
-  it('150 small aliases are accepted', () => {
+  it('accepts 150 small aliases', () => {
     const env = Array.from({ length: 150 }, (_, index) => `  - {name: job-${index}, env: *env}\n`).join('');
     const text = `apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: legit}\nspec:\n  env: &env [{name: A, value: b}]\n  jobs:\n${env}`;
     const { objects, diagnostics } = parseManifest('legit.yaml', text);
@@ -234,8 +234,8 @@ describe('pub-067: aliases that multiply', () => {
     ['in its own list', 'a: &a [*a]'],
     ['in its own mapping', 'a: &a {b: *a}'],
     ['two levels down', 'a: &a {b: {c: [1, *a]}}'],
-    ['of the same name as an earlier one', 'x: &a 1\nb: &a [*a]'],
-  ])('an anchor %s is refused, not followed', (_, text) => {
+    ['that reuses an earlier anchor name', 'x: &a 1\nb: &a [*a]'],
+  ])('rejects a recursive alias %s', (_, text) => {
     expect(parseManifest('f.yaml', text).diagnostics[0]).toMatchObject({
       code: 'RecursiveAlias',
       what: 'the alias `*a` is inside its own anchor',

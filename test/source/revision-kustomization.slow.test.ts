@@ -12,7 +12,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { newRepository, type Repository } from './git/repository.ts';
 import { cronJob } from './support.ts';
 
-/** Builds by putting the files of `../base` behind one another; tells where it ran in a file beside it. */
+/** A fake kustomize that concatenates the files of `../base` and records its working directory. */
 const KUSTOMIZE = `#!/bin/sh
 echo "$PWD" > "\${0%/*}/ran-in"
 cat "$2"/../base/*.yaml || { echo "Error: $PWD/$2 is broken" >&2; exit 1; }
@@ -41,8 +41,8 @@ async function repositoryWith(files: Readonly<Record<string, string>>): Promise<
 
 const FILES = { 'apps/base/a.yaml': cronJob('committed'), 'apps/prod/kustomization.yaml': 'x: 1\n' };
 
-describe('a kustomization of a revision', () => {
-  it('is built from what was committed, outside of the work tree, and nothing is left behind', async () => {
+describe('a kustomization in a Git revision', () => {
+  it('is built from the commit in a temporary directory, which is then removed', async () => {
     const repository = await repositoryWith(FILES);
     await repository.lay({ 'apps/base/a.yaml': cronJob('edited') });
     const env = await withKustomize();
@@ -61,20 +61,20 @@ describe('a kustomization of a revision', () => {
     expect(repository.git('status', '--porcelain')).toBe('M apps/base/a.yaml');
   });
 
-  it('is named from the working directory', async () => {
+  it('is resolved relative to the working directory', async () => {
     const repository = await repositoryWith(FILES);
     const { objects } = await built({ cwd: join(repository.cwd, 'apps/base') }, '../prod');
     expect(objects).toHaveLength(1);
   });
 
-  it('that the revision does not have builds nothing, which is no fault by itself', async () => {
+  it('is reported as absent, not as an error, if the revision lacks it', async () => {
     const repository = await repositoryWith(FILES);
     const { objects, diagnostics, complete, absent } = await built(repository, 'apps/new');
     expect({ objects, diagnostics, complete }).toEqual({ objects: [], diagnostics: [], complete: true });
     expect(absent).toEqual(['apps/new']);
   });
 
-  it('in a submodule is not taken for absent', async () => {
+  it('is an error, not absent, if it is in a submodule', async () => {
     const inner = await repositoryWith(FILES);
     const repository = await repositoryWith(FILES);
     repository.git('-c', 'protocol.file.allow=always', 'submodule', '--quiet', 'add', inner.cwd, 'sub');
@@ -85,7 +85,7 @@ describe('a kustomization of a revision', () => {
     expect(diagnostics).toMatchObject([{ severity: 'error', what }]);
   });
 
-  it('that cannot be built is told without the folder that it lay in', async () => {
+  it('that fails to build is reported without the temporary path', async () => {
     const repository = await repositoryWith({ 'apps/prod/kustomization.yaml': 'x: 1\n' });
     const { diagnostics, complete } = await built(repository, 'apps/prod');
     expect(complete).toBe(false);
@@ -96,7 +96,7 @@ describe('a kustomization of a revision', () => {
   it.each([
     ['../elsewhere', 'HEAD', '../elsewhere is outside the repository'],
     ['apps/prod', 'nope', 'the revision nope is not in this clone'],
-  ])('%s of %s is refused', async (dir, revision, what) => {
+  ])('at %s in the revision %s is rejected', async (dir, revision, what) => {
     const repository = await repositoryWith(FILES);
     const { diagnostics, complete } = await built(repository, dir, { revision });
     expect(complete).toBe(false);
@@ -104,8 +104,8 @@ describe('a kustomization of a revision', () => {
   });
 });
 
-describe('the files of a commit', () => {
-  it('are written as they are stored, and links that leave the repository are not', async () => {
+describe('extracting a commit', () => {
+  it('writes files without filters, and skips links that are dangling or leave the repository', async () => {
     const repository = await newRepository();
     await repository.lay({
       'a/b.txt': 'x\r\ny $Id$\n',
@@ -134,10 +134,10 @@ describe('the files of a commit', () => {
     expect(await readdir(join(repository.cwd, '.git'))).not.toContain('ran');
   });
 
-  it('whose names would lead out of the folder are not written', async () => {
+  it('skips paths that would escape the target directory', async () => {
     const repository = await repositoryWith({ 'a.txt': 'a' });
     const blob = repository.git('rev-parse', 'HEAD:a.txt');
-    // What `git mktree` does not refuse, though no work tree could hold it.
+    // `git mktree` accepts an entry named `..`, although no work tree can have one.
     const inner = repository.gitWith(`100644 blob ${blob}\tescaped.txt\n`, 'mktree');
     const tree = repository.gitWith(`040000 tree ${inner}\t..\n100644 blob ${blob}\ta.txt\n`, 'mktree');
     const commit = repository.git('commit-tree', '-m', 'hostile', tree);

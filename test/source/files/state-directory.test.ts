@@ -24,17 +24,17 @@ async function read(cwd: string, paths: readonly string[], more: object = {}): P
   };
 }
 
-describe('a state folder below a folder of manifests', () => {
+describe('a state directory inside a manifest directory', () => {
   test.each([
-    ['of this format', META],
-    ['of a newer one', '{"resourceVersion":{"shards":3},"formatVersion":2}'],
-    ['written by hand', '{\n  "resourceVersion": "1",\n  "formatVersion": 1\n}\n'],
-  ])('%s is not entered', async (_case, meta) => {
+    ['in the current format', META],
+    ['in a newer format', '{"resourceVersion":{"shards":3},"formatVersion":2}'],
+    ['pretty-printed', '{\n  "resourceVersion": "1",\n  "formatVersion": 1\n}\n'],
+  ])('is skipped if its meta.json is %s', async (_case, meta) => {
     const cwd = await temporaryFolder({ ...STATE, 'state/meta.json': meta, 'a.yaml': cronJob('a') });
     expect(await read(cwd, ['.'])).toEqual({ names: ['a'], found: [], complete: true });
   });
 
-  test('is not entered at any depth, by any name', async () => {
+  test('is skipped at any depth and under any name', async () => {
     const cwd = await temporaryFolder({
       'm/a.yaml': cronJob('a'),
       'm/b/.minutehand/meta.json': META,
@@ -44,17 +44,17 @@ describe('a state folder below a folder of manifests', () => {
   });
 
   test.each([
-    ['has more to say', '{"formatVersion":1,"resourceVersion":"1","name":"app"}'],
-    ['says less', '{"formatVersion":1}'],
+    ['has an extra field', '{"formatVersion":1,"resourceVersion":"1","name":"app"}'],
+    ['lacks a field', '{"formatVersion":1}'],
     ['is a list', '["formatVersion","resourceVersion"]'],
-    ['is no JSON', 'formatVersion'],
+    ['is not JSON', 'formatVersion'],
     ['is large', `{"formatVersion":1,"resourceVersion":"${'1'.repeat(5000)}"}`],
-  ])('is none when its meta.json %s: its other files are read', async (_case, meta) => {
+  ])('is read as an ordinary directory if its meta.json %s', async (_case, meta) => {
     const cwd = await temporaryFolder({ ...STATE, 'state/meta.json': meta });
     expect((await read(cwd, ['.'])).names).toEqual(['recorded']);
   });
 
-  test('is not entered as the state folder of the tick, although its meta.json is damaged or lost', async () => {
+  test('is skipped if --state names it, even if its meta.json is corrupt or missing', async () => {
     const { 'state/meta.json': _meta, ...rest } = STATE;
     for (const files of [rest, { ...STATE, 'state/meta.json': '{' }]) {
       const cwd = await temporaryFolder({ ...files, 'a.yaml': cronJob('a') });
@@ -64,7 +64,7 @@ describe('a state folder below a folder of manifests', () => {
     }
   });
 
-  test('is known by its real path, whichever link leads to it or to the manifests', async () => {
+  test('is recognized through symbolic links', async () => {
     const { 'state/meta.json': _meta, ...rest } = STATE;
     const cwd = await temporaryFolder({ ...rest, 'a.yaml': cronJob('a') });
     const links = await temporaryFolder();
@@ -73,12 +73,12 @@ describe('a state folder below a folder of manifests', () => {
     expect((await read(links, ['m/.'], { state: 's' })).names).toEqual(['a']);
   });
 
-  test('hides nothing beside it whose name begins alike', async () => {
+  test('does not hide a sibling directory with the same name prefix', async () => {
     const cwd = await temporaryFolder({ ...STATE, 'state-2/b.yaml': cronJob('b') });
     expect((await read(cwd, ['.'], { state: 'state' })).names).toEqual(['b']);
   });
 
-  test('is no sub-folder that -R would help to read', async () => {
+  test('does not cause a hint to add -R', async () => {
     const cwd = await temporaryFolder(STATE);
     const { diagnostics } = await readManifests({ paths: ['.'], recursive: false, cwd });
     expect(diagnostics).toMatchObject([{ code: 'EmptyFolder', fix: 'specify a directory with manifests' }]);
@@ -90,8 +90,8 @@ describe('a state folder below a folder of manifests', () => {
   });
 });
 
-describe('a state folder that is named', () => {
-  test.each([true, false])('is an error that says what to name (recursive: %s)', async (recursive) => {
+describe('a state directory passed with -f', () => {
+  test.each([true, false])('is an error that suggests --state (recursive: %s)', async (recursive) => {
     const cwd = await temporaryFolder({ ...STATE, 'm/a.yaml': cronJob('a') });
     const { objects, diagnostics, complete } = await readManifests({ paths: ['state', 'm'], recursive, cwd });
     expect(objects.map(({ object }) => object.metadata.name)).toEqual(['a']);

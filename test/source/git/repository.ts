@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** Settings of whoever runs the tests play no part. */
+/** Ignore the Git configuration of the user who runs the tests. */
 const ENV = {
   ...process.env,
   GIT_CONFIG_GLOBAL: '/dev/null',
@@ -16,10 +16,10 @@ const IDENTITY = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
 export interface Repository {
   readonly cwd: string;
   readonly git: (...args: readonly string[]) => string;
-  /** As `git`, with this on its standard input. */
+  /** Like `git`, with `input` on standard input. */
   readonly gitWith: (input: string, ...args: readonly string[]) => string;
   readonly lay: (files: Readonly<Record<string, string | Uint8Array>>) => Promise<void>;
-  /** Commits all that lies there, and gives the id. */
+  /** Commits all changes and returns the commit id. */
   readonly commit: (message?: string) => string;
 }
 
@@ -51,7 +51,7 @@ export function repositoryAt(cwd: string): Repository {
   };
 }
 
-/** A fresh repository with nothing in it, removed when the test ends. */
+/** Creates an empty repository, which is removed when the test ends. */
 export async function newRepository(): Promise<Repository> {
   const repository = repositoryAt(await temporaryFolder());
   repository.git('init', '--quiet', '--initial-branch=main');

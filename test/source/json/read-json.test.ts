@@ -5,24 +5,24 @@ import { parsed } from '#test/source/support.ts';
 const A = '{"apiVersion":"v1","kind":"A","metadata":{"name":"a"}}';
 const B = A.replace('"a"', '"b"');
 
-describe('JSON', () => {
+describe('parsing a JSON manifest', () => {
   it.each([
     ['one object', A],
-    ['space around it', `\n\t ${A} \r\n`],
+    ['surrounding whitespace', `\n\t ${A} \r\n`],
     ['a byte order mark', `\uFEFF${A}`],
-    ['behind a marker', `---\n${A}\n`],
+    ['a leading --- marker', `---\n${A}\n`],
     [
       'every escape',
       A.replace('"name":"a"', '"name":"a","labels":{"x":"\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e9\\ud83d\\ude00"}'),
     ],
     ['a trailing comma, which YAML allows', A.replace('"}}', '"},}')],
     ['a comment, which YAML allows', `${A} # c\n`],
-    ['a mapping of YAML', '{apiVersion: v1, kind: A, metadata: {name: a}}'],
-  ])('%s is read', (_, text) => {
+    ['a YAML flow mapping', '{apiVersion: v1, kind: A, metadata: {name: a}}'],
+  ])('accepts %s', (_, text) => {
     expect(parsed(text)).toEqual({ objects: ['A a'], found: [], complete: true });
   });
 
-  it('values behind one another are documents', () => {
+  it('reads concatenated values as separate documents', () => {
     const { objects } = parseManifest('f.json', `${A}\n${B}${A.replace('"a"', '"c"')}`);
     expect(objects.map(({ placeOf }) => placeOf?.([]))).toEqual([
       { file: 'f.json', line: 1, column: 1, document: 1 },
@@ -31,7 +31,7 @@ describe('JSON', () => {
     ]);
   });
 
-  it('a fault leaves the documents before it', () => {
+  it('keeps the documents before a syntax error', () => {
     expect(parsed(`${A}\n{"a":`, undefined, 'f.json')).toMatchObject({
       objects: ['A a'],
       found: ['error InvalidYaml f.json:2:6 (2)'],
@@ -40,13 +40,13 @@ describe('JSON', () => {
 
   it.each([
     [
-      'a key twice',
+      'a duplicate key',
       '{"a":1,\n"a":2}',
       'error DuplicateKey f.json:2:1 (1)',
       'the key `a` appears twice in one mapping, on lines 1 and 2',
     ],
     [
-      'a key twice by an escape',
+      'a duplicate key written with an escape',
       '{"a":1,"\\u0061":2}',
       'error DuplicateKey f.json:1:8 (1)',
       'the key `a` appears twice in one mapping, both on line 1',
@@ -58,13 +58,13 @@ describe('JSON', () => {
       'not valid JSON: `,` or `}` expected, `"` found',
     ],
     [
-      'a missing end',
+      'an unclosed list',
       '{"a":[1',
       'error InvalidYaml f.json:1:8 (1)',
       'not valid JSON: `,` or `]` expected, the end found',
     ],
     [
-      'a string without an end',
+      'an unclosed string',
       '{"a":"x',
       'error InvalidYaml f.json:1:6 (1)',
       'not valid JSON: a string without its closing quote',
@@ -82,24 +82,24 @@ describe('JSON', () => {
       'not valid JSON: a string with half of a surrogate pair',
     ],
     [
-      'a number beyond every number',
+      'a number out of range',
       '{"a":1e999,}"',
       'error InvalidYaml f.json:1:6 (1)',
       'not valid JSON: 1e999 is out of range',
     ],
-  ])('%s is refused in its place', (_, text, found, what) => {
+  ])('rejects %s and gives the position', (_, text, found, what) => {
     expect(parsed(text, undefined, 'f.json').found).toEqual([found]);
     expect(parseManifest('f.json', text).diagnostics[0]?.what).toBe(what);
   });
 
-  it('an integer that a double cannot hold is reported', () => {
+  it('warns about an integer that a double cannot represent', () => {
     const text = A.replace('}}', '},"spec":[9007199254740992,9007199254740993,50551882429526250,1e300]}');
     const { objects, diagnostics } = parseManifest('f.json', text);
     expect(objects[0]?.object.spec).toEqual([9007199254740992, 9007199254740992, 50551882429526250, 1e300]);
     expect(diagnostics).toMatchObject([{ code: 'ImpreciseNumber', severity: 'warning', path: ['spec', 1] }]);
   });
 
-  it('words that YAML would read as booleans are text', () => {
+  it('does not warn about strings such as "on" and "no"', () => {
     expect(parsed(A.replace('"name":"a"', '"name":"a","labels":{"on":"no"}')).found).toEqual([]);
   });
 });

@@ -10,18 +10,18 @@ test.each([
     3,
   ],
   [
-    'a text as an item',
+    'a string as an item',
     'apiVersion: v1\nkind: List\nitems:\n- a\n',
     'item 0 of the list is the string "a", not an object',
     4,
   ],
   [
-    'nothing as an item',
+    'null as an item',
     'apiVersion: v1\nkind: List\nitems:\n- null\n',
     'item 0 of the list is null, not an object',
     4,
   ],
-])('a list with %s is told of as such, with reason and remedy', (_case, text, what, line) => {
+])('a List with %s is an error with a reason and a fix', (_case, text, what, line) => {
   const [found, ...others] = parseManifest('f.yaml', text).diagnostics;
   expect(others).toEqual([]);
   expect(found).toMatchObject({ code: 'NotAnObject', severity: 'error', what, place: { line } });
@@ -29,7 +29,7 @@ test.each([
   expect(found?.fix).toBeDefined();
 });
 
-test('a kind of somebody else that ends in List is an object like any other', () => {
+test('a custom kind whose name ends in List is read as an ordinary object', () => {
   const text = 'apiVersion: example.org/v1\nkind: AllowList\nmetadata: {name: a}\nitems: {a: 1}\n';
   expect(parseManifest('f.yaml', text)).toMatchObject({
     objects: [{ object: { kind: 'AllowList' } }],
@@ -37,16 +37,13 @@ test('a kind of somebody else that ends in List is an object like any other', ()
   });
 });
 
-test.each(['yaml', 'json'])(
-  'too many levels of %s are told of with reason and remedy, and not with JSON as a way out',
-  (ending) => {
-    const deep = `${'['.repeat(150)}${']'.repeat(150)}`;
-    const text = ending === 'json' ? `{"a": ${deep}}` : `a: ${deep}\n`;
-    const [found] = parseManifest(`f.${ending}`, text).diagnostics;
-    expect(found).toMatchObject({
-      code: 'LimitExceeded',
-      fix: 'reduce the nesting, or store the inner values as a string',
-    });
-    expect(found?.why).toBeDefined();
-  },
-);
+test.each(['yaml', 'json'])('too deeply nested %s is an error with a reason and a fix', (ending) => {
+  const deep = `${'['.repeat(150)}${']'.repeat(150)}`;
+  const text = ending === 'json' ? `{"a": ${deep}}` : `a: ${deep}\n`;
+  const [found] = parseManifest(`f.${ending}`, text).diagnostics;
+  expect(found).toMatchObject({
+    code: 'LimitExceeded',
+    fix: 'reduce the nesting, or store the inner values as a string',
+  });
+  expect(found?.why).toBeDefined();
+});

@@ -9,8 +9,8 @@ function read(metadata: unknown): { readonly metadata: unknown; readonly found: 
 
 const OWNER = { apiVersion: 'v1', kind: 'B', name: 'b', uid: 'u' };
 
-describe('metadata of an object', () => {
-  it('is handed over as it came when every type is right', () => {
+describe('reading the metadata of a manifest', () => {
+  it('returns valid metadata unchanged', () => {
     const metadata = {
       name: 'a',
       namespace: 'n',
@@ -30,7 +30,7 @@ describe('metadata of an object', () => {
     expect(read(metadata)).toEqual({ metadata, found: [] });
   });
 
-  it('reads null as the API server does: absent, or an empty text in a map of texts', () => {
+  it('treats null as absent, or as an empty string in annotations', () => {
     const metadata = {
       name: 'a',
       creationTimestamp: null,
@@ -50,7 +50,7 @@ describe('metadata of an object', () => {
     });
   });
 
-  it('reads an empty uid or resourceVersion as none, as the API server does', () => {
+  it('treats an empty uid or resourceVersion as absent', () => {
     expect(read({ name: 'a', uid: '', resourceVersion: '' })).toEqual({ metadata: { name: 'a' }, found: [] });
   });
 
@@ -98,7 +98,7 @@ describe('metadata of an object', () => {
       ['metadata.labels is a list, not a mapping of strings'],
     ],
     [
-      'every wrong label and annotation',
+      'non-string labels and annotations',
       { name: 'a', labels: { x: 1, ok: 'z' }, annotations: { 'a/b': { c: 1 } } },
       [
         'metadata.labels.x is the number 1, not a string',
@@ -129,18 +129,18 @@ describe('metadata of an object', () => {
       ['metadata.managedFields is a mapping, not a list'],
     ],
     [
-      'field sets that are text',
+      'a string as fieldsV1',
       { name: 'a', managedFields: [{ manager: 1, fieldsV1: 'x' }] },
       [
         'metadata.managedFields.0.manager is the number 1, not a string',
         'metadata.managedFields.0.fieldsV1 is the string "x", not a mapping',
       ],
     ],
-  ])('%s leaves the object out', (_, metadata, found) => {
+  ])('rejects an object with %s', (_, metadata, found) => {
     expect(read(metadata)).toEqual({ metadata: undefined, found });
   });
 
-  it('a fault has the place of the value, its path, and the object', () => {
+  it('reports an error with the position, path and object', () => {
     const text =
       'apiVersion: v1\nkind: A\nmetadata:\n  name: a\n  labels:\n    app.kubernetes.io/version: 1.10\n';
     expect(parseManifest('f.yaml', text).diagnostics).toEqual([

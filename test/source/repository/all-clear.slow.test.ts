@@ -44,7 +44,7 @@ function editsOf(files: Files): (readonly [about: string, edited: Files])[] {
   });
 }
 
-/** Ways in which a build fails on both sides here, while the cluster can still run it. */
+/** Returns ways to make a build fail offline on both sides, although it would work in the cluster. */
 function obstaclesOf(files: Files): (readonly [about: string, apply: (side: Files) => Files])[] {
   const needsRemoteBase = (path: string) => (side: Files) => {
     if (side[path] === undefined) return side;
@@ -81,23 +81,26 @@ async function firings(files: Files): Promise<string> {
 it.each([
   ['is unlisted', 'store/kustomization.yaml', '- repository.yaml', '', 'removed'],
   ['gets another zone', 'store/repository.yaml', 'America/Denver', 'Asia/Tokyo', 'changed'],
-])('lists a repository that %s while its schedule cannot be rendered', async (_, file, from, to, change) => {
-  const files = filesOf('component-completes-policy');
-  const [, apply] = obstaclesOf(files).find(([path]) => path === 'parts/to-cellar/kustomization.yaml');
-  const { found, guards } = await diff(
-    apply(files),
-    { [file]: files[file].replace(from, to) },
-    '--fail-on',
-    'unresolved-schedule',
-  );
-  expect(found).toEqual([`${change} not-rendered`]);
-  expect(guards).toContain('unresolved-schedule');
-});
+])(
+  'diff lists a Kopiur repository that %s while its schedule cannot be rendered',
+  async (_, file, from, to, change) => {
+    const files = filesOf('component-completes-policy');
+    const [, apply] = obstaclesOf(files).find(([path]) => path === 'parts/to-cellar/kustomization.yaml');
+    const { found, guards } = await diff(
+      apply(files),
+      { [file]: files[file].replace(from, to) },
+      '--fail-on',
+      'unresolved-schedule',
+    );
+    expect(found).toEqual([`${change} not-rendered`]);
+    expect(guards).toContain('unresolved-schedule');
+  },
+);
 
 const WITH_SCHEDULES = readdirSync(CASES).filter((name) => !/resourceset|helmrelease/.test(name));
 
 it.each(WITH_SCHEDULES)(
-  'never reports no change for an edit that changes a schedule in %s',
+  'diff never reports "no change" for an edit that changes a schedule in the fixture %s',
   { timeout: IS_LONG ? 3_600_000 : 300_000 },
   async (name) => {
     const base = filesOf(name);

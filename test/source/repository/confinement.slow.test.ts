@@ -37,7 +37,7 @@ it.for<readonly [string, Files, string?]>([
 it.each([
   ['generators', ['default/job 01:00', 'plugin']],
   ['transformers', ['plugin']],
-])('runs no plugin in %s', async (field, found) => {
+])('a kustomize build runs no plugin listed in %s', async (field, found) => {
   const files = {
     ...OVERLAY,
     'p.yaml': manifest('example.invalid/v1', 'Plugin', 'p', {}),
@@ -46,7 +46,7 @@ it.each([
   expect((await next(files)).found).toEqual(found);
 });
 
-it('reports cycles and deep nesting', async () => {
+it('--repo reports kustomization cycles and too deep nesting', async () => {
   expect(
     (await next({ 'a/kustomization.yaml': 'resources: [../b]', 'b/kustomization.yaml': 'resources: [../a]' }))
       .stderr,
@@ -59,7 +59,7 @@ it('reports cycles and deep nesting', async () => {
 });
 
 it.each(['renderer: cat job.yaml', 'fetch: true'])(
-  'takes no "%s" from a configuration file',
+  'a configuration file cannot set "%s"',
   async (setting) => {
     const { found, stderr } = await next(
       { ...OVERLAY, 'c.yaml': `repository: {${setting}}` },
@@ -83,13 +83,13 @@ it.each([
   [{ env: { PATH: '/nonexistent' } }, 'not on the PATH'],
   [{ renderer: 'exec sleep 30', timeoutMs: 100 }, 'did not finish'],
   [{ renderer: 'exec yes' }, 'printed more than'],
-])('fails clearly with %j', async (options, message) => {
+])('a build fails with a message and a fix given %j', async (options, message) => {
   expect(await read(['a'], options)).toMatchObject({
     fault: { what: expect.stringContaining(message), fix: expect.any(String) },
   });
 });
 
-it('renders equal inputs once', async () => {
+it('two repositories with equal content are built only once', async () => {
   const builds: number[] = [];
   const side = { targets: [{ objects: [{}] }] };
   expect(await read(['a', 'b'], { onProgress: (done) => builds.push(done) })).toMatchObject([side, side]);
@@ -97,12 +97,12 @@ it('renders equal inputs once', async () => {
 });
 
 it.each([
-  ['nothing', '', 1],
+  ['no extra settings', '', 1],
   ['a generated ConfigMap', 'configMapGenerator: [{name: shared}]', 2],
   ['a renamed ConfigMap', 'namePrefix: p-\nbases: [map.yaml]', 2],
   ['a failure', 'patches: [{path: map.yaml}]', 3],
   ['the same object', 'bases: [twin.yaml]', 3],
-])('gives a build the same result whether or not a neighbour has %s', async (_, extra, processes) => {
+])('a build gives the same result if a neighbouring kustomization has %s', async (_, extra, processes) => {
   const own = inDirectory('x', {
     ...OVERLAY,
     'job.yaml': JOB.replace('name: main', '$&, envFrom: [{configMapRef: {name: shared}}]'),

@@ -9,7 +9,7 @@ const annotated = (annotations: object): string =>
 const PRUNING = { syncPolicy: { automated: { prune: true } } };
 const FINALIZER = 'metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]';
 
-/** An entry point delivers `index`, which delivers `app`, which delivers the CronJob. */
+/** An entry point deploys `index`, which deploys `app`, which deploys the CronJob. */
 const viaFlux = (app: object, index: object = {}): Files => ({
   'cluster/ks.yaml': flux('index', index),
   'index/app.yaml': flux('app', app),
@@ -47,7 +47,7 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firingsAfter
   ],
   ['a deleted Kustomization does not prune', viaFlux({ prune: false }), NO_APP, 'not-pruned', 7, ''],
   [
-    'its deletion policy overrides that',
+    'a deleted Kustomization has deletionPolicy: Delete',
     viaFlux({ prune: false, deletionPolicy: 'Delete' }),
     NO_APP,
     undefined,
@@ -55,7 +55,7 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firingsAfter
     'stops',
   ],
   [
-    'its deletion policy orphans',
+    'a deleted Kustomization has deletionPolicy: Orphan',
     viaFlux({ prune: true, deletionPolicy: 'Orphan' }),
     NO_APP,
     'not-pruned',
@@ -116,13 +116,16 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firingsAfter
   ],
   ['a deleted Application has no finalizer', viaArgo(PRUNING), NO_APP, 'not-pruned', 7, ''],
   ['a deleted Application has the finalizer', viaArgo({}, PRUNING, FINALIZER), NO_APP, undefined, 0, 'stops'],
-])('a schedule leaves Git and %s', async (_, base, edits, reason, firingsAfter, guards) => {
-  const result = await diff(base, edits);
-  expect([result.found, result.schedules[0]?.undeployed?.reason]).toEqual([['removed job'], reason]);
-  expect([result.totals.firingsAfter, result.guards.join()]).toEqual([firingsAfter, guards]);
-});
+])(
+  'diff predicts whether a schedule removed from Git stops when %s',
+  async (_, base, edits, reason, firingsAfter, guards) => {
+    const result = await diff(base, edits);
+    expect([result.found, result.schedules[0]?.undeployed?.reason]).toEqual([['removed job'], reason]);
+    expect([result.totals.firingsAfter, result.guards.join()]).toEqual([firingsAfter, guards]);
+  },
+);
 
-it('counts a renamed schedule twice without pruning', async () => {
+it('diff counts the firings of a renamed schedule twice if Flux does not prune', async () => {
   const { totals } = await diff(viaFlux({ prune: false }), { 'app/job.yaml': cronJob('new', '0 1 * * *') });
   expect(totals).toMatchObject({ added: 1, removed: 1, firingsBefore: 7, firingsAfter: 14 });
 });
@@ -178,14 +181,17 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firesNow: nu
     'partly-deployed',
     1,
   ],
-])('a schedule is edited and %s', async (_, base, edits, reason, firesNow) => {
-  const { found, schedules, totals } = await diff(base, edits);
-  expect([found, schedules[0]?.undeployed?.reason, totals.firesNow]).toEqual([
-    ['changed job'],
-    reason,
-    firesNow,
-  ]);
-});
+])(
+  'diff predicts whether an edit to a schedule is deployed when %s',
+  async (_, base, edits, reason, firesNow) => {
+    const { found, schedules, totals } = await diff(base, edits);
+    expect([found, schedules[0]?.undeployed?.reason, totals.firesNow]).toEqual([
+      ['changed job'],
+      reason,
+      firesNow,
+    ]);
+  },
+);
 
 it.each<readonly [string, object, string]>([
   ['a schedule without a namespace', { patches: [] }, 'Flux rejects an object without a namespace'],
@@ -241,7 +247,7 @@ it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
     'invalid,unresolved',
   ],
   ['was always outside of the repository', waitsFor('outside'), MOVED, [], ''],
-])('a dependency %s', async (_, base, edits, findings, guards) => {
+])('diff gives the expected findings when a Flux dependency %s', async (_, base, edits, findings, guards) => {
   const result = await diff(base, edits);
   const reported = result.stderr.match(
     /\b(?:error|warning)\b(?=.*Flux does not apply Kustomization flux-system\/app)/g,
@@ -249,7 +255,7 @@ it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
   expect([reported ?? [], result.guards.join()]).toEqual([findings, guards]);
 });
 
-it('prints a warning only for the change that causes it', async () => {
+it('diff prints a build warning only for the change that causes it', async () => {
   const base = viaArgo(PRUNING);
   const broken = { 'index/other.yaml': argo('other', { path: 'absent' }) };
   expect((await diff(base, broken)).stderr).toContain('absent');

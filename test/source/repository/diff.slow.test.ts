@@ -53,7 +53,7 @@ for (const [tool, base] of Object.entries({ Flux: BASE, 'Argo CD': ARGO_BASE }))
     expect([found.join(), guards.join()]).toEqual([change, guard]);
   });
 
-it('ignores a build that fails on both sides, unless its files change', async () => {
+it('diff ignores a build that fails on both sides, unless its files change', async () => {
   const broken = {
     ...BASE,
     'app/kustomization.yaml': 'resources: [job.yaml, job2.yaml]',
@@ -68,7 +68,7 @@ it('ignores a build that fails on both sides, unless its files change', async ()
   });
 });
 
-it('shows a patch to a remote base once, however many overlays use it', async () => {
+it('diff shows a patch to a remote base once, however many overlays use it', async () => {
   const base = {
     'app/kustomization.yaml':
       'resources: ["https://example.invalid/a/b?ref=v1"]\npatches: [{path: job.yaml}]',
@@ -83,7 +83,7 @@ it('shows a patch to a remote base once, however many overlays use it', async ()
   expect((await diff(base, bumped)).unresolved).toMatchObject([{ versionOnly: true }]);
 });
 
-it('names the cluster of each change, and can select one', async () => {
+it('diff names the cluster of each change, and --target selects one', async () => {
   const base = { 'clusters/a/ks.yaml': flux('app'), 'clusters/b/ks.yaml': flux('app'), 'app/job.yaml': JOB };
   expect(await diff(base, MOVED)).toMatchObject({
     schedules: [{ target: 'clusters/a' }, { target: 'clusters/b' }],
@@ -94,7 +94,7 @@ it('names the cluster of each change, and can select one', async () => {
 });
 
 it.each([[[]], [['--renderer', 'cat app/job.yaml']]])(
-  'compares with a Git revision and leaves the clone as it is (%j)',
+  'diff compares with a Git revision without changing the clone (flags: %j)',
   async (flags) => {
     const cwd = await temporaryFolder(inDirectory('fleet', BASE));
     const git = (...args: string[]): string =>
@@ -116,9 +116,12 @@ it.each([[[]], [['--renderer', 'cat app/job.yaml']]])(
   },
 );
 
-it.each(['cat app/job.yaml; exit 1', 'true'])('fails if the renderer is "%s"', async (command) => {
-  expect(await next(BASE, '--renderer', command)).toMatchObject({ code: 1, found: [] });
-});
+it.each(['cat app/job.yaml; exit 1', 'true'])(
+  'next --repo fails if the custom renderer is "%s"',
+  async (command) => {
+    expect(await next(BASE, '--renderer', command)).toMatchObject({ code: 1, found: [] });
+  },
+);
 
 const CHARTS_URL = 'https://charts.example.invalid';
 const APP = `source: {repoURL: &url ${REPO_URL}, path: chart}, destination: {namespace: apps}`;
@@ -140,14 +143,14 @@ it.each<readonly [string, Files]>([
       `applicationsets: {root: {generators: [{list: {elements: [{app: job}]}}], template: {metadata: {name: '{{app}}'}, spec: {${APP}}}}}`,
     ),
   ],
-])('follows argocd-apps values with %s', async (_, files) => {
+])('diff follows Applications that argocd-apps values define as %s', async (_, files) => {
   expect(await diff({ ...CHART, ...files }, { 'chart/values.yaml': 'minute: 0\nhour: 2' })).toMatchObject({
     found: ['changed job'],
     schedules: [{ namespace: 'apps' }],
   });
 });
 
-it('renders overlays that an unavailable argocd-apps release may deploy', async () => {
+it('diff renders overlays that an unavailable argocd-apps release may deploy', async () => {
   const apps = argo('apps', { repoURL: CHARTS_URL, chart: 'argocd-apps', targetRevision: '2.0.0' });
   expect((await diff({ ...ARGO_BASE, 'index/app.yaml': apps }, MOVED)).found).toEqual(['changed job']);
 });
@@ -155,28 +158,37 @@ it('renders overlays that an unavailable argocd-apps release may deploy', async 
 it.each([
   ['backup: true', ['changed not-rendered']],
   ['backup: false\n  resources: {limits: {memory: 1Gi}}', []],
-])('compares the values of a wrapper chart that no entry point reaches: %j', async (values, expected) => {
-  const chart = (text: string): Files => wrapperChart('db', `image: db\n  ${text}`);
-  expect((await diff(chart('backup: false'), chart(values))).found).toEqual(expected);
-});
+])(
+  'diff compares the values of a wrapper chart that no entry point reaches: %j',
+  async (values, expected) => {
+    const chart = (text: string): Files => wrapperChart('db', `image: db\n  ${text}`);
+    expect((await diff(chart('backup: false'), chart(values))).found).toEqual(expected);
+  },
+);
 
 it.each([
   ['0 1 * * *', []],
   ['0 2 * * *', [{ values: [{ before: '0 1 * * *', after: '0 2 * * *' }] }]],
-])('compares a moved input provider by its content: %s', async (after, expected) => {
-  const api = 'fluxcd.controlplane.io/v1';
-  const provider = (schedule: string): string =>
-    manifest(api, 'ResourceSetInputProvider', 'inputs', { spec: { defaultValues: { schedule } } });
-  const base = {
-    'cluster/ks.yaml': flux('app'),
-    'app/set.yaml': manifest(api, 'ResourceSet', 'set', { spec: { inputsFrom: [{ name: 'inputs' }] } }),
-    'app/a/inputs.yaml': provider('0 1 * * *'),
-  };
-  const { unresolved } = await diff(base, { 'app/a/inputs.yaml': '', 'app/b/inputs.yaml': provider(after) });
-  expect(unresolved).toMatchObject(expected);
-});
+])(
+  'diff compares a moved ResourceSetInputProvider by its content (schedule: %s)',
+  async (after, expected) => {
+    const api = 'fluxcd.controlplane.io/v1';
+    const provider = (schedule: string): string =>
+      manifest(api, 'ResourceSetInputProvider', 'inputs', { spec: { defaultValues: { schedule } } });
+    const base = {
+      'cluster/ks.yaml': flux('app'),
+      'app/set.yaml': manifest(api, 'ResourceSet', 'set', { spec: { inputsFrom: [{ name: 'inputs' }] } }),
+      'app/a/inputs.yaml': provider('0 1 * * *'),
+    };
+    const { unresolved } = await diff(base, {
+      'app/a/inputs.yaml': '',
+      'app/b/inputs.yaml': provider(after),
+    });
+    expect(unresolved).toMatchObject(expected);
+  },
+);
 
-it('does not take the empty status that kubectl prints for run history', async () => {
+it('diff does not treat an empty `status: {}` as run history', async () => {
   expect((await diff(BASE, { 'app/job.yaml': `${JOB}\nstatus: {}\n` })).basis).toBe('assumed');
 });
 
@@ -184,12 +196,15 @@ it.each([
   ['http://gitea.example.invalid:3000/ops/fleet', 'apps/job 01:00'],
   ['http://gitea.example.invalid:3000/ops/other', 'other-repository'],
   ['https://git.example.invalid/fork/fleet', 'other-repository'],
-])('follows only a mirror of the repository: %s', async (repoURL, expected) => {
-  const { found } = await next({ ...ARGO_BASE, 'index/app.yaml': argo('app', { repoURL, path: 'app' }) });
-  expect(found).toEqual([expected]);
-});
+])(
+  'an Application is followed only if its URL is a mirror of this repository: %s',
+  async (repoURL, expected) => {
+    const { found } = await next({ ...ARGO_BASE, 'index/app.yaml': argo('app', { repoURL, path: 'app' }) });
+    expect(found).toEqual([expected]);
+  },
+);
 
-it('lists a changed values file of a source whose URL is not recognized', async () => {
+it('diff reports a changed values file of a source whose URL is not recognized', async () => {
   const sources = [
     {
       repoURL: 'https://charts.example.invalid',
@@ -203,7 +218,7 @@ it('lists a changed values file of a source whose URL is not recognized', async 
   expect((await diff(base, { 'env/prod.yaml': 'backup: {enabled: false}' })).guards).toEqual(['unresolved']);
 });
 
-it('notices a change below an Application whose parent cannot be built offline', async () => {
+it('diff notices a change below an Application whose parent cannot be built offline', async () => {
   const base = {
     ...ARGO_BASE,
     'index/kustomization.yaml': JSON.stringify({
@@ -214,7 +229,7 @@ it('notices a change below an Application whose parent cannot be built offline',
   expect((await diff(base, { 'app/kustomization.yaml': 'resources: []' })).code).toBe(3);
 });
 
-it('compares with the merge base, so a branch that is behind removes nothing', async () => {
+it('git:main... compares with the merge base, so a branch that is behind removes nothing', async () => {
   const cwd = await temporaryFolder({ 'job.yaml': JOB });
   const git = (line: string) =>
     execFileSync(
@@ -238,7 +253,7 @@ it.each([
   ['{logLevel: debug, backup: {enabled: true}}', ['unresolved']],
   ['{logLevel: info, backup: {enabled: false}}', ['unresolved', 'unresolved-schedule']],
   ['{backup: {"enabled": true},   logLevel: info} # quieter', []],
-])('guards the values %s of an unavailable chart with %j', async (values, guards) => {
+])('changing the values of an unavailable chart to %s trips the guards %j', async (values, guards) => {
   const base = REMOTE_RELEASE('{logLevel: info, backup: {enabled: true}}');
   expect((await diff(base, REMOTE_RELEASE(values), '--fail-on', 'unresolved-schedule')).guards).toEqual(
     guards,
@@ -273,16 +288,16 @@ it.each<readonly [string, Files, Files, readonly string[]]>([
     [],
   ],
   ['test data', {}, { 'ci/testdata/app.yaml': argo('test', { path: 'ci/testdata' }) + JOB }, []],
-])('accounts for %s', async (_, files, edits, expected) => {
+])('diff reports only possible schedule changes, given %s', async (_, files, edits, expected) => {
   expect((await diff({ ...BASE, ...files }, edits)).found).toEqual(expected);
 });
 
-it('lets the repair of a build pass unresolved-schedule', async () => {
+it('a change that repairs a build passes --fail-on unresolved-schedule', async () => {
   const { guards } = await diff({ ...BASE, ...FAILING_INDEX }, BASE, '--fail-on', 'unresolved-schedule');
   expect(guards).toEqual(['unresolved']);
 });
 
-it('never takes a cached build for a changed one, and ignores a damaged cache', async () => {
+it('the build cache is not used for changed input, and a corrupt cache is ignored', async () => {
   const cwd = await temporaryFolder({ ...inDirectory('old', BASE), ...inDirectory('new', BASE) });
   const found = async () => (await diffIn(cwd, '--repo', 'new', '--base', 'old')).found;
   expect(await found()).toEqual([]);
@@ -303,15 +318,18 @@ it.each([
   ],
   ['a wrong indentation', `${SERVICE} ports: []\n`, ['invalid', 'unresolved']],
   ['nothing that looks like a manifest', 'a: b\n c: d', []],
-])('checks a file of another kind with %s in an Argo CD directory', async (_, text, guards) => {
-  const base = { 'root.yaml': argo('app', { path: 'app' }), 'app/job.yaml': JOB, 'app/web.yaml': SERVICE };
-  expect(await diff(base, { 'app/web.yaml': text })).toMatchObject({ guards, schedules: [] });
-});
+])(
+  'diff trips the expected guards for a non-schedule file with %s in an Argo CD directory',
+  async (_, text, guards) => {
+    const base = { 'root.yaml': argo('app', { path: 'app' }), 'app/job.yaml': JOB, 'app/web.yaml': SERVICE };
+    expect(await diff(base, { 'app/web.yaml': text })).toMatchObject({ guards, schedules: [] });
+  },
+);
 
 it.each([
   [{}, ['invalid']],
   [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, []],
-])('guards the removal of a Namespace with the labels %j', async (labels, guards) => {
+])('diff trips the expected guards on removing a Namespace with the labels %j', async (labels, guards) => {
   const namespace = JSON.stringify({
     apiVersion: 'v1',
     kind: 'Namespace',
@@ -321,7 +339,7 @@ it.each([
   expect((await diff(base, { 'app/namespace.yaml': '' })).guards).toEqual(guards);
 });
 
-it('fails a build whose base the source ignores', async () => {
+it('a build fails if .sourceignore excludes its base', async () => {
   const base = {
     ...BASE,
     'app/kustomization.yaml': 'resources: [../shared/job.yaml]',
@@ -330,7 +348,7 @@ it('fails a build whose base the source ignores', async () => {
   expect((await diff(base, { '.sourceignore': '/shared' })).guards).toContain('invalid');
 });
 
-it('does not reject the marker of a variable from a Secret', async () => {
+it('a field whose value comes from a Secret variable is not reported as invalid', async () => {
   const postBuild = { substituteFrom: [{ kind: 'Secret', name: 'vars' }] };
   const base = { 'cluster/ks.yaml': flux('app', { postBuild }), 'app/job.yaml': JOB };
   const withPath = (path: string): Files => ({

@@ -13,17 +13,17 @@ interface Want {
   readonly unresolved: readonly string[];
 }
 
-/** These schedules need a remote chart or a ResourceSet renderer. One unresolved entry stands for them. */
+/** These schedules need a remote chart or a ResourceSet renderer. One unresolved entry replaces them. */
 const NOT_OFFLINE: Readonly<Record<string, readonly string[]>> = {
   'flux-resourceset': ['quill', 'easel'],
   'helmrelease-app-template': ['gleaner'],
 };
 
-describe.each(readdirSync(CASES))('%s', (name) => {
+describe.each(readdirSync(CASES))('the fixture repository %s', (name) => {
   const cwd = resolve(CASES, name, 'repo');
   const want: Want = JSON.parse(readFileSync(resolve(CASES, name, 'want.json'), 'utf8'));
 
-  it('lists its schedules and what is unresolved', async () => {
+  it('has the expected schedules and unresolved inputs', async () => {
     const { code, stdout } = await runMinutehand(['next', '--repo', '.', '--now', want.now, '-o', 'json'], {
       cwd,
     });
@@ -42,7 +42,7 @@ describe.each(readdirSync(CASES))('%s', (name) => {
     expect(code).toBe(0);
   });
 
-  it('is valid and equals itself', async () => {
+  it('passes validate and has no diff against itself', async () => {
     const { code, stdout } = await runMinutehand(['validate', '--repo', '.'], { cwd });
     expect(code, stdout).toBe(0);
     expect(await diffIn(cwd, '--repo', '.', '--base', '../repo', '--detailed-exitcode')).toMatchObject({
@@ -81,7 +81,7 @@ it.each([
   'helmrelease-remote-chart',
   'kustomize-json-patch',
   'kustomize-merge-patch',
-])('annotates the edited line of %s', async (name) => {
+])('diff -o github annotates the edited line in the fixture %s', async (name) => {
   const cwd = resolve(CASES, name, 'repo');
   const { stdout } = await runMinutehand(
     ['diff', '--repo', '.', '--base', '../base', '-o', 'github', ...NOW],
@@ -94,7 +94,7 @@ it.each([
 });
 
 it.each([['plan'], ['timeline'], ['simulate'], ['explain', 'cronjob/compact']])(
-  '%s needs --target if clusters share a name',
+  '%s needs --target if two clusters have a schedule of the same name',
   async (...command) => {
     const argv = [...command, '--repo', resolve(CASES, 'two-clusters-same-name/repo'), ...NOW];
     expect(await runMinutehand(argv)).toMatchObject({
@@ -108,11 +108,14 @@ it.each([['plan'], ['timeline'], ['simulate'], ['explain', 'cronjob/compact']])(
   },
 );
 
-it.each(['next', 'plan', 'timeline', 'capture'])('%s builds -k, and -f suggests --repo', async (command) => {
-  const cwd = resolve(CASES, 'kustomize-json-patch/repo');
-  expect((await runMinutehand([command, '-k', 'overlays/live', '-o', 'json'], { cwd })).stdout).toContain(
-    'live-tally',
-  );
-  const { stdout, stderr } = await runMinutehand([command, '-R', '-f', '.'], { cwd });
-  expect(stdout + stderr).toContain('--repo');
-});
+it.each(['next', 'plan', 'timeline', 'capture'])(
+  '%s builds a kustomization with -k, and suggests --repo for -f',
+  async (command) => {
+    const cwd = resolve(CASES, 'kustomize-json-patch/repo');
+    expect((await runMinutehand([command, '-k', 'overlays/live', '-o', 'json'], { cwd })).stdout).toContain(
+      'live-tally',
+    );
+    const { stdout, stderr } = await runMinutehand([command, '-R', '-f', '.'], { cwd });
+    expect(stdout + stderr).toContain('--repo');
+  },
+);

@@ -34,11 +34,11 @@ function fleet(ref: object, consumer = flux('addon', { path: './deploy', sourceR
   };
 }
 
-it('does not take the only GitRepository in Git for this repository', async () => {
+it('the only GitRepository in the manifests is not assumed to be this repository', async () => {
   expect((await next(fleet({ branch: 'main' }))).found).toEqual(['default/shop 05:00', 'other-repository']);
 });
 
-it('takes it for this repository if most Kustomizations use it', async () => {
+it('a GitRepository is assumed to be this repository if most Kustomizations use it', async () => {
   const consumers = ['a', 'b'].map((name) =>
     flux(name, { path: './deploy', namePrefix: name, sourceRef: VENDOR }),
   );
@@ -49,12 +49,12 @@ it.each([
   [{ branch: 'main' }, 'default/addon 02:00'],
   [{ tag: 'v1' }, 'default/addon 01:00'],
   [{ tag: 'v2' }, 'other-repository'],
-])('reads %j of a mapped checkout', async (ref, expected) => {
+])('--checkout resolves the GitRepository ref %j', async (ref, expected) => {
   const { found } = await next(fleet(ref), ...(await vendorCheckout()));
   expect(found.toSorted()).toEqual(['default/shop 05:00', expected].toSorted());
 });
 
-it('shows the effect of a new revision, at the object that delivers it', async () => {
+it('diff shows the effect of a new ref at the object that deploys it', async () => {
   const { schedules } = await diff(
     fleet({ tag: 'v1' }),
     fleet({ branch: 'main' }),
@@ -63,7 +63,7 @@ it('shows the effect of a new revision, at the object that delivers it', async (
   expect(schedules).toMatchObject([{ name: 'addon', place: { file: 'new/cluster/addon.yaml' } }]);
 });
 
-it('renders a chart of another repository', async () => {
+it('a chart from a --checkout repository is rendered', async () => {
   const consumer = release('r', {
     chart: { spec: { chart: './chart', sourceRef: VENDOR } },
     values: { hour: 3 },
@@ -73,7 +73,7 @@ it('renders a chart of another repository', async () => {
   );
 });
 
-it('combines that chart with values of this repository', async () => {
+it('a chart from a --checkout repository is combined with values from this repository', async () => {
   const sources = [
     { repoURL: URL, path: 'chart', helm: { valueFiles: ['$values/env.yaml'] } },
     { repoURL: REPO_URL, ref: 'values' },

@@ -109,7 +109,7 @@ it.each<readonly [string, string, (url: string) => Files]>([
   expect([(await next(filesOf(url), ...cache)).found, requests]).toEqual([['apps/r 04:00'], []]);
 });
 
-it('downloads an OCI chart by a tag that is no version', async () => {
+it('--fetch downloads an OCI chart by the tag latest', async () => {
   const cwd = await temporaryFolder(CHART);
   execFileSync('helm', ['package', 'chart'], { cwd });
   const certificate = selfSigned('127.0.0.1');
@@ -145,7 +145,7 @@ it('downloads an OCI chart by a tag that is no version', async () => {
   expect(found, stderr + JSON.stringify(unresolved)).toEqual(['flux-system/r 01:00']);
 });
 
-it('does not report a schedule as removed if the new chart version is unavailable', async () => {
+it('diff does not report a schedule as removed if the new chart version is unavailable', async () => {
   const { url, cache } = await startServer();
   expect(await diff(helmRelease(url), helmRelease(url, '2.0.0'), ...cache, '--fetch')).toMatchObject({
     schedules: [],
@@ -154,7 +154,7 @@ it('does not report a schedule as removed if the new chart version is unavailabl
   });
 });
 
-it('lets no other field of a kustomization reach the network', async () => {
+it('URLs in other kustomization fields cause no network request', async () => {
   const { url, requests } = await startServer();
   for (const field of [
     'patches: [{path: URL}]',
@@ -179,6 +179,6 @@ it.each([
   ['git@git.example:a/b/c.git/d', 'git@git.example:a/b/c.git', 'd', 'HEAD'],
   ['ssh://git@git.example/a/b/c//d?version=x', 'ssh://git@git.example/a/b/c', 'd', 'x'],
   ['https://git.example/a/b', 'https://git.example/a/b', '', 'HEAD'],
-])('splits %s', (url, repository, path, ref) => {
+])('splits the remote base URL %s into repository, path and ref', (url, repository, path, ref) => {
   expect(parseBaseUrl(url)).toEqual({ repository, path, ref });
 });

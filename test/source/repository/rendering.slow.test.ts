@@ -61,7 +61,11 @@ const withValuesFiles = (...valuesFiles: string[]): Files => ({
 });
 
 const FLUX: readonly Case[] = [
-  ['takes a literal value as it is', cronFrom('0 4,16 * * *', { literal: true }), ['flux-system/job 04:00']],
+  [
+    'does not split a literal valuesFrom value at commas',
+    cronFrom('0 4,16 * * *', { literal: true }),
+    ['flux-system/job 04:00'],
+  ],
   ['strips the quotes around a value', cronFrom('"0 4 * * *"'), ['flux-system/job 04:00']],
   ["replaces the chart's values with valuesFiles", withValuesFiles('other.yaml'), ['flux-system/job 08:00']],
   [
@@ -126,7 +130,7 @@ const FLUX: readonly Case[] = [
     ['default/job 01:00'],
   ],
   [
-    'waits for a ConfigMap of a sibling',
+    'substitutes from a ConfigMap of a sibling Kustomization',
     {
       ...VARIABLE_APP,
       'config/vars.yaml': data('ConfigMap', { HOUR: '5' }),
@@ -140,7 +144,7 @@ const FLUX: readonly Case[] = [
     ['unknown-variable'],
   ],
   [
-    'trusts it if the Secret has other keys',
+    'trusts a default if the Secret has only other keys',
     { ...VARIABLE_APP, ...cluster(flux('app', from('Secret')), data('Secret', { OTHER: 'eA==' })) },
     ['default/job 02:00'],
   ],
@@ -285,16 +289,16 @@ const ARGO: readonly Case[] = [
     ),
     ['remote-chart'],
   ],
-  ['has the function normalize', goTemplate('{{ .team | normalize }}'), ['big-shop/job 01:00']],
+  ['supports the template function normalize', goTemplate('{{ .team | normalize }}'), ['big-shop/job 01:00']],
   ['lets default fill in a missing key', goTemplate('{{ .name | default "x" }}'), ['x/job 01:00']],
   [
-    'fails on a missing key if it is strict',
+    'fails on a missing key with missingkey=error',
     goTemplate('{{ .name | default "x" }}', ['missingkey=error']),
     // Nothing deploys the directory, so its manifests are read as they are.
     ['default/job 01:00', 'build-failed'],
   ],
   [
-    'allows a guarded key if it is strict',
+    'allows a key guarded by hasKey with missingkey=error',
     goTemplate('{{ if hasKey . "name" }}{{ .name }}{{ else }}x{{ end }}', ['missingkey=error']),
     ['x/job 01:00'],
   ],
@@ -336,12 +340,12 @@ const ARGO: readonly Case[] = [
     ['apps/job 01:00'],
   ],
   [
-    'ends if an application manages itself',
+    'terminates if an Application manages itself',
     { ...APP, ...cluster(argo('self', { path: 'cluster' }), argo('a', { path: 'app' })) },
     ['apps/job 01:00'],
   ],
   [
-    'edits the kustomization',
+    'applies the kustomize options of an Application',
     {
       ...APP,
       'app/kustomization.yaml': 'resources: [job.yaml]',
@@ -399,7 +403,7 @@ const ARGO: readonly Case[] = [
     ['apps/a 01:00', 'remote-chart'],
   ],
   [
-    'does not take a tag for the working tree',
+    'does not read a tagged revision from the working tree',
     { ...APP, ...cluster(argo('a', { path: 'app' }), argo('b', { path: 'app', targetRevision: 'v1' })) },
     ['apps/job 01:00', 'other-repository'],
   ],
@@ -428,7 +432,7 @@ const ARGO: readonly Case[] = [
     ['b/job 01:00'],
   ],
   [
-    'expands a matrix',
+    'expands a matrix generator',
     applicationSet(
       { matrix: { generators: [LIST, { git: { repoURL: REPO_URL, directories: [{ path: 'ap*' }] } }] } },
       '{{path}}',
@@ -437,7 +441,7 @@ const ARGO: readonly Case[] = [
     ['a-app/job 01:00', 'b-app/job 01:00'],
   ],
   [
-    'expands a merge',
+    'expands a merge generator',
     applicationSet(
       {
         merge: {
@@ -538,7 +542,7 @@ for (const [tool, cases] of Object.entries({ Flux: FLUX, 'Argo CD': ARGO, kustom
     expect(found, JSON.stringify(unresolved)).toEqual(want);
   });
 
-it('takes entry points from the flag or the configuration', async () => {
+it('entry points come from --entry or else from the configuration', async () => {
   const files = { ...APP, ...CHART, 'config.yaml': 'repository: {entries: [chart]}' };
   expect((await next(files, '--config', 'config.yaml')).found).toEqual(['default/chart 01:00']);
   expect((await next(files, '--config', 'config.yaml', '--entry', 'app')).found).toEqual([
@@ -557,18 +561,22 @@ it.each([
   ['a manifest', { 'app/m.yaml': MONITOR }, '{}', '01:00'],
   ['the configuration', {}, '{apiVersions: [monitoring.coreos.com/v1/ServiceMonitor]}', '01:00'],
   ['its own template only', { 'chart/templates/m.yaml': MONITOR }, '{}', '02:00'],
-])('a chart that asks for an API version which is in %s', async (_name, files, repository, time) => {
-  const hour = '{{ .Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor" | ternary 1 2 }}';
-  const all = {
-    ...CHART,
-    ...cluster(flux('app')),
-    ...files,
-    'chart/templates/job.yaml': cronJob('job', `0 ${hour} * * *`),
-    'app/r.yaml': release('r', LOCAL_CHART),
-    'config.yaml': `repository: ${repository}`,
-  };
-  expect((await next(all, '--config', 'config.yaml')).found).toEqual([`flux-system/job ${time}`]);
-});
+])(
+  'a chart gets the expected Capabilities for an API version found in %s',
+  async (_name, files, repository, time) => {
+    const hour =
+      '{{ .Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor" | ternary 1 2 }}';
+    const all = {
+      ...CHART,
+      ...cluster(flux('app')),
+      ...files,
+      'chart/templates/job.yaml': cronJob('job', `0 ${hour} * * *`),
+      'app/r.yaml': release('r', LOCAL_CHART),
+      'config.yaml': `repository: ${repository}`,
+    };
+    expect((await next(all, '--config', 'config.yaml')).found).toEqual([`flux-system/job ${time}`]);
+  },
+);
 
 it.each([
   ['${day}', { postBuild: { substitute: { A: 'b' } } }, ['unset-variable']],
@@ -584,7 +592,7 @@ it.each([
 it.each([
   ['left out', []],
   [
-    'built if a patch needs it',
+    'needed by a patch',
     [
       {
         patch: manifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'm', {
@@ -593,7 +601,7 @@ it.each([
       },
     ],
   ],
-])('a large CRD next to a schedule is %s', async (_, patches) => {
+])('a large CRD next to a schedule does not break the build when it is %s', async (_, patches) => {
   const files = {
     'kustomization.yaml': JSON.stringify({ resources: ['all.yaml'], patches }),
     'all.yaml': `${MONITOR_CRD}  description: ${'x'.repeat(1_000_000)}\n---\n${JOB}`,
@@ -601,7 +609,7 @@ it.each([
   expect((await next(files)).found).toEqual(['default/job 01:00']);
 });
 
-it('explains a repeated warning once', async () => {
+it('validate prints the fix of a repeated warning only once', async () => {
   const manual = (name: string): string => `${cronJob(name, '0 0 31 2 *')}  suspend: true\n`;
   const cwd = await temporaryFolder({
     'a.yaml': manual('a'),

@@ -26,19 +26,19 @@ it.each([
     '${HOST/./-} ${HOST//./-} ${HOST/#db/a} ${HOST/%Example/a}',
     'db-eu.Example db-eu-Example a.eu.Example db.eu.a',
   ],
-])('substitutes %s', (text, result) => {
+])('Flux variable substitution expands %s', (text, result) => {
   expect(run(text).marked).toBe(result);
 });
 
-it.each(['${A-x}', '${A[@]}', '${A:-x', '${}'])('rejects %s', (text) => {
+it.each(['${A-x}', '${A[@]}', '${A:-x', '${}'])('Flux variable substitution rejects %s', (text) => {
   expect(() => run(text)).toThrow(Unresolvable);
 });
 
-it('marks a default that a Secret may override', () => {
+it('a default that a Secret may override is marked as unknown', () => {
   expect(run('${HIDDEN:=x}')).toMatchObject({ marked: 'unknown-variable-hidden', likely: 'x' });
 });
 
-it('leaves an object alone if there are no variables or it opts out', () => {
+it('substitution is skipped if there are no variables or the object opts out', () => {
   const exempt = 'metadata:\n  labels:\n    kustomize.toolkit.fluxcd.io/substitute: disabled\nx: ${A}\n';
   expect([substitute('${A:=x}', undefined).marked, run(exempt).marked]).toEqual(['${A:=x}', exempt]);
 });

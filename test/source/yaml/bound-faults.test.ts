@@ -11,16 +11,16 @@ function compose(text: string, most: number): number {
   ]).length;
 }
 
-describe('the bound on faults', () => {
-  it('ends a document that has more of them', () => {
+describe('the limit on YAML errors per document', () => {
+  it('aborts a document that exceeds it', () => {
     expect(() => compose(`[${','.repeat(50)}]`, 20)).toThrow(TooManyFaults);
   });
 
-  it('lets a document have as many', () => {
+  it('keeps all errors of a document within it', () => {
     expect(compose('[a,,b,,]', 20)).toBe(2);
   });
 
-  it('does not count warnings, nor keep them', () => {
+  it('neither counts nor keeps warnings', () => {
     expect(compose(`[${'!x a, '.repeat(50)}]`, 20)).toBe(0);
   });
 });

@@ -28,7 +28,7 @@ test.each([
   ['no-break space', 1, PLAIN.replaceAll(' ', '\u00a0')],
   ['Markdown', 1, `\`\`\`yaml\n${PLAIN}\`\`\`\n`],
   ['Markdown', 7, `${PLAIN}\`\`\`\n`],
-])('names the cause "%s" in line %i', (cause, line, text) => {
+])('a YAML syntax error names the cause "%s" in line %i', (cause, line, text) => {
   const [first] = parseManifest('f.yaml', text).diagnostics;
   expect(first).toMatchObject({ severity: 'error', what: expect.stringContaining(cause), place: { line } });
 });

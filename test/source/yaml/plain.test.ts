@@ -99,7 +99,7 @@ const KEYS: readonly (readonly [text: string, key: string | undefined])[] = [
   ['.nan', '.nan'],
 ];
 
-describe('a plain scalar', () => {
+describe('an unquoted YAML scalar', () => {
   it.each(VALUES)('`%s` is read as kubectl reads it: %s', (text, value) => {
     expect(readValue(text)).toStrictEqual(value);
   });
@@ -119,7 +119,7 @@ describe('a plain scalar', () => {
   });
 });
 
-describe('the YAML 1.2 reading of the same scalar', () => {
+describe('an unquoted scalar in YAML 1.2', () => {
   it.each([
     ['no', undefined],
     ['1_000', undefined],
@@ -130,7 +130,7 @@ describe('the YAML 1.2 reading of the same scalar', () => {
     ['TRUE', true],
     ['~', null],
     ['-.inf', Number.NEGATIVE_INFINITY],
-  ])('of `%s` is %s', (text, value) => {
+  ])('`%s` is read as %s', (text, value) => {
     expect(readCore(text)).toBe(value);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findUnquotedCron } from '#source/yaml/unquoted-cron.ts';
 
-describe('an expression without quotes', () => {
+describe('an unquoted cron expression', () => {
   it.each([
     ['  schedule: */5 * * * *', '*/5 * * * *', 12],
     ['  schedule: * * * * *', '* * * * *', 12],
@@ -12,12 +12,12 @@ describe('an expression without quotes', () => {
     ['crons: [*/5 * * * *, 0 3 * * *]', '*/5 * * * *', 8],
     ['  schedule: @daily', '@daily', 12],
     ['  schedule: @every 1h30m', '@every 1h30m', 12],
-  ])('is found in `%s`', (line, expression, column) => {
+  ])('is detected in `%s`', (line, expression, column) => {
     expect(findUnquotedCron(line)).toEqual({ expression, column });
   });
 
   it.each(['  schedule: *nightly', '  schedule: 0 3 * * *: x', '  owner: @team', '  a: b', ''])(
-    'is not seen in `%s`',
+    'is not detected in `%s`',
     (line) => {
       expect(findUnquotedCron(line)).toBeUndefined();
     },
