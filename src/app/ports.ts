@@ -19,7 +19,7 @@ export interface Registry {
 }
 
 /** Options for removing the state of objects whose manifest is gone. */
-export interface Pruning {
+export interface OrphanRemoval {
   /** Reports the objects without removing them. */
   readonly isDry: boolean;
   /** Whether an object is an unfinished run. */
@@ -38,7 +38,7 @@ export interface StoreRequest {
   readonly state: string | undefined;
   readonly now: Instant;
   /** Undefined keeps the state of objects whose manifest is gone. */
-  readonly prune: Pruning | undefined;
+  readonly prune: OrphanRemoval | undefined;
 }
 
 export interface ClusterRequest extends ClusterReach {

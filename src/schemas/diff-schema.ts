@@ -114,7 +114,7 @@ function unresolved() {
 }
 
 /** The source of `examples/comparison.schema.json`. */
-function comparisonSchema() {
+function diffSchema() {
   const common = {
     ...objectRef(),
     change: keysOf(CHANGES),
@@ -168,9 +168,9 @@ function comparisonSchema() {
   });
 }
 
-export function comparisonJsonSchema(): object {
-  return published(comparisonSchema(), 'comparison');
+export function diffJsonSchema(): object {
+  return published(diffSchema(), 'comparison');
 }
 
-export type ComparisonDocument = DocumentOf<typeof comparisonSchema>;
-export type ScheduleComparisonDocument = ComparisonDocument['schedules'][number];
+export type DiffDocument = DocumentOf<typeof diffSchema>;
+export type ScheduleDiffDocument = DiffDocument['schedules'][number];

@@ -1,7 +1,7 @@
 import { configJsonSchema } from '#app/config/config-schema.ts';
 import { changeSetJsonSchema } from '#schemas/change-set-schema.ts';
 import { coverageJsonSchema } from '#schemas/coverage-schema.ts';
-import { comparisonJsonSchema } from '#schemas/diff-schema.ts';
+import { diffJsonSchema } from '#schemas/diff-schema.ts';
 import { logLineJsonSchema } from '#schemas/log-line-schema.ts';
 import { notificationJsonSchema } from '#schemas/notification-schema.ts';
 import { statusJsonSchema } from '#schemas/status-schema.ts';
@@ -15,7 +15,7 @@ function schemaFile(path: string, make: () => object): Generated {
 /** What `plan -o json`, `diff -o json` and the log print, for tools that check it, and what `--config` reads, for editors. */
 export const SCHEMAS: readonly Generated[] = [
   schemaFile('examples/change-set.schema.json', changeSetJsonSchema),
-  schemaFile('examples/comparison.schema.json', comparisonJsonSchema),
+  schemaFile('examples/comparison.schema.json', diffJsonSchema),
   schemaFile('examples/config.schema.json', () => configJsonSchema(REGISTRY)),
   schemaFile('examples/log-line.schema.json', logLineJsonSchema),
   schemaFile('examples/notification.schema.json', notificationJsonSchema),

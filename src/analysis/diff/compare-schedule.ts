@@ -10,7 +10,7 @@ import type { Json, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { clockChanges } from './clock-changes.ts';
 import { declaredDiffs, type FieldRules } from './declared-fields.ts';
-import type { ObjectChange, ScheduleComparison, Timetable } from './diff.ts';
+import type { ObjectChange, ScheduleDiff, Timetable } from './diff.ts';
 import { type FiringChanges, firingChanges } from './firing-changes.ts';
 import type { FiringsOf, Window } from './firings.ts';
 import { type Lookup, newProblems, type Presence } from './lookup.ts';
@@ -33,7 +33,7 @@ const NO_CHANGES: FiringChanges = { before: 0, after: 0, added: [], removed: [],
 const NO_EFFECTS: MergeEffects = { cancels: [], prunes: [] };
 const NO_DEFAULTS: Readonly<Record<string, Json>> = {};
 
-export function placeOf(source: SourcedObject | undefined): Pick<ScheduleComparison, 'place'> {
+export function placeOf(source: SourcedObject | undefined): Pick<ScheduleDiff, 'place'> {
   const place = source?.placeOf?.([]);
   return place === undefined ? {} : { place };
 }
@@ -42,7 +42,7 @@ export function placeOf(source: SourcedObject | undefined): Pick<ScheduleCompari
 function changedAt(
   source: SourcedObject | undefined,
   fields: readonly FieldDiff[],
-): Pick<ScheduleComparison, 'changedAt'> {
+): Pick<ScheduleDiff, 'changedAt'> {
   const places = fields
     .map(({ path }) => pointerKeys(path))
     .filter(([root]) => root === 'spec')
@@ -51,7 +51,7 @@ function changedAt(
   return first === undefined ? {} : { changedAt: first };
 }
 
-function brokenPlace(broken: readonly Diagnostic[]): Pick<ScheduleComparison, 'place'> {
+function brokenPlace(broken: readonly Diagnostic[]): Pick<ScheduleDiff, 'place'> {
   const place = broken.find((one) => one.place !== undefined)?.place;
   return place === undefined ? {} : { place };
 }
@@ -103,7 +103,7 @@ export function saysSomething({
   merge,
   clockChanges: clocks,
   ...rest
-}: ScheduleComparison): boolean {
+}: ScheduleDiff): boolean {
   return (
     rest.change !== 'affected' ||
     fields.length + clocks.length + rest.broken.length + rest.mended.length > 0 ||
@@ -122,7 +122,7 @@ function editsOf(
   id: string,
   type: ResourceType,
   { before, after, kinds, rules }: Context,
-): Pick<ScheduleComparison, 'fields' | 'broken' | 'mended'> {
+): Pick<ScheduleDiff, 'fields' | 'broken' | 'mended'> {
   const kind = kinds.find(({ resource }) => typeId(resource) === typeId(type));
   if (kind === undefined) return { fields: [], broken: [], mended: [] };
   const [old, fresh] = [before, after].map(({ sources }) => sources.get(id)?.object);
@@ -131,12 +131,12 @@ function editsOf(
 }
 
 /** Returns why the schedule cannot be compared, if its state on one side is unknown. */
-function unknownReason(before: Presence, after: Presence): ScheduleComparison['unknown'] {
+function unknownReason(before: Presence, after: Presence): ScheduleDiff['unknown'] {
   const unknownSide = [after, before].find((one) => one === 'unreadable' || one === 'unselected');
   return unknownSide === 'unreadable' || unknownSide === 'unselected' ? unknownSide : undefined;
 }
 
-type Effects = Pick<ScheduleComparison, 'runsBefore' | 'runsAfter' | 'firings' | 'merge' | 'clockChanges'>;
+type Effects = Pick<ScheduleDiff, 'runsBefore' | 'runsAfter' | 'firings' | 'merge' | 'clockChanges'>;
 
 const NO_CHANGE: Effects = {
   runsBefore: 0,
@@ -153,7 +153,7 @@ function effectsOf(
     unknown,
     firingsOf,
     window,
-  }: Pick<Context, 'firingsOf' | 'window'> & { readonly unknown: ScheduleComparison['unknown'] },
+  }: Pick<Context, 'firingsOf' | 'window'> & { readonly unknown: ScheduleDiff['unknown'] },
 ): Effects {
   if (unknown !== undefined) return NO_CHANGE;
   const before = firingsOf(old);
@@ -171,7 +171,7 @@ function effectsOf(
 function unseenName(
   source: SourcedObject | undefined,
   kinds: readonly ComparedKind[],
-): Pick<ScheduleComparison, 'type' | 'key'> | undefined {
+): Pick<ScheduleDiff, 'type' | 'key'> | undefined {
   const kind = kinds.find(({ resource }) => source !== undefined && isOfType(source.object, resource));
   return source === undefined || kind === undefined
     ? undefined
@@ -179,7 +179,7 @@ function unseenName(
 }
 
 /** A postponed change is still compared and guarded, because the commit that deploys it does not show it again. */
-function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleComparison> {
+function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleDiff> {
   return {
     ...(undeployed && { undeployed }),
     ...(isLeftRunning(undeployed) && { change: 'removed' }),
@@ -188,10 +188,10 @@ function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleCompa
 }
 
 function placesOf(
-  { unknown, broken, mended, fields }: ScheduleComparison,
+  { unknown, broken, mended, fields }: ScheduleDiff,
   old: SourcedObject | undefined,
   fresh: SourcedObject | undefined,
-): Pick<ScheduleComparison, 'place' | 'changedAt'> {
+): Pick<ScheduleDiff, 'place' | 'changedAt'> {
   const own = unknown === 'unreadable' ? brokenPlace([...broken, ...mended]) : placeOf(fresh ?? old);
   const { changedAt: edited } = changedAt(fresh, fields);
   if (edited === undefined) return own;
@@ -200,7 +200,7 @@ function placesOf(
 }
 
 /** Returns undefined if nothing differs. */
-export function compareSchedule(id: string, context: Context): ScheduleComparison | undefined {
+export function compareSchedule(id: string, context: Context): ScheduleDiff | undefined {
   const { before, after, window, firingsOf, kinds } = context;
   const [old, fresh] = [before.sides.get(id), after.sides.get(id)];
   const [oldSource, source] = [before.sources.get(id), after.sources.get(id)];
@@ -209,7 +209,7 @@ export function compareSchedule(id: string, context: Context): ScheduleCompariso
   const { type, key } = named;
   const unknown = unknownReason(before.presenceOf(id), after.presenceOf(id));
   const { fields, ...found } = editsOf(id, type, context);
-  const compared: ScheduleComparison = {
+  const compared: ScheduleDiff = {
     type,
     key,
     change:

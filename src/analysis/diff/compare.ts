@@ -8,7 +8,7 @@ import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts'
 import type { ComparedKind } from './compare-schedule.ts';
 import { type Context, compareSchedule, placeOf, saysSomething } from './compare-schedule.ts';
 import { declaredDiffs, type SameMeaning } from './declared-fields.ts';
-import type { Comparison, ReferentComparison, ScheduleComparison, StatusBasis } from './diff.ts';
+import type { Diff, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
 import { dayChanges } from './firing-changes.ts';
 import { firingsIn, type Window } from './firings.ts';
 import { type ComparedSide, type Lookup, lookUp, type NewProblems, newProblems } from './lookup.ts';
@@ -35,7 +35,7 @@ export interface CompareInput {
   readonly window: Window;
   readonly basis: StatusBasis;
   readonly sameMeaning: SameMeaning;
-  readonly unresolved: Comparison['unresolved'];
+  readonly unresolved: Diff['unresolved'];
 }
 
 const NO_RUNS: readonly ObjectKey[] = [];
@@ -53,7 +53,7 @@ function retentionPrunes(base: ComparedSide, head: ComparedSide): ReadonlyMap<st
   return found;
 }
 
-function changeOf(id: string, { before, after }: Context): ReferentComparison['change'] {
+function changeOf(id: string, { before, after }: Context): ReferentDiff['change'] {
   if (!before.mayHold(id)) return 'added';
   return after.mayHold(id) ? 'changed' : 'removed';
 }
@@ -64,7 +64,7 @@ function compareStranger(
   source: SourcedObject,
   found: NewProblems,
   context: Context,
-): ReferentComparison | undefined {
+): ReferentDiff | undefined {
   if (found.broken.length + found.mended.length === 0) return undefined;
   const { apiVersion } = source.object;
   const type = { group: groupOf(apiVersion), version: versionOf(apiVersion) };
@@ -85,7 +85,7 @@ function compareReferent(
   type: ResourceType | undefined,
   context: Context,
   prunes: readonly ObjectKey[],
-): ReferentComparison | undefined {
+): ReferentDiff | undefined {
   const [old, fresh] = [context.before.sources.get(id), context.after.sources.get(id)];
   const side = fresh ?? old;
   if (side === undefined) return undefined;
@@ -99,7 +99,7 @@ function compareReferent(
   return { type, key: keyOf(side.object), change, ...placeOf(side), ...found, fields, prunes };
 }
 
-function referentsOf(input: CompareInput & TargetSides, context: Context): readonly ReferentComparison[] {
+function referentsOf(input: CompareInput & TargetSides, context: Context): readonly ReferentDiff[] {
   const { before, after, kinds } = context;
   const prunes = retentionPrunes(input.base, input.head);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
@@ -121,7 +121,7 @@ function sidesOf(own: Lookup, other: Lookup): readonly Side[] {
 }
 
 /** Schedules that were evaluated on neither side. Identical manifests are unchanged, and the rest are unknown. */
-function unseenSchedules(context: Context): readonly ScheduleComparison[] {
+function unseenSchedules(context: Context): readonly ScheduleDiff[] {
   const { before, after } = context;
   const ids = [...new Set([...before.unseen, ...after.unseen])].sort(compareText);
   return ids.flatMap((id) => {
@@ -142,14 +142,14 @@ function looseProblems({ before, after }: Context): readonly Diagnostic[] {
   return ids.sort(compareText).flatMap((id) => newProblems(id, before, after).broken);
 }
 
-function byName(a: ScheduleComparison, b: ScheduleComparison): number {
+function byName(a: ScheduleDiff, b: ScheduleDiff): number {
   return compareKeys(a.key, b.key);
 }
 
 const VERSION_FIELD = /\/(?:image|labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version))$/;
 
 /** Only images and version labels differ, and nothing follows from that. */
-function isVersionBump(one: ScheduleComparison | ReferentComparison): boolean {
+function isVersionBump(one: ScheduleDiff | ReferentDiff): boolean {
   if (
     one.change !== 'changed' ||
     one.fields.length === 0 ||
@@ -171,7 +171,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
     firingsOf: firingsIn(window),
     rules: { mask: newMask(), sameMeaning },
   };
-  const listed = <T extends ScheduleComparison | ReferentComparison>(all: readonly T[]): T[] =>
+  const listed = <T extends ScheduleDiff | ReferentDiff>(all: readonly T[]): T[] =>
     all
       .filter((one) => !(hidesVersionBumps && isVersionBump(one)))
       .map((one) => (target === undefined ? one : { ...one, target }));
@@ -209,7 +209,7 @@ function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
 }
 
 /** Compares the first tick and the firings in the window of both sides, which were decided at the same time. */
-export function compare(input: CompareInput): Comparison {
+export function compare(input: CompareInput): Diff {
   const { window, basis, targets, unresolved } = input;
   const parts = targets.map((sides) => compareTarget(sides, input));
   const sum = (of: (part: (typeof parts)[number]) => number): number =>

@@ -9,14 +9,14 @@ import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { Comparison, GuardName, ReferentComparison, ScheduleComparison, Tripped } from './diff.ts';
+import type { Diff, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import { firingSentence } from './firing-sentence.ts';
 import { type Acknowledgement, isAcknowledged, stopsFiring } from './guard.ts';
 import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
-type Subject = Pick<ReferentComparison, 'key' | 'change' | 'place'> &
-  Partial<Pick<ScheduleComparison, 'changedAt' | 'acknowledged'>>;
+type Subject = Pick<ReferentDiff, 'key' | 'change' | 'place'> &
+  Partial<Pick<ScheduleDiff, 'changedAt' | 'acknowledged'>>;
 
 /** A removed object cannot have an annotation, so it needs the flag. */
 function wayOut({ change, acknowledged, key: { namespace, name } }: Subject, guard: string): string {
@@ -41,7 +41,7 @@ function prunedBy(prunes: readonly ObjectKey[]): Found {
   return { code: 'RunsPruned', guard: 'prunes', what: `merging this deletes ${named(prunes)}` };
 }
 
-function effectsOf(one: ScheduleComparison): readonly Found[] {
+function effectsOf(one: ScheduleDiff): readonly Found[] {
   const { merge, neverFires } = one;
   const { firesNow, cancels, prunes } = merge;
   const found: Found[] = [];
@@ -79,8 +79,8 @@ function toDiagnostic(one: Subject, found: Found, severity: Severity): Diagnosti
 }
 
 /** Converts a change's problems and effects to diagnostics. Those that trip a guard are errors. */
-export function comparisonDiagnostics(
-  comparison: Comparison,
+export function diffDiagnostics(
+  comparison: Diff,
   tripped: readonly Tripped[],
   acknowledgements: readonly Acknowledgement[],
 ): readonly Diagnostic[] {
@@ -141,7 +141,7 @@ export function comparisonDiagnostics(
 }
 
 /** An informational note for a schedule whose firings change but continue. */
-function noticeOf(one: ScheduleComparison): readonly Diagnostic[] {
+function noticeOf(one: ScheduleDiff): readonly Diagnostic[] {
   if (one.neverFires || stopsFiring(one)) return [];
   const what = one.undeployed?.message ?? (one.change === 'removed' ? undefined : firingSentence(one));
   if (what === undefined) return [];
@@ -149,6 +149,6 @@ function noticeOf(one: ScheduleComparison): readonly Diagnostic[] {
 }
 
 /** Returns informational notes about changed firings. */
-export function comparisonNotices({ schedules }: Comparison): readonly Diagnostic[] {
+export function diffNotices({ schedules }: Diff): readonly Diagnostic[] {
   return schedules.flatMap(noticeOf).sort(compareDiagnostics);
 }

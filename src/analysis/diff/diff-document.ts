@@ -6,17 +6,17 @@ import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { ComparisonDocument, ScheduleComparisonDocument } from '#schemas/diff-schema.ts';
+import type { DiffDocument, ScheduleDiffDocument } from '#schemas/diff-schema.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
-import type { Comparison, ReferentComparison, ScheduleComparison, Tripped } from './diff.ts';
+import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import type { Firing } from './firings.ts';
 import type { Peak } from './peaks.ts';
 
-function toFiring({ slot, until }: Firing): ScheduleComparisonDocument['firings']['added'][number] {
+function toFiring({ slot, until }: Firing): ScheduleDiffDocument['firings']['added'][number] {
   return { slot: formatInstant(slot), ...(until === undefined ? {} : { until: formatInstant(until) }) };
 }
 
-function toPeak(peak: Peak | undefined): ComparisonDocument['peaks'][number]['before'] {
+function toPeak(peak: Peak | undefined): DiffDocument['peaks'][number]['before'] {
   return peak === undefined ? null : { at: formatInstant(peak.at), starts: peak.starts };
 }
 
@@ -31,7 +31,7 @@ function toMerge({
   prunes,
   holds,
   releases,
-}: ScheduleComparison['merge']): ScheduleComparisonDocument['merge'] {
+}: ScheduleDiff['merge']): ScheduleDiffDocument['merge'] {
   return {
     ...(firesNow === undefined
       ? {}
@@ -56,8 +56,8 @@ function editsOf({
   broken,
   mended,
   fields,
-}: ScheduleComparison | ReferentComparison): Pick<
-  ScheduleComparisonDocument,
+}: ScheduleDiff | ReferentDiff): Pick<
+  ScheduleDiffDocument,
   'target' | 'place' | 'broken' | 'mended' | 'fields'
 > {
   return {
@@ -69,11 +69,11 @@ function editsOf({
   };
 }
 
-function named(type: ReferentComparison['type'], key: ObjectKey): ObjectDocument {
+function named(type: ReferentDiff['type'], key: ObjectKey): ObjectDocument {
   return toObjectDocument(apiVersionOf(type), key);
 }
 
-function toSchedule(one: ScheduleComparison): ScheduleComparisonDocument {
+function toSchedule(one: ScheduleDiff): ScheduleDiffDocument {
   const {
     type,
     key,
@@ -112,10 +112,7 @@ function toSchedule(one: ScheduleComparison): ScheduleComparisonDocument {
   };
 }
 
-export function toComparisonDocument(
-  comparison: Comparison,
-  tripped: readonly Tripped[],
-): ComparisonDocument {
+export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): DiffDocument {
   const { now, until, schedules, referents, peaks, broken, coverage = [], ...rest } = comparison;
   return {
     ...rest,

@@ -34,7 +34,7 @@ export interface Timetable {
 }
 
 /** The effect of a change on one schedule. Unchanged schedules are not listed. */
-export interface ScheduleComparison {
+export interface ScheduleDiff {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly change: ObjectChange;
@@ -69,7 +69,7 @@ export interface ScheduleComparison {
 }
 
 /** An order, a referent, or a broken object of any type. */
-export interface ReferentComparison {
+export interface ReferentDiff {
   readonly type: Pick<ResourceType, 'group' | 'version'>;
   readonly target?: string;
   readonly key: ObjectKey;
@@ -115,7 +115,7 @@ export interface Tripped {
 }
 
 /** The result of `diff`. */
-export interface Comparison {
+export interface Diff {
   readonly formatVersion: 1;
   readonly now: Instant;
   readonly until: Instant;
@@ -127,8 +127,8 @@ export interface Comparison {
   readonly days: readonly DayCount[];
   /** The overall peak, and each lane whose peak changed. */
   readonly peaks: readonly PeakChange[];
-  readonly schedules: readonly ScheduleComparison[];
-  readonly referents: readonly ReferentComparison[];
+  readonly schedules: readonly ScheduleDiff[];
+  readonly referents: readonly ReferentDiff[];
   /** Changes that can affect schedules and were not evaluated. */
   readonly unresolved: readonly UnresolvedChange[];
   /** Data that loses its backup, exceeds its gap, or is new and not protected. */

@@ -1,6 +1,6 @@
 import { counted } from '#core/text/counted.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { ScheduleComparison } from './diff.ts';
+import type { ScheduleDiff } from './diff.ts';
 import type { Firing } from './firings.ts';
 import { nextBeyond } from './next-beyond.ts';
 
@@ -16,7 +16,7 @@ function listedFirings(verb: string, firings: readonly Firing[]): readonly strin
   return [`${verb} ${counted(firings.length, 'firing')}${which} at ${at(first)}`];
 }
 
-function nextSlot(one: ScheduleComparison): readonly string[] {
+function nextSlot(one: ScheduleDiff): readonly string[] {
   const { before, after } = nextBeyond(one) ?? {};
   if (after === undefined) return [];
   return before === undefined
@@ -24,7 +24,7 @@ function nextSlot(one: ScheduleComparison): readonly string[] {
     : [`moves its next slot from ${formatInstant(before)} to ${formatInstant(after)}`];
 }
 
-function movedFirings({ firings: { moved } }: ScheduleComparison): readonly string[] {
+function movedFirings({ firings: { moved } }: ScheduleDiff): readonly string[] {
   const [first] = moved;
   if (first === undefined) return [];
   const which = moved.length === 1 ? '' : ', the first one';
@@ -32,7 +32,7 @@ function movedFirings({ firings: { moved } }: ScheduleComparison): readonly stri
 }
 
 /** Describes changes to a schedule's slots, other than stopping it. Undefined if there are none. */
-export function firingSentence(one: ScheduleComparison): string | undefined {
+export function firingSentence(one: ScheduleDiff): string | undefined {
   const { firings, merge, runsBefore, runsAfter } = one;
   const isOtherwise = runsBefore !== runsAfter && firings.before > 0 && firings.after > 0;
   const parts = [

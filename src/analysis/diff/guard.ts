@@ -2,14 +2,7 @@ import { isLoss } from '#analysis/coverage/changes.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { compareKeys } from '#core/object/key.ts';
-import type {
-  Comparison,
-  Guard,
-  GuardName,
-  ReferentComparison,
-  ScheduleComparison,
-  Tripped,
-} from './diff.ts';
+import type { Diff, Guard, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import { nextOf } from './next-beyond.ts';
 
 /** A guard acknowledged with a flag, for one object or for all. */
@@ -25,7 +18,7 @@ function fires(firings: number, runs: number, verdict: Verdict | undefined): boo
 }
 
 /** Whether the schedule had future firings and now has none, for any reason. */
-export function stopsFiring(one: ScheduleComparison): boolean {
+export function stopsFiring(one: ScheduleDiff): boolean {
   const { firings, runsBefore, runsAfter, before, after, unknown } = one;
   if (unknown !== undefined || !fires(firings.before, runsBefore, before)) return false;
   // No later change in Git will announce the pruning.
@@ -35,7 +28,7 @@ export function stopsFiring(one: ScheduleComparison): boolean {
 const TRIPS: Readonly<
   Record<
     Exclude<GuardName, 'peak' | 'unresolved' | 'unresolved-schedule' | 'unprotected'>,
-    (one: ScheduleComparison) => boolean
+    (one: ScheduleDiff) => boolean
   >
 > = {
   'fires-now': ({ merge }) => merge.firesNow !== undefined,
@@ -47,13 +40,13 @@ const TRIPS: Readonly<
 };
 
 /** Guards that objects other than schedules can trip. */
-const REFERENT_TRIPS: Readonly<Partial<Record<GuardName, (one: ReferentComparison) => boolean>>> = {
+const REFERENT_TRIPS: Readonly<Partial<Record<GuardName, (one: ReferentDiff) => boolean>>> = {
   prunes: ({ prunes }) => prunes.length > 0,
   invalid: ({ broken }) => broken.some(isError),
 };
 
 export function isAcknowledged(
-  { key, acknowledged }: Pick<ScheduleComparison, 'key' | 'acknowledged'>,
+  { key, acknowledged }: Pick<ScheduleDiff, 'key' | 'acknowledged'>,
   name: GuardName,
   flags: readonly Acknowledgement[],
 ): boolean {
@@ -67,7 +60,7 @@ export function isAcknowledged(
 
 function unprotectedBy(
   guard: Guard,
-  { coverage = [] }: Comparison,
+  { coverage = [] }: Diff,
   flags: readonly Acknowledgement[],
 ): Tripped | undefined {
   const keys = coverage
@@ -76,11 +69,7 @@ function unprotectedBy(
   return keys.length > 0 ? { guard, schedules: keys } : undefined;
 }
 
-function trippedBy(
-  guard: Guard,
-  comparison: Comparison,
-  flags: readonly Acknowledgement[],
-): Tripped | undefined {
+function trippedBy(guard: Guard, comparison: Diff, flags: readonly Acknowledgement[]): Tripped | undefined {
   const isWaived = flags.some(({ name, object }) => name === guard.name && object === undefined);
   if (guard.name === 'peak') {
     const starts = comparison.peaks[0]?.after?.starts ?? 0;
@@ -114,7 +103,7 @@ function trippedBy(
 /** Returns the tripped guards in the requested order. */
 export function trippedGuards(
   guards: readonly Guard[],
-  comparison: Comparison,
+  comparison: Diff,
   acknowledgements: readonly Acknowledgement[],
 ): readonly Tripped[] {
   return guards.flatMap((guard) => trippedBy(guard, comparison, acknowledgements) ?? []);

@@ -1,6 +1,6 @@
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ScheduleComparison } from './diff.ts';
+import type { ScheduleDiff } from './diff.ts';
 
 export interface NextBeyond {
   /** Omitted if the base has slots in the window or has no next slot. */
@@ -15,7 +15,7 @@ export function nextOf(verdict: Verdict | undefined): Instant | undefined {
   return code === 'suspended' ? undefined : next;
 }
 
-type ComparedSides = Pick<ScheduleComparison, 'before' | 'after' | 'firings' | 'unknown'>;
+type ComparedSides = Pick<ScheduleDiff, 'before' | 'after' | 'firings' | 'unknown'>;
 
 /** Returns a changed next slot if the head has no slots in the window. */
 export function nextBeyond({ before, after, firings, unknown }: ComparedSides): NextBeyond | undefined {

@@ -1,9 +1,9 @@
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import type { ReferentComparison, ScheduleComparison, Totals } from './diff.ts';
+import type { ReferentDiff, ScheduleDiff, Totals } from './diff.ts';
 
 export interface TotalsInput {
-  readonly schedules: readonly ScheduleComparison[];
-  readonly referents: readonly ReferentComparison[];
+  readonly schedules: readonly ScheduleDiff[];
+  readonly referents: readonly ReferentDiff[];
   /** Problems without an object. */
   readonly loose: readonly Diagnostic[];
   /** The number of unchanged schedules. */
@@ -13,7 +13,7 @@ export interface TotalsInput {
   readonly after: number;
 }
 
-function sum(schedules: readonly ScheduleComparison[], of: (one: ScheduleComparison) => number): number {
+function sum(schedules: readonly ScheduleDiff[], of: (one: ScheduleDiff) => number): number {
   return schedules.reduce((total, one) => total + of(one), 0);
 }
 

@@ -50,13 +50,15 @@ function leftBehind(
   head: readonly Collected[],
   reasonOf: (key: ObjectKey) => string | undefined,
 ): readonly Collected[] {
-  const awaitsPrune = (key: ObjectKey): boolean => reasonOf(key) === 'awaits-prune';
+  const awaitsGarbageCollection = (key: ObjectKey): boolean => reasonOf(key) === 'awaits-prune';
   const doomed = rows.filter(
     ({ key, backups }) =>
-      reasonOf(key) === undefined && backups.some(({ schedule }) => awaitsPrune(schedule)),
+      reasonOf(key) === undefined && backups.some(({ schedule }) => awaitsGarbageCollection(schedule)),
   );
   const skipped = new Set([...head, ...doomed].map(({ key }) => keyId(key)));
-  return base.filter((one) => !skipped.has(keyId(one.key)) && !one.isPruned && !awaitsPrune(one.key));
+  return base.filter(
+    (one) => !skipped.has(keyId(one.key)) && !one.isGarbageCollected && !awaitsGarbageCollection(one.key),
+  );
 }
 
 /** The unrendered charts that leave Git but stay installed. */
@@ -133,13 +135,15 @@ async function clusterRows(
   const errors = dataListErrors(observed);
   if (errors.length > 0) throw diagnosed('Unavailable', errors);
   const live = sourcesOf(observed);
-  const isPruned = (id: string): boolean =>
+  const isGarbageCollected = (id: string): boolean =>
     sides.base.reconciliation.entries.has(id) && !sides.head.reconciliation.entries.has(id);
   const { collected, unresolved } = sides.targets?.[1] ?? EMPTY_TARGET;
   const open = new Set(unresolved.map(({ id }) => id));
   const resolved = collected().filter(({ key }) => !open.has(keyId(key)));
   const declared = [...resolved.map(fromCollected), ...sides.inputs[1].input.objects];
-  const head = new Map(live.map((one) => [idOf(one), one] as const).filter(([id]) => !isPruned(id)));
+  const head = new Map(
+    live.map((one) => [idOf(one), one] as const).filter(([id]) => !isGarbageCollected(id)),
+  );
   for (const source of sourcesOf(observeManifests(declared, kinds))) {
     const { object } = source;
     // The volume and the class of a claim cannot change.

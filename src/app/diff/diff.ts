@@ -1,6 +1,6 @@
 import { compare } from '#analysis/diff/compare.ts';
-import type { Comparison, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
-import { toComparisonDocument } from '#analysis/diff/diff-document.ts';
+import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
+import { toDiffDocument } from '#analysis/diff/diff-document.ts';
 import { trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
@@ -39,8 +39,8 @@ import type { SideInput, SideSource } from './side.ts';
 import { hasFailedReads, revisionOf } from './side.ts';
 import { withRuleViolations, withValidation } from './validate-changes.ts';
 
-export interface DiffResult extends UseCaseResult<ReturnType<typeof toComparisonDocument>> {
-  readonly comparison: Comparison;
+export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
+  readonly comparison: Diff;
   readonly tripped: readonly Tripped[];
   readonly base: DiffSide;
   readonly head: DiffSide;
@@ -106,7 +106,7 @@ export async function diff(
     tripped,
     base,
     head,
-    document: () => toComparisonDocument(comparison, tripped),
+    document: () => toDiffDocument(comparison, tripped),
   };
 }
 
@@ -178,7 +178,7 @@ function changedUnresolved(
   base: SideInput,
   head: SideInput,
   types: readonly ResourceType[],
-): Comparison['unresolved'] {
+): Diff['unresolved'] {
   const plain = ({ input: { texts = [], objects } }: SideInput): PlainSide => ({ texts, objects });
   const [before, after] = unevaluatedInputs(plain(base), plain(head), types);
   return unresolvedChanges(base.source.kind === 'cluster' ? undefined : before, after);
@@ -195,7 +195,7 @@ function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
 
 /** Collects the read errors of both sides, without duplicates. */
 function readProblems(
-  comparison: Comparison,
+  comparison: Diff,
   inputs: readonly [SideInput, SideInput],
   decided: readonly Tick[],
   policyErrors: readonly Diagnostic[],

@@ -1,4 +1,4 @@
-import type { Comparison, GuardName } from '#analysis/diff/diff.ts';
+import type { Diff, GuardName } from '#analysis/diff/diff.ts';
 import { GUARD_NAMES } from '#analysis/diff/diff.ts';
 import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import type { Selection } from '#app/load/select.ts';
@@ -28,7 +28,7 @@ export function isGuardName(text: string): text is GuardName {
 /** Describes an acknowledgement that matches no changed object. */
 function unmatchedAcknowledgement(
   { namespace = '', object, name }: Acknowledgement,
-  { schedules, referents, unresolved, coverage = [] }: Comparison,
+  { schedules, referents, unresolved, coverage = [] }: Diff,
 ): string | undefined {
   const keys = [...schedules, ...referents, ...coverage]
     .map(({ key }) => key)
@@ -43,10 +43,7 @@ function unmatchedAcknowledgement(
 }
 
 /** Reports guards that cannot trip, and acknowledgements that match nothing. */
-export function guardNotices(
-  comparison: Comparison,
-  { guards = [], acknowledge = [] }: DiffOptions,
-): Notice[] {
+export function guardNotices(comparison: Diff, { guards = [], acknowledge = [] }: DiffOptions): Notice[] {
   const messages: string[] = [];
   const needHistory = guards
     .map(({ name }) => name)

@@ -15,7 +15,12 @@ import type { Repository } from '#source/repository/repository.ts';
 import type { Target, Traced } from '#source/repository/targets.ts';
 import type { DiffRequest } from './request.ts';
 import { nameOf, type SideSource } from './side.ts';
-import { changedReferents, missingDependencies, type Pair, prunedNamespaces } from './side-effects.ts';
+import {
+  changedReferents,
+  garbageCollectedNamespaces,
+  missingDependencies,
+  type Pair,
+} from './side-effects.ts';
 
 export interface TargetSides {
   readonly base: SideSource;
@@ -101,7 +106,7 @@ function asDeployed(
       ...head,
       diagnostics: [
         ...head.diagnostics,
-        ...prunedNamespaces([base, head]),
+        ...garbageCollectedNamespaces([base, head]),
         ...missingDependencies([base, head]),
       ],
       objects: [...head.objects, ...left.filter((one) => parents.has(one.delivered.parent))],

@@ -21,7 +21,7 @@ function sourcesIn({ collected }: Target): readonly Collected[] {
 }
 
 /** Pruning a Namespace deletes everything in it, whatever Git still declares. */
-export function prunedNamespaces([base, head]: Pair): readonly Diagnostic[] {
+export function garbageCollectedNamespaces([base, head]: Pair): readonly Diagnostic[] {
   const isNamespace = ({ key }: Collected): boolean => key.kind === 'Namespace';
   const staying = [...head.objects.map(({ delivered }) => delivered), ...head.collected()];
   const declared = new Set(
@@ -32,7 +32,9 @@ export function prunedNamespaces([base, head]: Pair): readonly Diagnostic[] {
   );
   return base
     .collected()
-    .filter((one) => isNamespace(one) && !declared.has(one.key.name) && one.isManaged && one.isPruned)
+    .filter(
+      (one) => isNamespace(one) && !declared.has(one.key.name) && one.isManaged && one.isGarbageCollected,
+    )
     .flatMap(({ key: { name }, placeOf }): Diagnostic[] => {
       const inside = staying.filter(({ key }) => key.namespace === name).map(({ key }) => keyText(key));
       const what = `the Namespace ${name} is pruned, which deletes ${listed([...new Set(inside)], 3)}`;
@@ -50,7 +52,7 @@ export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
   const present = new Set(declared.map(keyId));
   const isLost = ({ key }: { readonly key: ObjectKey }): boolean => !present.has(keyId(key));
   const isGone = new Map([
-    ...sourcesIn(base).map(({ key, isPruned }) => [keyId(key), isPruned] as const),
+    ...sourcesIn(base).map(({ key, isGarbageCollected }) => [keyId(key), isGarbageCollected] as const),
     ...[...base.deliverers.values()]
       .filter(isLost)
       .map(

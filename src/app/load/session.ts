@@ -4,7 +4,7 @@ import type { TickSettings } from '#app/config/settings.ts';
 import { readSettings } from '#app/config/settings.ts';
 import type { CommonOptions, WriteOptions } from '#app/options.ts';
 import { toInstant } from '#app/options.ts';
-import type { ClusterOptions, OpenedStore, Ports, Pruning } from '#app/ports.ts';
+import type { ClusterOptions, OpenedStore, OrphanRemoval, Ports } from '#app/ports.ts';
 import type { Notice, UseCaseResult } from '#app/result.ts';
 import { diagnosed, invalidOptions, MinutehandError } from '#app/result.ts';
 import type { Origin } from '#core/capture/capture.ts';
@@ -46,7 +46,7 @@ export interface Loaded extends TickSettings {
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback: boolean;
   readonly captured?: OpenedCapture | undefined;
-  readonly prune?: Pruning | undefined;
+  readonly prune?: OrphanRemoval | undefined;
   /** An open connection to reuse, so that a login plugin runs only once. */
   readonly connected?: OpenedStore;
 }

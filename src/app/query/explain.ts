@@ -46,7 +46,7 @@ import { findSchedule, kindsFor } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
 import { listWarnings, readHealth } from './read-health.ts';
-import { withSchedulerProblems } from './unscheduled.ts';
+import { withSchedulerProblems } from './scheduler-health.ts';
 
 const MAX_ORDERS = 5;
 

@@ -17,7 +17,7 @@ import type { StatusDocument } from '#schemas/status-schema.ts';
 import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';
-import { withSchedulerProblems } from './unscheduled.ts';
+import { withSchedulerProblems } from './scheduler-health.ts';
 
 export type StatusOptions = CommonOptions &
   Optional<{

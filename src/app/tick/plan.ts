@@ -3,11 +3,11 @@ import { isSelective } from '#app/load/select.ts';
 import type { Loaded, StoreRef } from '#app/load/session.ts';
 import { load, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports, Pruning } from '#app/ports.ts';
+import type { OrphanRemoval, Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { diagnosed, invalidOptions, parseOption } from '#app/result.ts';
 import { toDocument } from '#core/change/document.ts';
-import { soundPart } from '#core/change/sound-part.ts';
+import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
@@ -36,11 +36,11 @@ export interface PlanResult<Document = ChangeSetDocument> extends UseCaseResult<
 }
 
 /** Pruning needs every object in view, because an unselected object would look deleted. */
-export function pruningOf(
+export function orphanRemovalOf(
   { ports, selection, kinds, drivers }: Loaded,
   { prune, shard, savedPlan }: PlanOptions,
   isDry: boolean,
-): Pruning | undefined {
+): OrphanRemoval | undefined {
   if (!prune) return undefined;
   if (savedPlan !== undefined)
     throw invalidOptions('`prune` cannot be used with `savedPlan`: saved plans do not include pruning');
@@ -65,14 +65,14 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 /** Makes the same decision as `reconcile`, without writing. */
 export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): Promise<PlanResult> {
   const loaded = await load(ports, ref, options);
-  const prune = pruningOf(loaded, options, true);
+  const prune = orphanRemovalOf(loaded, options, true);
   const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
   return withSession({ ...loaded, prune, now: saved?.now ?? loaded.now }, async (session) => {
     const evaluation = await evaluate(session, evaluateOptionsOf(loaded, options));
     if (saved !== undefined) assertPlanIsCurrent(saved, evaluation, false);
     if (options.shard === undefined) noteEmptySelection(evaluation);
     const { tick, failedReads } = evaluation;
-    const { changeSet, problems } = soundPart(evaluation.changeSet, tick);
+    const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
     const diagnostics = [...evaluation.diagnostics, ...problems];
     if (changeSet === undefined) throw diagnosed('SelfCheckFailed', diagnostics);
     const status = problems.length > 0 ? 'partial' : readStatus(evaluation);

@@ -10,7 +10,7 @@ import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
 import { withLease } from './lease.ts';
 import type { PlanOptions } from './plan.ts';
-import { evaluateOptionsOf, pruningOf } from './plan.ts';
+import { evaluateOptionsOf, orphanRemovalOf } from './plan.ts';
 import type { TickResult } from './report.ts';
 import { runTick } from './run-tick.ts';
 import { loadSavedPlan } from './saved-plan.ts';
@@ -52,7 +52,7 @@ export async function reconcileStore(
   if (dryRun !== undefined && dryRun !== 'server') throw invalidOptions('use plan for a client dry run');
   const loaded = await load(ports, ref, options);
   observer?.onConfig(loaded.config.telemetry);
-  const prune = pruningOf(loaded, options, false);
+  const prune = orphanRemovalOf(loaded, options, false);
   const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
   const now = saved?.now ?? loaded.now;
   observer?.onFacts({ now, shard });

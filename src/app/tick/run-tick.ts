@@ -2,7 +2,7 @@ import { applyChangeSet } from '#app/apply/apply.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import { diagnosed, MinutehandError, notice } from '#app/result.ts';
-import { soundPart } from '#core/change/sound-part.ts';
+import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import { TOO_LARGE, typeId } from '#core/model/observed.ts';
 import type { Store } from '#store/port.ts';
 import { type EvaluateOptions, type Evaluation, evaluate, noteEmptySelection } from './evaluate.ts';
@@ -88,7 +88,7 @@ function limitsOf(
 /** Withholds the changes that fail the self-check. A saved plan must pass as a whole. */
 function check(evaluation: Evaluation, saved?: PlanFile): Omit<Pass, 'report'> {
   const { tick, input } = evaluation;
-  const { changeSet, problems } = soundPart(tick.reconciliation.changeSet, tick);
+  const { changeSet, problems } = dropUnsafeChanges(tick.reconciliation.changeSet, tick);
   const diagnostics = [...tick.diagnostics, ...problems];
   if (changeSet === undefined || (saved && problems.length > 0))
     throw diagnosed('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);

@@ -1,6 +1,6 @@
 import type { Tripped } from '#analysis/diff/diff.ts';
 import { GUARD_NAMES } from '#analysis/diff/diff.ts';
-import { comparisonDiagnostics, comparisonNotices } from '#analysis/diff/diff-diagnostics.ts';
+import { diffDiagnostics, diffNotices } from '#analysis/diff/diff-diagnostics.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import type { DiffResult } from '#app/diff/diff.ts';
 import { diff, UnreadableSidesError } from '#app/diff/diff.ts';
@@ -33,7 +33,7 @@ import { writeReports } from '#cli/output/reports.ts';
 import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
-import { comparisonText } from '#render/diff/diff-text.ts';
+import { diffText } from '#render/diff/diff-text.ts';
 import { guardText, isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { shortened } from '#render/markdown/inert.ts';
@@ -155,7 +155,7 @@ function isPathUnused({ filename = [], base = '', head }: Flags): boolean {
 }
 
 async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promise<string> {
-  const { comparisonMarkdown } = await import('#render/diff/diff-markdown.ts');
+  const { diffMarkdown: comparisonMarkdown } = await import('#render/diff/diff-markdown.ts');
   const { 'comment-id': id = 'default', 'comment-limit': limit, 'full-report': fullReport } = flags;
   return comparisonMarkdown(comparison, tripped, {
     id,
@@ -167,11 +167,11 @@ async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promi
 function renderersOf(result: DiffResult, flags: Flags, io: Io): Renderers<Flags['output']> {
   const { comparison, tripped, base, head, document } = result;
   return {
-    ...documentRenderers({ document, text: () => comparisonText(comparison, tripped, DEFAULT_TEXT) }),
+    ...documentRenderers({ document, text: () => diffText(comparison, tripped, DEFAULT_TEXT) }),
     ...findingRenderers({
       verb: 'diff',
-      diagnostics: comparisonDiagnostics(comparison, tripped, flags.acknowledge ?? []),
-      notices: comparisonNotices(comparison),
+      diagnostics: diffDiagnostics(comparison, tripped, flags.acknowledge ?? []),
+      notices: diffNotices(comparison),
       objects: head.objects,
       pathOf: repositoryPaths({
         root: io.cwd,
@@ -213,7 +213,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   const renderers = renderersOf(result, flags, io);
   io.stdout.write(
     output === 'text'
-      ? comparisonText(comparison, tripped, textOptions(io.stdout, io, flags))
+      ? diffText(comparison, tripped, textOptions(io.stdout, io, flags))
       : await renderers[output](),
   );
   const objects = [...result.head.objects, ...result.base.objects];

@@ -1,11 +1,11 @@
-import type { Comparison, GuardName, ReferentComparison, ScheduleComparison } from '#analysis/diff/diff.ts';
+import type { Diff, GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { grouped, listed } from '#core/text/plural.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { type EffectLine, effectLines, referentLines } from './effect-lines.ts';
 
-export type Compared = ScheduleComparison | ReferentComparison;
+export type Compared = ScheduleDiff | ReferentDiff;
 
 export interface Change {
   readonly one: Compared;
@@ -26,7 +26,7 @@ const DANGERS: readonly GuardName[] = ['cancels', 'invalid', 'fires-now', 'never
 const MAX_NAMES = 3;
 const MAX_CLUSTERS = 5;
 
-export function isSchedule(one: Compared): one is ScheduleComparison {
+export function isSchedule(one: Compared): one is ScheduleDiff {
   return 'merge' in one;
 }
 
@@ -40,7 +40,7 @@ function rankOf(one: Compared, lines: readonly EffectLine[]): number {
 }
 
 /** Lists all changed objects, most dangerous first. */
-export function rankedChanges({ schedules, referents }: Comparison): readonly Change[] {
+export function rankedChanges({ schedules, referents }: Diff): readonly Change[] {
   return [...schedules, ...referents]
     .map((one) => {
       const lines = isSchedule(one) ? effectLines(one) : referentLines(one);

@@ -1,4 +1,4 @@
-import type { GuardName, ScheduleComparison, Timetable } from '#analysis/diff/diff.ts';
+import type { GuardName, ScheduleDiff, Timetable } from '#analysis/diff/diff.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -56,7 +56,7 @@ function timingCells(one: Compared): readonly [string, string] {
   return [before ? timetableText(before) : '', after ? timetableText(after) : ''];
 }
 
-function firingEffects({ firings, change }: ScheduleComparison, windowSeconds: number): readonly string[] {
+function firingEffects({ firings, change }: ScheduleDiff, windowSeconds: number): readonly string[] {
   const { before, after, added, removed, moved } = firings;
   const period = windowSeconds === WEEK ? 'a week' : `in ${spanText(windowSeconds)}`;
   if (change === 'added' || change === 'removed')

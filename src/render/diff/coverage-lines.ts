@@ -1,5 +1,5 @@
 import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
-import type { Comparison } from '#analysis/diff/diff.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
 import { plural } from '#core/text/plural.ts';
 import { dataText } from '#render/coverage/coverage-table.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -12,7 +12,7 @@ interface CoverageLine {
   readonly text: string;
 }
 
-export function coverageHeadline({ coverage = [] }: Comparison): readonly string[] {
+export function coverageHeadline({ coverage = [] }: Diff): readonly string[] {
   const count = (wanted: string): number => coverage.filter(({ change }) => change === wanted).length;
   const sentences = [
     [count('lost'), 'volume or database loses its backup', 'volumes or databases lose their backup'],
@@ -35,7 +35,7 @@ export function coverageHeadline({ coverage = [] }: Comparison): readonly string
 }
 
 /** Lists losses first. */
-export function coverageLines({ coverage = [] }: Comparison, limit: number): readonly CoverageLine[] {
+export function coverageLines({ coverage = [] }: Diff, limit: number): readonly CoverageLine[] {
   const lines = coverage
     .toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)))
     .map(

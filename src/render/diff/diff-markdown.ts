@@ -1,4 +1,4 @@
-import type { Comparison, Tripped } from '#analysis/diff/diff.ts';
+import type { Diff, Tripped } from '#analysis/diff/diff.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
@@ -91,7 +91,7 @@ function sectionOf(group: ChangeGroup<string>): MarkdownSection {
 }
 
 /** States the result in one line. */
-function headline(comparison: Comparison, tripped: readonly Tripped[]): string {
+function headline(comparison: Diff, tripped: readonly Tripped[]): string {
   const { totals, referents } = comparison;
   const counts = [
     [totals.changed + totals.affected, 'changed'],
@@ -127,7 +127,7 @@ function valueBullets(values: readonly string[]): readonly string[] {
 }
 
 /** Lists the findings that have no row in the table. */
-function findingBullets(comparison: Comparison, tripped: readonly Tripped[]): readonly string[] {
+function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly string[] {
   const [peak] = comparison.peaks;
   const hasRisen = (peak?.after?.starts ?? 0) > Math.max(1, peak?.before?.starts ?? 0);
   return [
@@ -151,7 +151,7 @@ function findingBullets(comparison: Comparison, tripped: readonly Tripped[]): re
   ];
 }
 
-function footOf(comparison: Comparison): string {
+function footOf(comparison: Diff): string {
   const basis = basisText(comparison);
   const lines = [
     `Compared ${sidesText(comparison)}.`,
@@ -165,8 +165,8 @@ function footOf(comparison: Comparison): string {
  * Renders a pull request comment within the size limit. A no-change comment has no timestamp, so reruns do
  * not modify it.
  */
-export function comparisonMarkdown(
-  comparison: Comparison,
+export function diffMarkdown(
+  comparison: Diff,
   tripped: readonly Tripped[],
   options: CommentOptions,
 ): FittedMarkdown {

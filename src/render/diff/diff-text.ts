@@ -1,4 +1,4 @@
-import type { Comparison, ReferentComparison, ScheduleComparison, Tripped } from '#analysis/diff/diff.ts';
+import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -19,7 +19,7 @@ import { unresolvedLines } from './unresolved-lines.ts';
 
 const LABEL = 14;
 const MAX_UNRESOLVED = 50;
-const TONES: Readonly<Record<ScheduleComparison['change'], Tone>> = {
+const TONES: Readonly<Record<ScheduleDiff['change'], Tone>> = {
   added: 'good',
   removed: 'bad',
   changed: 'warning',
@@ -33,7 +33,7 @@ function line(effect: EffectLine, { palette, width }: TextOptions): string {
   return guard === undefined ? wrapped : palette.bad(padded) + wrapped.slice(padded.length);
 }
 
-function placeText({ place }: ScheduleComparison | ReferentComparison): string {
+function placeText({ place }: ScheduleDiff | ReferentDiff): string {
   return place === undefined ? '' : `  ${maskedText(place.file)}:${place.line}`;
 }
 
@@ -49,11 +49,7 @@ function looseText(problem: Diagnostic, { palette, width }: TextOptions): string
   return `${palette[isError ? 'bad' : 'warning'](label)}${text.slice(label.length)}`;
 }
 
-function block(
-  one: ScheduleComparison | ReferentComparison,
-  lines: readonly EffectLine[],
-  options: TextOptions,
-): string {
+function block(one: ScheduleDiff | ReferentDiff, lines: readonly EffectLine[], options: TextOptions): string {
   const { palette } = options;
   const head = `${palette[TONES[one.change]](one.change)}  ${palette.strong(objectText(one.key))}${one.target === undefined ? '' : ` in ${maskedText(one.target)}`}${palette.faint(placeText(one))}`;
   const fields = fieldTexts(one.fields).map((text, index) => ({ label: index === 0 ? 'fields' : '', text }));
@@ -61,11 +57,7 @@ function block(
 }
 
 /** Renders a comparison for a terminal. */
-export function comparisonText(
-  comparison: Comparison,
-  tripped: readonly Tripped[],
-  options: TextOptions,
-): string {
+export function diffText(comparison: Diff, tripped: readonly Tripped[], options: TextOptions): string {
   if (isUnchanged(comparison)) return `${unchangedText(comparison)}\n`;
   const { palette } = options;
   const basis = basisText(comparison);

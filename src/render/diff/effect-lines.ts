@@ -1,5 +1,5 @@
 import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
-import type { GuardName, ReferentComparison, ScheduleComparison } from '#analysis/diff/diff.ts';
+import type { GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { DayCount, MovedFiring } from '#analysis/diff/firing-changes.ts';
 import type { Firing } from '#analysis/diff/firings.ts';
 import { stopsFiring } from '#analysis/diff/guard.ts';
@@ -84,7 +84,7 @@ function holdReason(after: Verdict | undefined): string {
   return reason === undefined ? '' : ` (${escapeText(reason)})`;
 }
 
-function mergeLines({ merge, after }: ScheduleComparison): readonly EffectLine[] {
+function mergeLines({ merge, after }: ScheduleDiff): readonly EffectLine[] {
   const { firesNow, noLongerFires, cancels, prunes, holds, releases } = merge;
   const lines: EffectLine[] = [];
   if (firesNow !== undefined) {
@@ -157,7 +157,7 @@ export function daysText(days: readonly DayCount[]): string {
 }
 
 /** Shows the next slot if it is beyond the window, where the change would otherwise be invisible. */
-function nextLines(one: ScheduleComparison): readonly EffectLine[] {
+function nextLines(one: ScheduleDiff): readonly EffectLine[] {
   const { before, after } = nextBeyond(one) ?? {};
   const old = before === undefined ? '' : utcText(before);
   const guard = stopsFiring(one) ? { guard: 'stops' as const } : {};
@@ -165,7 +165,7 @@ function nextLines(one: ScheduleComparison): readonly EffectLine[] {
   return [{ label: 'next', text: `${old === '' ? '' : `${old} → `}${utcText(after)}, beyond the window` }];
 }
 
-function firingLines(one: ScheduleComparison): readonly EffectLine[] {
+function firingLines(one: ScheduleDiff): readonly EffectLine[] {
   const { firings } = one;
   const stops = stopsFiring(one);
   const { before, after, added, removed, moved } = firings;
@@ -190,14 +190,14 @@ function firingLines(one: ScheduleComparison): readonly EffectLine[] {
 }
 
 /** Reports a change in the number of runs per firing. */
-function startLines({ runsBefore, runsAfter, firings }: ScheduleComparison): readonly EffectLine[] {
+function startLines({ runsBefore, runsAfter, firings }: ScheduleDiff): readonly EffectLine[] {
   if (runsBefore === runsAfter || firings.before === 0 || firings.after === 0) return [];
   const after = runsAfter === 0 ? 'none: there is nothing to start' : grouped(runsAfter);
   const guard = runsAfter === 0 ? { guard: 'stops' as const } : {};
   return [{ label: 'starts', ...guard, text: `runs per firing: ${grouped(runsBefore)} → ${after}` }];
 }
 
-function clockLines({ clockChanges }: ScheduleComparison): readonly EffectLine[] {
+function clockLines({ clockChanges }: ScheduleDiff): readonly EffectLine[] {
   return clockChanges.map(({ at, before, after }) => ({
     label: 'clocks',
     text: `${utcText(at)}: ${escapeText(after ?? 'no slot is skipped or doubled any more')}${
@@ -253,7 +253,7 @@ function expiredText(after: Verdict | undefined): string {
     : '';
 }
 
-function verdictLines({ before, after, change, merge, unknown }: ScheduleComparison): readonly EffectLine[] {
+function verdictLines({ before, after, change, merge, unknown }: ScheduleDiff): readonly EffectLine[] {
   const [old, fresh] = [slotOutcome(before).code, slotOutcome(after).code];
   if (unknown !== undefined) return [];
   const isReported =
@@ -263,17 +263,17 @@ function verdictLines({ before, after, change, merge, unknown }: ScheduleCompari
   return [{ label: 'now', text: `${old ?? 'unknown'} → ${fresh}${expiredText(after)}` }];
 }
 
-const UNKNOWN: Readonly<Record<NonNullable<ScheduleComparison['unknown']>, string>> = {
+const UNKNOWN: Readonly<Record<NonNullable<ScheduleDiff['unknown']>, string>> = {
   unreadable: 'one side cannot be read, so the effect on its firings and runs is unknown',
   unselected: '-l or -n excludes it on one side, so its firings and runs were not compared',
 };
 
-function unknownLines({ unknown }: ScheduleComparison): readonly EffectLine[] {
+function unknownLines({ unknown }: ScheduleDiff): readonly EffectLine[] {
   return unknown === undefined ? [] : [{ label: 'unknown', text: UNKNOWN[unknown] }];
 }
 
 /** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
-export function effectLines(one: ScheduleComparison): readonly EffectLine[] {
+export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   return [
     ...unknownLines(one),
     ...(one.undeployed === undefined
@@ -299,7 +299,7 @@ export function effectLines(one: ScheduleComparison): readonly EffectLine[] {
   ];
 }
 
-export function referentLines({ broken, mended, prunes }: ReferentComparison): readonly EffectLine[] {
+export function referentLines({ broken, mended, prunes }: ReferentDiff): readonly EffectLine[] {
   return [
     ...(prunes.length === 0 ? [] : [pruneLine(prunes)]),
     ...broken.map(problemLine),

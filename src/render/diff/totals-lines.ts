@@ -1,4 +1,4 @@
-import type { Comparison, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
+import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import type { Peak, PeakChange } from '#analysis/diff/peaks.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -11,17 +11,11 @@ import { unresolvedHeadline } from './unresolved-lines.ts';
 
 const MOST_LANES = 5;
 
-export function isUnchanged({
-  schedules,
-  referents,
-  broken,
-  unresolved,
-  coverage = [],
-}: Comparison): boolean {
+export function isUnchanged({ schedules, referents, broken, unresolved, coverage = [] }: Diff): boolean {
   return schedules.length + referents.length + broken.length + unresolved.length + coverage.length === 0;
 }
 
-export function sidesText({ base, head, now, until }: Comparison): string {
+export function sidesText({ base, head, now, until }: Diff): string {
   return `${escapeText(base)} → ${escapeText(head)}, as of ${utcText(now)}, over ${spanText(until - now)}`;
 }
 
@@ -32,16 +26,16 @@ const BASES: Readonly<Record<StatusBasis, string | undefined>> = {
   assumed: `No statuses were given: every base schedule ${TAKEN}. Cancellations and pruning are unknown.`,
 };
 
-export function basisText({ basis }: Comparison): string | undefined {
+export function basisText({ basis }: Diff): string | undefined {
   return BASES[basis];
 }
 
-export function unchangedText(comparison: Comparison): string {
+export function unchangedText(comparison: Diff): string {
   const { unchanged } = comparison.totals;
   return `No change to the firings of ${plural(unchanged, 'schedule')}: ${sidesText(comparison)}.`;
 }
 
-function countsText({ totals, referents }: Comparison): string {
+function countsText({ totals, referents }: Diff): string {
   const { added, removed, changed, affected, unchanged } = totals;
   const parts = [
     ['changed', changed],
@@ -57,7 +51,7 @@ function countsText({ totals, referents }: Comparison): string {
   return `Schedules: ${shownItems.length === 0 ? 'none' : shownItems.join(', ')}${others}.`;
 }
 
-function startsText({ totals, days }: Comparison): string {
+function startsText({ totals, days }: Diff): string {
   const { firingsBefore, firingsAfter, firingsAdded, firingsRemoved, firingsMoved } = totals;
   const changes = [
     ['added', firingsAdded],
@@ -83,7 +77,7 @@ export function peakLine({ lane, before, after }: PeakChange): string {
   return `Most starts in one minute${where}: ${same ? peakText(after) : `${peakText(before)} → ${peakText(after)}`}.`;
 }
 
-function dangerText({ totals }: Comparison): string | undefined {
+function dangerText({ totals }: Diff): string | undefined {
   const { firesNow, cancels, prunes, invalid, neverFires } = totals;
   const parts = [
     [firesNow, plural(firesNow, 'schedule fires now', 'schedules fire now')],
@@ -103,7 +97,7 @@ export function guardText({ guard, schedules }: Tripped, nameOf = objectText): s
 }
 
 /** Returns the summary lines, starting with the dangerous effects. */
-export function totalsLines(comparison: Comparison): readonly string[] {
+export function totalsLines(comparison: Diff): readonly string[] {
   const danger = dangerText(comparison);
   const lanes = comparison.peaks.length - 1;
   return [

@@ -1,4 +1,4 @@
-import type { Comparison } from '#analysis/diff/diff.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
 import {
   type UnresolvedChange,
   unresolvedSentence,
@@ -16,7 +16,7 @@ export interface UnresolvedLine {
   readonly values: readonly string[];
 }
 
-export function unresolvedHeadline({ unresolved }: Comparison): readonly string[] {
+export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   if (unresolved.length === 0) return [];
   if (unresolved.every(({ change }) => change === 'unknown'))
     return [`Not evaluated: ${plural(unresolved.length, 'input')} that can affect schedules.`];
@@ -55,7 +55,7 @@ function lineOf(one: UnresolvedChange): UnresolvedLine {
 }
 
 /** One line per entry, up to a limit. Version bumps with no sign of a schedule share one line. */
-export function unresolvedLines({ unresolved }: Comparison, limit: number): readonly UnresolvedLine[] {
+export function unresolvedLines({ unresolved }: Diff, limit: number): readonly UnresolvedLine[] {
   const { bumps = [], edits = [] } = Object.groupBy(unresolved, (one) =>
     one.versionOnly && !one.touchesSchedule ? 'bumps' : 'edits',
   );

@@ -44,7 +44,7 @@ function stays(why: string): Undeployed {
   return { reason: 'not-pruned', message: `it keeps running until someone deletes it: ${why}` };
 }
 
-function awaitsPrune(why: string): Undeployed {
+function awaitsGarbageCollection(why: string): Undeployed {
   return { reason: 'awaits-prune', message: `it keeps running until someone syncs with pruning: ${why}` };
 }
 
@@ -76,7 +76,9 @@ const RETENTION: Readonly<Record<string, Retention>> = {
     const { enabled, prune } = read(Application, parent.value['spec']).syncPolicy.automated;
     return (
       marked(child, SYNC_OPTIONS, /\bPrune=false\b/) ??
-      (prune && enabled !== false ? undefined : awaitsPrune(`${owner} does not prune automatically`))
+      (prune && enabled !== false
+        ? undefined
+        : awaitsGarbageCollection(`${owner} does not prune automatically`))
     );
   },
 };

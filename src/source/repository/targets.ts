@@ -25,7 +25,7 @@ export interface Collected extends Traced {
   /** A Flux or Argo CD object delivers it. */
   readonly isManaged: boolean;
   /** Flux or Argo CD deletes it when it leaves Git. */
-  readonly isPruned: boolean;
+  readonly isGarbageCollected: boolean;
 }
 
 export interface Rendered extends SourcedObject, Traced {
@@ -37,7 +37,7 @@ export interface Rendered extends SourcedObject, Traced {
 export interface Target {
   readonly name: string;
   readonly objects: readonly Rendered[];
-  /** @param head the Flux and Argo CD objects that decide `isPruned` (default: its own) */
+  /** @param head the Flux and Argo CD objects that decide `isGarbageCollected` (default: its own) */
   readonly collected: (head?: Deliverers) => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
   readonly uncompared?: () => readonly Collected[];
@@ -257,7 +257,7 @@ function toTarget(
         return lineage(one);
       },
       isManaged: one.parent !== undefined,
-      get isPruned() {
+      get isGarbageCollected() {
         return whyKept(one, head) === undefined;
       },
     }));

@@ -1,19 +1,19 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { namesText, pruneObstacle } from './prune.ts';
+import { namesText, orphanRemovalObstacle } from './remove-orphans.ts';
 import type { Session } from './session.ts';
 
 const NAMED = 3;
 
 /** Returns advice for objects without a manifest, or undefined if another diagnostic covers them. */
 function remedy(session: Session): string | undefined {
-  const obstacle = pruneObstacle(session);
-  if (session.pruning === undefined)
+  const obstacle = orphanRemovalObstacle(session);
+  if (session.orphanRemoval === undefined)
     return session.complete
       ? 'restore the manifests, or run `reconcile --prune` to remove these objects and their runs'
       : undefined;
   return obstacle === undefined
     ? undefined
-    : `nothing ${session.pruning.isDry ? 'would be' : 'was'} pruned, because ${obstacle}`;
+    : `nothing ${session.orphanRemoval.isDry ? 'would be' : 'was'} pruned, because ${obstacle}`;
 }
 
 /** Builds one note for all listed objects whose manifest was removed. */

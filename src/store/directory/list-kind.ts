@@ -39,7 +39,7 @@ function declaredOnly({ source, known }: Entry, reason: string): readonly Unread
 }
 
 /** Whether a dry run of --prune selected the object. */
-function isPrunable({ prunable }: Session, object: KubeObject): boolean {
+function isOrphan({ orphans: prunable }: Session, object: KubeObject): boolean {
   return prunable.size > 0 && prunable.has(keyId(keyOf(object)));
 }
 
@@ -51,7 +51,7 @@ function sortOut(session: Session, type: ResourceType, { entries, unread }: Entr
   for (const folder of unread) noteUnread(session, type, folder, incomplete);
   for (const entry of entries) {
     const found = resolve(entry.known, session.now);
-    if (found.state === 'present' && !isPrunable(session, found.object)) present.push({ entry, found });
+    if (found.state === 'present' && !isOrphan(session, found.object)) present.push({ entry, found });
     if (found.state === 'hidden') gone.push(keyOf(found.object));
     if (found.state !== 'damaged') continue;
     noteDamage(session, type, { entry, found }, incomplete);

@@ -29,8 +29,8 @@ import { getObject } from './find-object.ts';
 import { goneManifests } from './gone-manifests.ts';
 import { listKind } from './list-kind.ts';
 import { indexManifests } from './manifest-index.ts';
-import { pruneRecords } from './prune.ts';
-import type { Pruning } from './pruning.ts';
+import type { OrphanRemoval } from './orphan-removal.ts';
+import { removeOrphans } from './remove-orphans.ts';
 import type { Session } from './session.ts';
 import { oneAtATime } from './session.ts';
 
@@ -54,7 +54,7 @@ export interface DirectoryOptions {
   /** Epoch milliseconds, for the expiry of the lock only. */
   readonly clock: () => number;
   /** Removes objects whose manifest was removed, and their dependents. */
-  readonly prune?: Pruning | undefined;
+  readonly prune?: OrphanRemoval | undefined;
   readonly files?: StateFiles;
   /** Whether the process of another holder is known to have ended. */
   readonly isDead?: (holder: string) => boolean;
@@ -88,8 +88,8 @@ function newSession(options: DirectoryOptions): Session {
     manifests: indexManifests(options.manifests),
     complete: options.complete,
     unusable: options.unusable ?? [],
-    pruning: options.prune,
-    prunable: new Set(),
+    orphanRemoval: options.prune,
+    orphans: new Set(),
     reader: stateReader(files, place?.root),
     report: (diagnostic) => {
       found.set(`${diagnostic.code} ${diagnostic.what}`, diagnostic);
@@ -123,10 +123,10 @@ async function closeSession(session: Session): Promise<void> {
 }
 
 /** Reports what --prune would remove. Read errors are reported later, by `list`. */
-async function reportPrunable(session: Session, place: LockPlace): Promise<void> {
-  if (session.pruning?.isDry !== true) return;
+async function reportOrphans(session: Session, place: LockPlace): Promise<void> {
+  if (session.orphanRemoval?.isDry !== true) return;
   try {
-    await pruneRecords(session, session.pruning);
+    await removeOrphans(session, session.orphanRemoval);
   } catch (error) {
     session.report(unusableBecause(place.root, error));
   }
@@ -139,7 +139,7 @@ async function reportPrunable(session: Session, place: LockPlace): Promise<void>
 export async function openDirectoryStore(options: DirectoryOptions): Promise<DirectoryStore> {
   const session = newSession(options);
   if (session.place !== undefined && (await checkDirectory(session, session.place)).ok)
-    await reportPrunable(session, session.place);
+    await reportOrphans(session, session.place);
   return {
     writesAtOnce: 1,
     description:

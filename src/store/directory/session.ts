@@ -9,7 +9,7 @@ import type { StateReader } from './files/state-reader.ts';
 import type { StateWriter } from './files/state-writer.ts';
 import { StoreFailure } from './files/store-failure.ts';
 import type { ManifestIndex } from './manifest-index.ts';
-import type { Pruning } from './pruning.ts';
+import type { OrphanRemoval } from './orphan-removal.ts';
 import type { Known } from './resolve.ts';
 
 export interface Session {
@@ -25,9 +25,9 @@ export interface Session {
   /** Invalid objects in the manifests. They make their namespace's lists incomplete. */
   readonly unusable: readonly UnusableObject[];
   /** Undefined without --prune. */
-  readonly pruning: Pruning | undefined;
+  readonly orphanRemoval: OrphanRemoval | undefined;
   /** Objects that a dry run of --prune hides from lists. */
-  readonly prunable: Set<string>;
+  readonly orphans: Set<string>;
   readonly reader: StateReader;
   /** Ignores duplicate diagnostics. */
   readonly report: (diagnostic: Diagnostic) => void;

@@ -1,6 +1,6 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { comparisonJsonSchema } from '#schemas/diff-schema.ts';
+import { diffJsonSchema } from '#schemas/diff-schema.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import {
   backupBy,
@@ -20,7 +20,7 @@ import {
 
 const now = '2026-11-29T12:00:00Z';
 const GUARD = ['diff', '--fail-on', 'unprotected'];
-const matchesSchema = new Ajv2020({ validateFormats: false }).compile(comparisonJsonSchema());
+const matchesSchema = new Ajv2020({ validateFormats: false }).compile(diffJsonSchema());
 const BACKED_UP = [claim(), volsync()];
 const LIMITED = claim(maxGap('26h'));
 const DUMPED = claim(backupBy('cronjob/dump'));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Comparison } from '#analysis/diff/diff.ts';
-import { comparisonDiagnostics } from '#analysis/diff/diff-diagnostics.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
+import { diffDiagnostics } from '#analysis/diff/diff-diagnostics.ts';
 import { trippedGuards } from '#analysis/diff/guard.ts';
 
 const KEY = {
@@ -25,7 +25,7 @@ test.each([
 ] as const)(
   'diff reports Snapshots that a changed retention deletes as %s',
   (_name, acknowledgements, severity) => {
-    const pruning: Pick<Comparison, 'schedules' | 'referents' | 'broken' | 'peaks' | 'unresolved'> = {
+    const pruning: Pick<Diff, 'schedules' | 'referents' | 'broken' | 'peaks' | 'unresolved'> = {
       schedules: [],
       referents: [
         { type: TYPE, key: KEY, change: 'changed', broken: [], mended: [], fields: [], prunes: [RUN] },
@@ -34,9 +34,9 @@ test.each([
       peaks: [],
       unresolved: [],
     };
-    const comparison = pruning as Comparison;
+    const comparison = pruning as Diff;
     const tripped = trippedGuards([{ name: 'prunes' }], comparison, acknowledgements);
-    const [found, ...others] = comparisonDiagnostics(comparison, tripped, acknowledgements);
+    const [found, ...others] = diffDiagnostics(comparison, tripped, acknowledgements);
     expect(others).toEqual([]);
     expect(found).toMatchObject({
       code: 'RunsPruned',

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ComparisonDocument } from '#schemas/diff-schema.ts';
+import type { DiffDocument } from '#schemas/diff-schema.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -16,7 +16,7 @@ async function diff(base: Files, head: Files, ...flags: string[]) {
   const cwd = await temporaryFolder({ ...inDirectory('old', base), ...inDirectory('new', head) });
   const argv = ['diff', '-R', '-f', 'new', '--base', 'old', '-o', 'json', ...NOW, ...GUARDS, ...flags];
   const { code, stdout } = await runMinutehand(argv, { cwd });
-  return { code, ...(JSON.parse(stdout) as ComparisonDocument) };
+  return { code, ...(JSON.parse(stdout) as DiffDocument) };
 }
 
 function diffCase(name: string, ...flags: string[]) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type ChangeSet, countChanges, type ScheduleChanges } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';
-import { soundPart } from '#core/change/sound-part.ts';
+import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Change, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -326,7 +326,7 @@ describe('checkChangeSet', () => {
     (rule, faulty) => {
       const set = faulty();
       const input = { observed: observedOf(OBJECTS), kinds: KINDS, settings: SETTINGS };
-      const { changeSet, problems } = soundPart(set, input);
+      const { changeSet, problems } = dropUnsafeChanges(set, input);
       expect(problems.length).toBeGreaterThan(0);
       expect(changeSet === undefined).toBe(UNATTRIBUTABLE.includes(rule));
       if (changeSet === undefined) return;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkChangeSet } from '#core/change/check.ts';
-import { soundPart } from '#core/change/sound-part.ts';
+import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
@@ -100,7 +100,7 @@ test.each<[string, (site: Site) => unknown]>([
   const { changeSet } = decided.reconciliation;
   expect([changeSet.works.length, checkChangeSet(changeSet, decided)]).toEqual([3, []]);
   change(site);
-  const checked = soundPart(changeSet, await read(site.store, site.now, site.settings, 'whole'));
+  const checked = dropUnsafeChanges(changeSet, await read(site.store, site.now, site.settings, 'whole'));
   expect(checked.problems[0]?.what).toContain(what);
   expect(checked.changeSet?.works).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Comparison } from '#analysis/diff/diff.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
-import { comparisonMarkdown } from '#render/diff/diff-markdown.ts';
-import { comparisonText } from '#render/diff/diff-text.ts';
+import { diffMarkdown } from '#render/diff/diff-markdown.ts';
+import { diffText } from '#render/diff/diff-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { at } from '#test/support/given-tick.ts';
 
@@ -26,7 +26,7 @@ function fieldsOf(count: number): readonly FieldDiff[] {
 }
 
 /** Returns a diff in which only these fields changed. */
-function comparisonOf(fields: readonly FieldDiff[]): Comparison {
+function comparisonOf(fields: readonly FieldDiff[]): Diff {
   return {
     formatVersion: 1,
     unresolved: [],
@@ -77,8 +77,8 @@ test.each([
   [45, 40, 'and 5 more fields'],
 ])('of %i changed fields, the text and Markdown diffs both show the first %i', (count, shown, more) => {
   const comparison = comparisonOf(fieldsOf(count));
-  const text = comparisonText(comparison, [], DEFAULT_TEXT);
-  const { body } = comparisonMarkdown(comparison, [], { id: 'main' });
+  const text = diffText(comparison, [], DEFAULT_TEXT);
+  const { body } = diffMarkdown(comparison, [], { id: 'main' });
   const names = (output: string, pattern: RegExp): readonly string[] =>
     [...output.matchAll(pattern)].map(([, name = '']) => name);
   const wanted = Array.from({ length: shown }, (_, index) => `key-${String(index + 1).padStart(2, '0')}`);

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import type { ForecastDocument } from '#core/forecast/forecast-document.ts';
-import type { ComparisonDocument } from '#schemas/diff-schema.ts';
+import type { DiffDocument } from '#schemas/diff-schema.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -72,7 +72,7 @@ export async function diffIn(cwd: string, ...flags: string[]) {
     ['diff', '-o', 'json', '--fail-on', 'invalid,stops,unresolved', ...NOW, ...flags],
     { cwd },
   );
-  const document: ComparisonDocument = JSON.parse(stdout);
+  const document: DiffDocument = JSON.parse(stdout);
   const found = [
     ...document.schedules.map(({ change, name }) => `${change} ${name}`),
     ...document.unresolved.map(({ change, reason }) => `${change} ${reason}`),

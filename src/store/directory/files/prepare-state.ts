@@ -1,6 +1,6 @@
 import { holderText } from '#core/text/holder-text.ts';
 import { listKind } from '#store/directory/list-kind.ts';
-import { pruneRecords } from '#store/directory/prune.ts';
+import { removeOrphans } from '#store/directory/remove-orphans.ts';
 import type { Session } from '#store/directory/session.ts';
 import type { Preparation } from '#store/port.ts';
 import { codeOf } from './file-error.ts';
@@ -52,7 +52,7 @@ async function prepareLocked(session: Session, place: LockPlace): Promise<Prepar
   if (!opening.ok) return opening;
   await removeLeftovers(place);
   session.writer = stateWriter(place, opening.resourceVersion ?? (await highestVersion(session)));
-  if (session.pruning?.isDry === false) await pruneRecords(session, session.pruning);
+  if (session.orphanRemoval?.isDry === false) await removeOrphans(session, session.orphanRemoval);
   for (const type of session.listed.values()) await listKind(session, type);
   return { ok: true, diagnostics: session.diagnostics() };
 }

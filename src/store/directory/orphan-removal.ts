@@ -1,6 +1,6 @@
 import type { KubeObject } from '#core/object/object.ts';
 
-export interface Pruning {
+export interface OrphanRemoval {
   /** Report without removing. */
   readonly isDry: boolean;
   /** Whether the object is an unfinished run. */

@@ -40,7 +40,7 @@ function withoutBlamed(set: ChangeSet, blamed: ReadonlySet<string>): ChangeSet {
  * Removes the schedules and orders that fail the self-check, so that the others can proceed. Nothing is
  * applied if a problem has no owner or the remainder still fails.
  */
-export function soundPart(set: ChangeSet, input: CheckInput): SoundPart {
+export function dropUnsafeChanges(set: ChangeSet, input: CheckInput): SoundPart {
   const problems = problemsIn(set, input);
   if (problems.length === 0) return { changeSet: set, problems: [] };
   const blamed = new Set(problems.flatMap(({ owners = [] }) => owners));

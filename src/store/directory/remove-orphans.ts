@@ -2,12 +2,12 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { StateRecord } from './files/state-object.ts';
-import type { Pruning } from './pruning.ts';
+import type { OrphanRemoval } from './orphan-removal.ts';
 import { readRecords, removeObject } from './remove-object.ts';
 import type { Session } from './session.ts';
 
 /** Pruning is unsafe if no manifest was read or any was unreadable. Returns the reason. */
-export function pruneObstacle(session: Session): string | undefined {
+export function orphanRemovalObstacle(session: Session): string | undefined {
   if (session.manifests.size === 0) return 'no manifests were read';
   return session.complete ? undefined : 'a manifest could not be read';
 }
@@ -17,7 +17,7 @@ export function namesText(keys: readonly ObjectKey[], most: number): string {
   return keys.length > most ? `${names} and ${keys.length - most} more` : names;
 }
 
-function controlledText(objects: readonly KubeObject[], { isDry, isUnfinished }: Pruning): string {
+function controlledText(objects: readonly KubeObject[], { isDry, isUnfinished }: OrphanRemoval): string {
   const sorted = [...objects].sort((a, b) => compareKeys(keyOf(a), keyOf(b)));
   const names = sorted.map(
     (object) => keyText(keyOf(object)) + (isUnfinished(object) ? ' (unfinished)' : ''),
@@ -26,7 +26,7 @@ function controlledText(objects: readonly KubeObject[], { isDry, isUnfinished }:
   return `${count} that it ${isDry ? 'controls' : 'controlled'}: ${names.join(', ')}`;
 }
 
-function outcomeText(object: KubeObject, removed: readonly KubeObject[], pruning: Pruning): string {
+function outcomeText(object: KubeObject, removed: readonly KubeObject[], pruning: OrphanRemoval): string {
   const name = keyText(keyOf(object));
   const id = keyId(keyOf(object));
   const controlled = removed.filter((one) => keyId(keyOf(one)) !== id);
@@ -41,7 +41,11 @@ function outcomeText(object: KubeObject, removed: readonly KubeObject[], pruning
 }
 
 /** @param removed the objects that were removed, which may include `object` */
-function prunedDiagnostic(object: KubeObject, removed: readonly KubeObject[], pruning: Pruning): Diagnostic {
+function removalDiagnostic(
+  object: KubeObject,
+  removed: readonly KubeObject[],
+  pruning: OrphanRemoval,
+): Diagnostic {
   return {
     code: pruning.isDry ? 'Prunable' : 'Pruned',
     severity: 'note',
@@ -51,17 +55,17 @@ function prunedDiagnostic(object: KubeObject, removed: readonly KubeObject[], pr
   };
 }
 
-async function pruneOne(
+async function removeOrphan(
   session: Session,
   record: StateRecord,
-  pruning: Pruning,
+  pruning: OrphanRemoval,
 ): Promise<readonly KubeObject[]> {
   const removed: KubeObject[] = [];
   try {
     await removeObject(session, record, { removed, isDry: pruning.isDry });
   } finally {
     // Report a partial removal too.
-    session.report(prunedDiagnostic(record.object, removed, pruning));
+    session.report(removalDiagnostic(record.object, removed, pruning));
   }
   return removed;
 }
@@ -74,13 +78,13 @@ function isGone(session: Session, { object, origin }: StateRecord): boolean {
  * Removes and reports stored objects without a manifest, and their dependents. A dry run reports them and
  * hides them from lists.
  */
-export async function pruneRecords(session: Session, pruning: Pruning): Promise<void> {
-  if (pruneObstacle(session) !== undefined) return;
+export async function removeOrphans(session: Session, pruning: OrphanRemoval): Promise<void> {
+  if (orphanRemovalObstacle(session) !== undefined) return;
   const records = (await readRecords(session)).filter((record) => isGone(session, record));
   const gone = new Set<string>();
   for (const record of [...records].sort((a, b) => compareKeys(keyOf(a.object), keyOf(b.object)))) {
     if (gone.has(keyId(keyOf(record.object)))) continue;
-    for (const object of await pruneOne(session, record, pruning)) gone.add(keyId(keyOf(object)));
+    for (const object of await removeOrphan(session, record, pruning)) gone.add(keyId(keyOf(object)));
   }
-  if (pruning.isDry) for (const id of gone) session.prunable.add(id);
+  if (pruning.isDry) for (const id of gone) session.orphans.add(id);
 }
