@@ -1642,6 +1642,7 @@ spec:
                   adopt
                 fi
                 forget_errors
+                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
                 {
                   echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then
@@ -2543,6 +2544,7 @@ spec:
                   adopt
                 fi
                 forget_errors
+                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
                 {
                   echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then

@@ -1656,6 +1656,7 @@ spec:
                   adopt
                 fi
                 forget_errors
+                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
                 {
                   echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then
@@ -2562,6 +2563,7 @@ spec:
                   adopt
                 fi
                 forget_errors
+                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
                 {
                   echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
                   if [ "$mode" = exact ]; then

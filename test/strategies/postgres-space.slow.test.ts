@@ -1,7 +1,8 @@
 import { readFile, rm } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { until } from '#test/cluster/support/until.ts';
 import { APP, backUp, failed, MERGE, startWithRoles, succeeded } from './postgres-backup.ts';
-import { SMALL } from './postgres-cases.ts';
+import { GATED, SMALL } from './postgres-cases.ts';
 import { canMount } from './postgres-images.ts';
 import { findPostgres, type ServerOptions } from './postgres-server.ts';
 
@@ -117,5 +118,26 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     );
     expect(message).not.toContain('was not changed');
     expect(message).toMatch(left);
+  });
+});
+
+describe.skipIf(!findPostgres(17))('a restore that loses its connection', () => {
+  test('names a full disk as a likely cause, and cleans up after the server has recovered', async () => {
+    const server = await serverWith({});
+    const db = await backUp(server, GATED);
+    await db.sql('CREATE ROLE gate');
+    const { done } = await db.start();
+    const loading = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+    process.kill(
+      Number(await until('the load', async () => (await server.sql(loading)) || undefined)),
+      'SIGKILL',
+    );
+    const message = failed(await done);
+    expect(message).toMatch(
+      /was lost. A full disk is a likely cause: the restore needs about .* not committed/,
+    );
+    expect(message).not.toContain('DROP');
+    expect(await server.sql('\\l minutehand_new*')).toBe('');
+    expect((await db.state()).readable).toEqual(db.original.readable);
   });
 });

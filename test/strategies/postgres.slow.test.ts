@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { APP, backUp, failed, LOGIN, MERGE, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, GATED, MIGRATION, RICH, SMALL, UNLOADABLE, WRITES } from './postgres-cases.ts';
+import { DEFAULT_IMAGE } from './postgres-images.ts';
 import { findPostgres, startPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
 
@@ -273,7 +274,8 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     expect(failed(await db.verify({ CHECK }))).toMatch(message);
   });
 
-  test.skipIf(!existsSync('/usr/share/i18n/locales/de_DE'))(
+  // Alpine's C library accepts every locale name, which the host's cannot imitate.
+  test.skipIf(!existsSync('/usr/share/i18n/locales/de_DE') || DEFAULT_IMAGE === 'alpine')(
     'the restore test compiles a missing locale',
     async () => {
       const db = await backUp(

@@ -227,6 +227,7 @@ in_place() {
     adopt
   fi
   forget_errors
+  UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
   {
     echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
     if [ "$mode" = exact ]; then
