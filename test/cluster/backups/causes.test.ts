@@ -121,32 +121,34 @@ function defineBackups() {
   });
 }
 
-function defineJobsOfBackups() {
-  beforeAll(async () => {
-    await create(site.server, BACKUP, {
-      apiVersion: 'backups.cozystack.io/v1alpha1',
-      kind: BACKUP.kind,
-      metadata: {
-        name: 'old',
-        namespace: 'shop',
-        annotations: { 'minutehand.dev/artifact': '{"uri":"s3://backups/shop/old.pgdump"}' },
+async function createBackup(name: string, takenAt: string): Promise<void> {
+  await create(site.server, BACKUP, {
+    apiVersion: 'backups.cozystack.io/v1alpha1',
+    kind: BACKUP.kind,
+    metadata: {
+      name,
+      namespace: 'shop',
+      annotations: { 'minutehand.dev/artifact': `{"uri":"s3://backups/shop/${name}.pgdump"}` },
+    },
+    spec: {
+      applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'orders' },
+      strategyRef: {
+        apiGroup: 'jobdriver.backups.cozystack.io',
+        kind: 'JobBackupStrategy',
+        name: 'postgres-s3',
       },
-      spec: {
-        applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'orders' },
-        strategyRef: {
-          apiGroup: 'jobdriver.backups.cozystack.io',
-          kind: 'JobBackupStrategy',
-          name: 'postgres-s3',
-        },
-        takenAt: '2026-01-01T00:00:00Z',
-        driverMetadata: {
-          [`${PARAMETER_PREFIX}bucket`]: 'backups',
-          [`${PARAMETER_PREFIX}restoreMode`]: 'exact',
-        },
+      takenAt,
+      driverMetadata: {
+        [`${PARAMETER_PREFIX}bucket`]: 'backups',
+        [`${PARAMETER_PREFIX}restoreMode`]: 'exact',
       },
-    });
-    await tick();
+    },
   });
+  await tick();
+}
+
+function defineJobsOfBackups() {
+  beforeAll(() => createBackup('old', '2026-01-01T00:00:00Z'));
 
   test('a restore names a full quota, still blocks others, and is not created again', async () => {
     await site.kubectl('create quota full --hard=pods=0');
@@ -195,8 +197,10 @@ function defineJobsOfBackups() {
   });
 
   test('a deletion names its cause before and after its deadline', async () => {
+    // A Backup is deleted only if a later one replaces it.
+    await createBackup('new', '2026-01-02T00:00:00Z');
     await site.kubectl('annotate backup old minutehand.dev/deleting=2026-01-02T00:00:00Z');
-    await tick();
+    await site.minutehand('reconcile --full', site.account);
     await setPod('old-delete', waiting(NO_SECRET));
     await tick();
     expect(await explain('backup/old')).toContain(`has no ready pod: container delete cannot start`);

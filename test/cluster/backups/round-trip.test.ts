@@ -111,7 +111,14 @@ function defineStrategyTests(): void {
   test('retention deletes artifacts and records, also if an artifact is already gone', SLOW, async () => {
     const old = await site.points();
     for (const point of old.slice(1)) await rm(fileOf(point));
-    await site.nextSlot();
+    // A backup that finds a loss starts a check, and retention waits for that.
+    expect([...(await site.nextSlot()), ...(await site.work())]).toEqual([]);
+    expect((await site.points()).map(({ observation }) => observation?.state)).toEqual([
+      'Changed',
+      undefined,
+      'Missing',
+      undefined,
+    ]);
     await site.kubectl(
       'annotate plans --all --overwrite minutehand.dev/retention=latest=1 minutehand.dev/failed-history-limit=1 minutehand.dev/restore-history-limit=1',
     );
