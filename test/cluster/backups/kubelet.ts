@@ -18,12 +18,14 @@ async function runJob(
   claims: Claims,
   images: Images,
 ): Promise<string | undefined> {
-  const { name, namespace = '' } = job.metadata;
+  const { name, namespace = '', uid = '' } = job.metadata;
+  // The pod of an earlier Job with this name may still exist.
+  const pod = `${name}-${uid.slice(0, 5)}`;
   const { metadata, spec } = (job.spec as unknown as { template: { metadata: object; spec: PodSpec } })
     .template;
   const podMetadata = {
     ...metadata,
-    name,
+    name: pod,
     namespace,
     ownerReferences: [controllerReference({ ...job, apiVersion: 'batch/v1', kind: 'Job' })],
   };
@@ -46,7 +48,7 @@ async function runJob(
   };
   await patchStatus(
     server,
-    { type: POD, namespace, name },
+    { type: POD, namespace, name: pod },
     {
       phase: failure ? 'Failed' : 'Succeeded',
       initContainerStatuses: (spec.initContainers ?? []).map(statusOf),

@@ -1,18 +1,16 @@
-import { globSync, readFileSync } from 'node:fs';
 import { copyFile, readdir, rm, truncate, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { BACKUP, RESTORE_JOB } from '#api/backups/resources.ts';
 import { compareRestorePoints } from '#api/backups/restore-point.ts';
 import { JOB } from '#api/resources.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
-import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { findPostgres, PASSWORD, startPostgres } from '#test/strategies/postgres-server.ts';
 import { stateOf } from '#test/strategies/postgres-state.ts';
 import { MISSING, PATH, startServices } from './services.ts';
-import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
+import { FURTHER_SCHEMAS, installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const SLOW = { timeout: 300_000 };
 const VERSION = 15;
@@ -20,14 +18,7 @@ const SHOP = `SET ROLE app;
   CREATE TABLE item (id serial PRIMARY KEY, name text) PARTITION BY RANGE (id);
   CREATE TABLE item_all PARTITION OF item DEFAULT;
   INSERT INTO item (name) SELECT md5(n::text) FROM generate_series(1, 500) n;`;
-/** MINUTEHAND_TEST_SCHEMAS is a glob of further SQL files. */
-const SCHEMAS = [
-  ...globSync(process.env['MINUTEHAND_TEST_SCHEMAS'] ?? []).map((path) => [
-    basename(path),
-    readFileSync(path, 'utf8'),
-  ]),
-  ['a partitioned table', SHOP],
-];
+const SCHEMAS = [...FURTHER_SCHEMAS, ['a partitioned table', SHOP]];
 
 let services: Awaited<ReturnType<typeof startServices>>;
 let postgres: Awaited<ReturnType<typeof startPostgres>>;
@@ -36,17 +27,8 @@ let site: Site;
 const state = () => stateOf(postgres, 'shop', 'app');
 const newest = async () => (await site.points()).sort(compareRestorePoints)[0];
 const fileOf = ({ uri }) => uri.replace('s3://backups', services.bucket);
-const health = async () => JSON.parse(await site.minutehand('status plan/orders -o json')).schedules[0];
-const annotate = (setting: string) =>
-  mustKubectl(site.server, [
-    'annotate',
-    '-n',
-    'shop',
-    '--overwrite',
-    'plan',
-    'orders',
-    `minutehand.dev/${setting}`,
-  ]);
+const health = () => site.health();
+const annotate = (setting: string) => site.annotate(setting);
 
 /** Replaces the database server with one that has only the application's login. */
 async function newServer() {
@@ -115,17 +97,32 @@ function defineRestoreTests() {
     CREATE TABLE odd (n int CHECK (ok(n))); INSERT INTO odd VALUES (1);
     CREATE OR REPLACE FUNCTION ok(int) RETURNS bool AS 'SELECT false' LANGUAGE sql`;
   test.each([
-    { name: 'a truncated artifact', after: (file) => truncate(file, 100), cause: /download.*truncated/ },
-    { name: 'a missing artifact', after: (file) => rm(file), cause: /download.*does not exist/ },
-    { name: 'a dump that cannot be loaded', sql: breakDump, cause: /violates check constraint/ },
-  ])('$name fails its test with the cause', SLOW, async ({ sql = '', after, cause }) => {
+    {
+      name: 'a truncated artifact',
+      after: (file) => truncate(file, 100),
+      cause: /download.*truncated/,
+      reason: 'BackupLost',
+    },
+    {
+      name: 'a missing artifact',
+      after: (file) => rm(file),
+      cause: /download.*does not exist/,
+      reason: 'BackupLost',
+    },
+    {
+      name: 'a dump that cannot be loaded',
+      sql: breakDump,
+      cause: /violates check constraint/,
+      reason: 'VerificationFailed',
+    },
+  ])('$name fails its test with the cause', SLOW, async ({ sql = '', after, cause, reason }) => {
     await postgres.sql(sql, 'shop');
     expect(await site.nextSlot()).toEqual([]);
     await postgres.sql('DROP TABLE IF EXISTS odd', 'shop');
     await after?.(fileOf(await newest()));
     await runTests();
     expect(await health()).toMatchObject({
-      reason: 'VerificationFailed',
+      reason,
       message: expect.stringMatching(cause),
     });
     expect((await site.run('status --fail-on unhealthy')).code).toBe(3);

@@ -1,8 +1,10 @@
+import { globSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect } from 'vitest';
 import { BACKUP } from '#api/backups/resources.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
+import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
@@ -10,13 +12,18 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { listAll, must } from '#test/cluster/world/api.ts';
 import { runHere } from '#test/cluster/world/command-line.ts';
-import type { Claims } from './container.ts';
+import type { Claims, PodSpec } from './container.ts';
 import { type Images, runJobs, type Secrets } from './kubelet.ts';
 
 export const EXAMPLES = join(POLICIES, '../examples/strategies');
 /** Seconds between the slots of the example Plans. */
 export const SLOT = 4 * 3600;
 export const SERVER_OPTIONS = { ownerReferencesPermissionEnforcement: true };
+/** The name and text of each SQL file that the glob MINUTEHAND_TEST_SCHEMAS matches. */
+export const FURTHER_SCHEMAS = globSync(process.env['MINUTEHAND_TEST_SCHEMAS'] ?? []).map((path) => [
+  basename(path),
+  readFileSync(path, 'utf8'),
+]);
 export type Site = Awaited<ReturnType<typeof installSite>>;
 
 /** Installs Minutehand and the example strategies, and returns commands for the namespace "shop". */
@@ -51,6 +58,33 @@ export async function installSite(
     account: await server.kubeconfigFor(await server.tokenFor('shop', 'minutehand-reconcile')),
     kubectl,
     list,
+    annotate: (setting: string) =>
+      mustKubectl(server, [
+        'annotate',
+        '-n',
+        'shop',
+        '--overwrite',
+        'plan',
+        'orders',
+        `minutehand.dev/${setting}`,
+      ]),
+    /** Sets a parameter of the class of the Plan "orders". */
+    setParameter: (name: string, value: string) =>
+      kubectl(
+        `patch backupclass postgres-s3 --type=json -p ${JSON.stringify([{ op: 'add', path: `/spec/strategies/0/parameters/${name}`, value }])}`,
+      ),
+    health: async () => JSON.parse(await site.minutehand('status plan/orders -o json')).schedules[0],
+    /** The images of the Jobs that are not among `known`, apart from rclone's. */
+    async imagesSince(known: KubeObject[]): Promise<string[]> {
+      const uids = known.map(({ metadata }) => metadata.uid);
+      const pods = (await list(JOB))
+        .filter(({ metadata }) => !uids.includes(metadata.uid))
+        .map(({ spec }) => (spec as unknown as { template: { spec: PodSpec } }).template.spec);
+      return pods
+        .flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers])
+        .map(({ image }) => image)
+        .filter((image) => !image.includes('rclone'));
+    },
     phases: async (type: ResourceType) =>
       (await list(type)).map(({ status }) => (status as JsonObject | undefined)?.phase),
     points: async () => (await list(BACKUP)).map(restorePointOf),
