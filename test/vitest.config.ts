@@ -10,6 +10,7 @@ const COMMON = {
   pool: 'forks',
   testTimeout: 300_000,
   hookTimeout: 120_000,
+  taskTitleValueFormatTruncate: 120,
 };
 
 export default defineConfig({

@@ -12,7 +12,10 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [static, fast]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -20,16 +23,29 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: .ci/run ${{ matrix.stage }}
+
+  slow:
+    runs-on: ubuntu-24.04
+    # The tests expect Debian's PostgreSQL 15, and mount small volumes.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/4, 2/4, 3/4, 4/4]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version: stable
           cache: false
       - uses: mamba-org/setup-micromamba@v2
-      # .ci/run installs Debian packages only as root.
-      - run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends busybox shellcheck fish postgresql prometheus prometheus-pushgateway redis-server zsh
-      - run: .ci/run
+      - run: .ci/run slow ${{ matrix.shard }}
 
   audit:
     runs-on: ubuntu-24.04

@@ -16,3 +16,18 @@ test('the summary line does not count an expected failure or a failed hook as a 
   const { stdout } = spawnSync(process.execPath, [vitest, 'run'], { cwd, env: {}, encoding: 'utf8' });
   expect(stdout).toBe('SKIPPED (expected failure) known bug\n2 passed, 2 failed, 1 skipped\n');
 });
+
+test.each([
+  ['a missing program', 'needs helm', {}, 0],
+  ['a missing program', 'needs helm', { CI: 'true' }, 1],
+  ['an older server', 'needs Kubernetes 1.36', { CI: 'true' }, 0],
+])('a skip for %s (%s) with the variables %j exits with %i', async (_, reason, env, status) => {
+  const cwd = await temporaryFolder({
+    'vitest.config.mjs': `import { ClosingLine } from '${import.meta.dirname}/closing-line.ts';
+      export default { test: { globals: true, reporters: [new ClosingLine()] } };`,
+    'a.test.js': `test('chart', ({ skip }) => skip('${reason}'));`,
+  });
+  const vitest = resolve('node_modules/vitest/vitest.mjs');
+  const result = spawnSync(process.execPath, [vitest, 'run'], { cwd, env, encoding: 'utf8' });
+  expect(result).toMatchObject({ status, stdout: expect.stringContaining(`(${reason}) chart`) });
+});

@@ -1,9 +1,22 @@
-import type { Reporter, TestModule } from 'vitest/node';
+import type { Reporter, TestCase, TestModule } from 'vitest/node';
 
 interface Counts {
   passed: number;
   failed: number;
   skipped: number;
+}
+
+/** The only reasons for which CI may skip a test. Every other skip means that a program is missing. */
+const ALLOWED_SKIP = /needs Kubernetes 1\.|upstream-crds|root may read|old Node|expected failure/;
+
+/** Names a skipped test, and returns whether the run may pass without it. */
+function reportSkip(test: TestCase): boolean {
+  const result = test.result();
+  const note = test.options.fails ? 'expected failure' : result.state === 'skipped' && result.note;
+  const text = `${note ? `(${note}) ` : ''}${test.fullName}`;
+  const isAllowed = process.env['CI'] !== 'true' || ALLOWED_SKIP.test(text);
+  console.log(`${isAllowed ? 'SKIPPED' : 'FAILED, because CI=true allows no missing program:'} ${text}`);
+  return isAllowed;
 }
 
 function count(modules: readonly TestModule[]): Counts {
@@ -17,9 +30,8 @@ function count(modules: readonly TestModule[]): Counts {
       const { state } = test.result();
       // Vitest reports an expected failure as passed. It is a known bug, so it counts as skipped here.
       const result = state === 'passed' && test.options.fails ? 'skipped' : state;
-      if (result !== 'pending') counts[result] += 1;
-      if (result === 'skipped')
-        console.log(`SKIPPED${test.options.fails ? ' (expected failure)' : ''} ${test.fullName}`);
+      if (result === 'skipped') counts[reportSkip(test) ? 'skipped' : 'failed'] += 1;
+      else if (result !== 'pending') counts[result] += 1;
     }
   }
   return counts;
@@ -31,6 +43,7 @@ export class ClosingLine implements Reporter {
     const { passed, failed, skipped } = count(modules);
     const tail = skipped > 0 ? `, ${skipped} skipped` : '';
     process.on('exit', () => {
+      if (failed > 0) process.exitCode = 1;
       process.stdout.write(`${passed} passed, ${failed + errors.length} failed${tail}\n`);
     });
   }
