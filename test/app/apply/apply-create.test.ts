@@ -20,7 +20,7 @@ import {
   storeOf,
 } from './apply-world.ts';
 
-/** What is left of a slot whose create failed so. */
+/** The expected verdict and diagnostic code for each kind of failed create. */
 const FAILURES: readonly (readonly [kind: FailureKind, verdict: string, code: string])[] = [
   ['transient', 'failed', 'WriteFailed'],
   ['forbidden', 'failed', 'WriteFailed'],
@@ -29,25 +29,28 @@ const FAILURES: readonly (readonly [kind: FailureKind, verdict: string, code: st
 ];
 
 describe('a create that fails', () => {
-  test.each(FAILURES)('as %s leaves the slot due and the other schedules alone', async (kind, code, told) => {
-    const other = { ...REPLACING, name: 'zeta' };
-    const store = storeOf([settledSchedule(REPLACING), settledSchedule(POLICY), settledSchedule(other)]);
-    store.failWrite(1, { kind, message: 'planted' });
-    const { report } = await applyTick(store);
-    const failed = report.schedules[0];
-    expect(failed?.schedule.key.name).toBe('defrag');
-    expect(failed?.verdict).toMatchObject({ code, slot: SLOT });
-    expect(report.diagnostics.map((one) => one.code)).toEqual([told]);
-    expect(report.partial).toBe(true);
-    expect(statusOf(store, 'defrag').lastScheduleTime).toBe(isoText(SLOT - HOUR));
-    expect(statusOf(store, 'rotate').lastScheduleTime).toBe(isoText(SLOT));
-    expect(statusOf(store, 'zeta').lastScheduleTime).toBe(isoText(SLOT));
-    await applyTick(store);
-    expect(found(store, runNameOf(POLICY, SLOT))).toBeDefined();
-    expect(statusOf(store, 'defrag').lastScheduleTime).toBe(isoText(SLOT));
-  });
+  test.each(FAILURES)(
+    'with a %s error leaves the slot due and does not affect other schedules',
+    async (kind, code, reported) => {
+      const other = { ...REPLACING, name: 'zeta' };
+      const store = storeOf([settledSchedule(REPLACING), settledSchedule(POLICY), settledSchedule(other)]);
+      store.failWrite(1, { kind, message: 'planted' });
+      const { report } = await applyTick(store);
+      const failed = report.schedules[0];
+      expect(failed?.schedule.key.name).toBe('defrag');
+      expect(failed?.verdict).toMatchObject({ code, slot: SLOT });
+      expect(report.diagnostics.map((one) => one.code)).toEqual([reported]);
+      expect(report.partial).toBe(true);
+      expect(statusOf(store, 'defrag').lastScheduleTime).toBe(isoText(SLOT - HOUR));
+      expect(statusOf(store, 'rotate').lastScheduleTime).toBe(isoText(SLOT));
+      expect(statusOf(store, 'zeta').lastScheduleTime).toBe(isoText(SLOT));
+      await applyTick(store);
+      expect(found(store, runNameOf(POLICY, SLOT))).toBeDefined();
+      expect(statusOf(store, 'defrag').lastScheduleTime).toBe(isoText(SLOT));
+    },
+  );
 
-  test('because the store is no longer ours is the last write that is tried', async () => {
+  test('because the store lock was lost stops all further writes', async () => {
     const store = storeOf([...richObjects(), settledSchedule(POLICY)]);
     store.failWrite(1, { kind: 'lost', message: 'another process holds the lock' });
     const { report } = await applyTick(store);
@@ -70,23 +73,23 @@ const MARKS = {
   'minutehand.dev/owner-uid': 'uid-CronJob-harbor-rotate',
 };
 
-describe('a name that somebody took between the read and the create', () => {
+describe('a run name that another client takes between the read and the create', () => {
   test.each([
-    ['its own run of the slot, with our marks', namesake({ ...OWNED, annotations: MARKS }), true],
-    ['its own run of the slot, without marks', namesake(OWNED), true],
-    ['an object of nobody', namesake({}), false],
+    ["the schedule's run for this slot, with annotations", namesake({ ...OWNED, annotations: MARKS }), true],
+    ["the schedule's run for this slot, without annotations", namesake(OWNED), true],
+    ['an object without an owner', namesake({}), false],
     [
-      'a run of an earlier schedule of the name',
+      'a run of a deleted schedule with the same name',
       namesake({ ownerReferences: [ownerReference(REPLACING, 'uid-old')] }),
       false,
     ],
     [
-      'its own run of another slot',
+      "the schedule's run for another slot",
       namesake({ ...OWNED, annotations: { ...MARKS, 'minutehand.dev/slot': isoText(SLOT - HOUR) } }),
       false,
     ],
     [
-      'its own run, under deletion',
+      "the schedule's run, being deleted",
       namesake({
         ...OWNED,
         annotations: MARKS,
@@ -95,19 +98,22 @@ describe('a name that somebody took between the read and the create', () => {
       }),
       false,
     ],
-  ])('is settled by %s: %#', async (_what, taken, settles) => {
-    const store = storeOf([settledSchedule(REPLACING)]);
-    store.beforeWrite(1, () => store.put(taken));
-    const before = { ...taken, metadata: { ...taken.metadata } };
-    const { report } = await applyTick(store);
-    expect(statusOf(store, 'rotate').lastScheduleTime).toBe(isoText(settles ? SLOT : SLOT - HOUR));
-    expect(report.schedules[0]?.verdict.code).toBe(settles ? 'fired' : 'conflict');
-    expect(report.diagnostics.map(({ code }) => code)).toEqual(settles ? [] : ['NameTaken']);
-    expect(found(store, RUN)?.metadata).toMatchObject(before.metadata);
-    expect(reasonsOf(store)).not.toContain('SuccessfulCreate');
-  });
+  ])(
+    'records the slot only if the existing object is its run: %s (case %#)',
+    async (_what, taken, settles) => {
+      const store = storeOf([settledSchedule(REPLACING)]);
+      store.beforeWrite(1, () => store.put(taken));
+      const before = { ...taken, metadata: { ...taken.metadata } };
+      const { report } = await applyTick(store);
+      expect(statusOf(store, 'rotate').lastScheduleTime).toBe(isoText(settles ? SLOT : SLOT - HOUR));
+      expect(report.schedules[0]?.verdict.code).toBe(settles ? 'fired' : 'conflict');
+      expect(report.diagnostics.map(({ code }) => code)).toEqual(settles ? [] : ['NameTaken']);
+      expect(found(store, RUN)?.metadata).toMatchObject(before.metadata);
+      expect(reasonsOf(store)).not.toContain('SuccessfulCreate');
+    },
+  );
 
-  test('and that was free again at the next look leaves the slot due', async () => {
+  test('leaves the slot due if the object is gone again when it is read', async () => {
     const store = storeOf([settledSchedule(REPLACING)]);
     store.failWrite(1, { kind: 'exists', message: 'exists' });
     const { report } = await applyTick(store);

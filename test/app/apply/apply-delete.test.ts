@@ -33,8 +33,8 @@ import {
   withStatus,
 } from './apply-world.ts';
 
-describe('a run to be replaced', () => {
-  test('survives when it finished meanwhile, and the new one starts', async () => {
+describe('replacing an active run', () => {
+  test('keeps the old run if it finished during the tick, and creates the new one', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(1, () =>
       store.edit(keyOfRun(REPLACING, 2), withStatus(runStatus('CronJob', 'succeeded', NOW - 5))),
@@ -46,7 +46,7 @@ describe('a run to be replaced', () => {
     expect(report.partial).toBe(false);
   });
 
-  test('survives when its name was given to another object', async () => {
+  test("does not delete a different object that now has the old run's name", async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(1, () => {
       store.remove(keyOfRun(REPLACING, 2));
@@ -57,7 +57,7 @@ describe('a run to be replaced', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('goes under its new version when it only made progress', async () => {
+  test('retries the delete with the new resourceVersion if the old run changed but is still running', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(1, () =>
       store.edit(keyOfRun(REPLACING, 2), withStatus(runStatus('CronJob', 'running', NOW - 5))),
@@ -67,7 +67,7 @@ describe('a run to be replaced', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('is no obstacle when it is gone already', async () => {
+  test('creates the new run if the old one is already deleted', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(1, () => store.remove(keyOfRun(REPLACING, 2)));
     const { report } = await applyTick(store);
@@ -75,7 +75,7 @@ describe('a run to be replaced', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('holds the new one when it cannot be deleted, and the slot stays due', async () => {
+  test('skips the create and leaves the slot due if the delete is forbidden', async () => {
     const store = storeOf(richObjects());
     store.failWrite(2, { kind: 'forbidden', message: 'no' });
     const { report } = await applyTick(store);
@@ -86,7 +86,7 @@ describe('a run to be replaced', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('holds the new one when it changes faster than it can be deleted', async () => {
+  test('skips the create if the old run changes before every delete attempt', async () => {
     const store = storeOf(richObjects());
     const touch = (): void => store.edit(keyOfRun(REPLACING, 1), (object) => ({ ...object }));
     const touchOlder = (): void => store.edit(keyOfRun(REPLACING, 2), (object) => ({ ...object }));
@@ -101,7 +101,7 @@ describe('a run to be replaced', () => {
     expect(report.schedules[0]?.verdict).toMatchObject({ code: 'failed', slot: SLOT });
   });
 
-  test('holds the new one when it came into a phase that this build does not know', async () => {
+  test('skips the create if the old run has entered an unknown phase', async () => {
     const kind: ScheduleKind = {
       ...cronJob,
       phaseOf: (job) => (isObject(job.status) && job.status.odd === true ? 'unknown' : cronJob.phaseOf(job)),
@@ -121,8 +121,8 @@ describe('a run to be replaced', () => {
   });
 });
 
-describe('a finished run beyond the history', () => {
-  test('survives when its name was given to another object', async () => {
+describe('a finished run over the history limit', () => {
+  test('is not deleted if a different object now has its name', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(HISTORY, () => {
       store.remove(keyOfRun(REPLACING, 3));
@@ -134,14 +134,14 @@ describe('a finished run beyond the history', () => {
     expect(reasonsOf(store).filter((reason) => reason === 'SuccessfulDelete')).toHaveLength(2);
   });
 
-  test('goes under its new version when it is still finished', async () => {
+  test('is deleted with its new resourceVersion if it changed but is still finished', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(HISTORY, () => store.edit(keyOfRun(REPLACING, 3), (object) => ({ ...object })));
     await applyTick(store);
     expect(found(store, FINISHED)).toBeUndefined();
   });
 
-  test('goes although the create was refused, so that a full quota heals', async () => {
+  test('is deleted even if the create exceeded a quota, so that the next tick can create the run', async () => {
     const store = storeOf(richObjects());
     store.failWrite(CREATE, { kind: 'forbidden', message: 'exceeded quota' });
     await applyTick(store);
@@ -151,7 +151,7 @@ describe('a finished run beyond the history', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('stays while its success cannot be recorded', async () => {
+  test("is kept until its success is recorded in the schedule's status", async () => {
     const store = storeOf([settledSchedule(REPLACING), ownRun(REPLACING, 0, 'succeeded')]);
     for (const _attempt of [1, 2]) {
       store.failWrite(store.writes().length + 1, { kind: 'transient', message: 'connection reset' });

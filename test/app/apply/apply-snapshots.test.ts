@@ -21,8 +21,8 @@ function succeeded(name: string, endTime: string, more: JsonObject = {}): KubeOb
   return snapshot(name, slot, { phase: 'Succeeded', origin: 'scheduled', timing: { endTime }, ...more });
 }
 
-describe('a run that is replaced', () => {
-  test('goes behind its Job, marked, before the new one comes', async () => {
+describe('replacing a running Snapshot', () => {
+  test('deletes its Job, then the Snapshot, then creates the new Snapshot', async () => {
     const store = storeOf([...REPLACING, BEFORE, mover('nightly-20260609030000')]);
     const { report } = await applyTick(store);
     expect(linesOf(report)).toEqual([
@@ -35,14 +35,14 @@ describe('a run that is replaced', () => {
     expect(reasonsOf(store)).toEqual(['ReplacedActiveRun']);
   });
 
-  test('leaves a Job of its name that something else controls', async () => {
+  test('keeps a Job of the same name that has a different controller', async () => {
     const store = storeOf([...REPLACING, BEFORE, mover('nightly-20260609030000', 'uid-other')]);
     await applyTick(store);
     expect(store.objects().filter(({ kind }) => kind === 'Job')).toHaveLength(1);
     expect(found(store, NEW)).toBeDefined();
   });
 
-  test('survives when it finishes between its mark and its delete, and loses the mark on the next tick', async () => {
+  test('keeps a Snapshot that finishes just before the delete, and removes its pruned-by annotation next tick', async () => {
     const store = storeOf([...REPLACING, BEFORE]);
     const finish = withStatus({ phase: 'Succeeded', timing: { endTime: '2026-06-10T03:00:11Z' } });
     store.beforeWrite(2, () => store.edit(keyOf(BEFORE), finish));
@@ -57,7 +57,7 @@ describe('a run that is replaced', () => {
     expect(statusOf(store, 'nightly').lastSuccessfulSchedule).toMatchObject({ at: '2026-06-09T03:00:00Z' });
   });
 
-  test('survives when its Job has finished by itself', async () => {
+  test('keeps the Snapshot if its Job completes before the delete', async () => {
     const job = mover('nightly-20260609030000');
     const store = storeOf([...REPLACING, BEFORE, job]);
     store.beforeWrite(1, () =>
@@ -68,7 +68,7 @@ describe('a run that is replaced', () => {
     expect(store.objects().filter(({ kind }) => kind === 'Snapshot')).toHaveLength(2);
   });
 
-  test('that cannot be marked stays, and nothing is started in its place', async () => {
+  test('neither deletes nor creates a Snapshot if the pruned-by annotation cannot be written', async () => {
     const store = storeOf([...REPLACING, BEFORE]);
     store.failWrite(1, { kind: 'forbidden', message: 'no' });
     const { report } = await applyTick(store);
@@ -78,12 +78,12 @@ describe('a run that is replaced', () => {
   });
 });
 
-describe('retention', () => {
+describe('Snapshot retention', () => {
   const kept = succeeded('nightly-20260609030000', '2026-06-09T03:10:00Z');
   const old = succeeded('nightly-20260608030000', '2026-06-08T03:10:00Z');
   const objects = [schedule('nightly'), policy('pg', { retention: { keepLatest: 1 } }), kept, old];
 
-  test('deletes what is beyond it, marked, behind the status', async () => {
+  test('deletes Snapshots over the keepLatest limit and records the last success in the status', async () => {
     const store = storeOf(objects);
     const { report } = await applyTick(store, { settings: MANAGED });
     expect(found(store, 'nightly-20260608030000')).toBeUndefined();
@@ -94,7 +94,7 @@ describe('retention', () => {
     expect(statusOf(store, 'nightly').lastSuccessfulSchedule).toMatchObject({ at: '2026-06-09T03:00:00Z' });
   });
 
-  test('waits while the status that tells of the run cannot be written', async () => {
+  test("skips the delete if the schedule's status write fails", async () => {
     const store = storeOf(objects);
     store.failWrite(2, { kind: 'transient', message: 'timeout' });
     const { report } = await applyTick(store, { settings: MANAGED });
@@ -103,14 +103,14 @@ describe('retention', () => {
     expect(report.partial).toBe(true);
   });
 
-  test('is off unless it is asked for', async () => {
+  test('is off by default', async () => {
     const store = storeOf(objects);
     const { reconciliation } = await applyTick(store);
     expect(reconciliation.changeSet.retention).toEqual([]);
     expect(found(store, 'nightly-20260608030000')).toBeDefined();
   });
 
-  test('comes last in a budget of deletes', async () => {
+  test('is deferred when history deletes use up maxDeletes', async () => {
     const failed = ['07', '06'].map((day) =>
       snapshot(`nightly-202606${day}030000`, `2026-06-${day}T03:00:00Z`, { phase: 'Failed' }),
     );

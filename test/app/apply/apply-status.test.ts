@@ -21,8 +21,8 @@ import {
   withStatus,
 } from './apply-world.ts';
 
-describe('a status that went stale', () => {
-  test('moves only the anchor of a run that was created, and the edit in between survives', async () => {
+describe('a status write that conflicts with a concurrent edit', () => {
+  test('records only lastScheduleTime for the created run, and keeps the edit', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, editSpec));
     const { report } = await applyTick(store);
@@ -31,7 +31,7 @@ describe('a status that went stale', () => {
     expect(linesOf(report)).toContain('apply rotate done');
   });
 
-  test('leaves the history alone until the rest of the status is written', async () => {
+  test('defers history deletes until the full status is written', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, editSpec));
     const { report } = await applyTick(store);
@@ -41,7 +41,7 @@ describe('a status that went stale', () => {
     expect(statusOf(store, 'rotate').lastSuccessfulTime).toBe(isoText(SLOT - 3 * HOUR + 120));
   });
 
-  test('never moves an anchor back that somebody moved further on', async () => {
+  test('keeps a later lastScheduleTime that another client wrote', async () => {
     const store = storeOf(richObjects());
     const later = { lastScheduleTime: isoText(SLOT + HOUR) };
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, withStatus(later)));
@@ -49,7 +49,7 @@ describe('a status that went stale', () => {
     expect(statusOf(store, 'rotate')).toEqual(later);
   });
 
-  test('is left for the next tick where nothing was created', async () => {
+  test('is left for the next tick if no run was created', async () => {
     const store = storeOf([
       settledSchedule({ ...REPLACING, suspend: true }),
       ownRun(REPLACING, 1, 'running'),
@@ -64,7 +64,7 @@ describe('a status that went stale', () => {
     expect((await applyTick(store)).report.partial).toBe(false);
   });
 
-  test('is not written to a schedule that took the name of the one that was read', async () => {
+  test('is not applied to a recreated schedule with the same name', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(STATUS, () => {
       store.remove(SCHEDULE);
@@ -76,7 +76,7 @@ describe('a status that went stale', () => {
   });
 });
 
-describe('a field conflict', () => {
+describe('a conflict with another field manager', () => {
   function takeOver(store: MemoryStore): void {
     const managedFields = [
       {
@@ -93,11 +93,11 @@ describe('a field conflict', () => {
     }));
   }
 
-  test('is neither retried nor forced, and the object is observed from then on', async () => {
+  test('is not forced, and later ticks only observe the schedule', async () => {
     const store = storeOf(richObjects());
     store.beforeWrite(STATUS, () => takeOver(store));
     const { report } = await applyTick(store);
-    // The stale version is looked at once, and that look meets the other manager.
+    // The stale write is retried once, and the retry conflicts with the other manager.
     expect(store.writes().filter(({ verb }) => verb === 'apply')).toHaveLength(2);
     expect(statusOf(store, 'rotate')).toEqual({ lastScheduleTime: isoText(SLOT - 2 * HOUR) });
     expect(report.diagnostics.map(({ what }) => what).join()).toContain('kube-controller-manager');
@@ -108,7 +108,7 @@ describe('a field conflict', () => {
     });
   });
 
-  test('of the first write is not even looked at', async () => {
+  test('on the first status write is not retried, and history deletes are skipped', async () => {
     const store = storeOf(richObjects());
     store.failWrite(STATUS, { kind: 'fieldConflict', message: '.status.active is owned by "other"' });
     const { report } = await applyTick(store);
@@ -118,8 +118,8 @@ describe('a field conflict', () => {
   });
 });
 
-describe('fields that nobody ever owned', () => {
-  test('are taken over before they are dropped, so that they do go and the object stays ours', async () => {
+describe('stale status fields without a field manager', () => {
+  test('are removed in one tick, and the schedule stays managed', async () => {
     const active = [{ kind: 'Job', name: 'long-gone', uid: 'uid-gone' }];
     const schedule = settledSchedule(REPLACING);
     const store = storeOf([

@@ -15,7 +15,7 @@ export const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
 export const SLOT = 1_781_060_400;
 export const HOUR = 3600;
 
-/** Hourly, replacing, with a history of nothing: one tick of it makes every kind of write. */
+/** An hourly CronJob with Replace and history limits of 0. One tick of it makes every kind of write. */
 export const REPLACING: Timetable = {
   kind: 'CronJob',
   namespace: 'harbor',
@@ -40,7 +40,7 @@ export function isoText(at: number): string {
   return formatInstant(instant(at));
 }
 
-/** A schedule of the day before whose last slot was settled an hour ago. */
+/** A schedule that was created a day ago and last fired an hour ago. */
 export function settledSchedule(timetable: Timetable): KubeObject {
   return scheduleObject(timetable, SLOT - 24 * HOUR, { lastScheduleTime: isoText(SLOT - HOUR) });
 }
@@ -59,7 +59,7 @@ export function ownRun(timetable: Timetable, hoursAgo: number, progress: Progres
   });
 }
 
-/** Two runs to replace, a finished one beyond the history. */
+/** A schedule with two runs to replace and one finished run over the history limit. */
 export function richObjects(): readonly KubeObject[] {
   return [
     settledSchedule(REPLACING),
@@ -78,7 +78,7 @@ export interface Applied {
   readonly report: ApplyReport;
 }
 
-/** One tick on the store, from reading to the last event. */
+/** Runs one whole tick on the store. */
 export async function applyTick(
   store: MemoryStore,
   options: {
@@ -113,7 +113,7 @@ export function reasonsOf(store: MemoryStore): readonly unknown[] {
     .sort();
 }
 
-/** `verb name state` of everything that was tried, without events. */
+/** One `verb name state` line for each change, excluding events. */
 export function linesOf({ schedules }: ApplyReport): readonly string[] {
   return schedules
     .flatMap(({ applied }) => applied)
@@ -126,7 +126,7 @@ export const OLDER = runNameOf(REPLACING, SLOT - 2 * HOUR);
 export const YOUNGER = runNameOf(REPLACING, SLOT - HOUR);
 export const FINISHED = runNameOf(REPLACING, SLOT - 3 * HOUR);
 export const SCHEDULE = keyOf(settledSchedule(REPLACING));
-/** The order of the writes of the rich tick, counted from 1. */
+/** Positions of the writes in a tick on `richObjects`, counted from 1. */
 export const CREATE = 3;
 export const STATUS = 4;
 export const HISTORY = 5;

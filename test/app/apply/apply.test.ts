@@ -29,8 +29,8 @@ import {
   YOUNGER,
 } from './apply-world.ts';
 
-describe('an undisturbed change set', () => {
-  test('is written in the required order', async () => {
+describe('a change set without conflicts', () => {
+  test('deletes replaced runs, creates the run, writes the status, then deletes history', async () => {
     const store = storeOf(richObjects());
     const { report } = await applyTick(store);
     expect(linesOf(report)).toEqual([
@@ -69,7 +69,7 @@ test.each([
 describe('budgets', () => {
   const older = { ...REPLACING, name: 'zz-older', expression: '30 * * * *' };
 
-  test('let the oldest slot go first and leave the rest due, named', async () => {
+  test('maxCreates starts the oldest slot first and defers the others to the next tick', async () => {
     const store = storeOf([settledSchedule(REPLACING), settledSchedule(older)]);
     const settings = { maxCreates: 1 };
     const first = await applyTick(store, { settings });
@@ -82,7 +82,7 @@ describe('budgets', () => {
     expect(found(store, RUN)).toBeDefined();
   });
 
-  test('keep history deletes for later ticks, the oldest first', async () => {
+  test('maxDeletes spreads history deletes over several ticks, oldest first', async () => {
     const hours = [1, 2, 3, 4];
     const store = storeOf([
       settledSchedule(REPLACING),
@@ -96,26 +96,31 @@ describe('budgets', () => {
   });
 });
 
-describe('a signal to stop', () => {
-  test.each([0, 1, 2, 3, 4, 5, 6])('after %i writes lets not one more through', async (most) => {
-    const store = storeOf([...richObjects(), settledSchedule({ ...REPLACING, name: 'zeta' })]);
-    const { report } = await applyTick(store, { apply: { isStopped: () => store.writes().length >= most } });
-    expect(store.writes()).toHaveLength(most);
-    expect(report.partial).toBe(true);
-    const zeta = report.schedules.find(({ schedule }) => schedule.key.name === 'zeta');
-    // The first schedule keeps no history, so its status precedes the second create.
-    expect(zeta?.verdict).toMatchObject({ code: most > CREATE + 1 ? 'fired' : 'deferred', slot: SLOT });
-    const first = report.schedules.find(({ schedule }) => schedule.key.name === 'rotate');
-    expect(first?.verdict.code).toBe(most >= CREATE ? 'fired' : 'deferred');
-    await applyTick(store);
-    expect(statusOf(store, 'rotate')).toMatchObject({
-      lastScheduleTime: isoText(SLOT),
-      active: [{ name: RUN }],
-    });
-    expect(statusOf(store, 'zeta').lastScheduleTime).toBe(isoText(SLOT));
-  });
+describe('a stop signal', () => {
+  test.each([0, 1, 2, 3, 4, 5, 6])(
+    'after %i writes prevents further writes, and the next tick completes the work',
+    async (most) => {
+      const store = storeOf([...richObjects(), settledSchedule({ ...REPLACING, name: 'zeta' })]);
+      const { report } = await applyTick(store, {
+        apply: { isStopped: () => store.writes().length >= most },
+      });
+      expect(store.writes()).toHaveLength(most);
+      expect(report.partial).toBe(true);
+      const zeta = report.schedules.find(({ schedule }) => schedule.key.name === 'zeta');
+      // The first schedule keeps no history, so its status precedes the second create.
+      expect(zeta?.verdict).toMatchObject({ code: most > CREATE + 1 ? 'fired' : 'deferred', slot: SLOT });
+      const first = report.schedules.find(({ schedule }) => schedule.key.name === 'rotate');
+      expect(first?.verdict.code).toBe(most >= CREATE ? 'fired' : 'deferred');
+      await applyTick(store);
+      expect(statusOf(store, 'rotate')).toMatchObject({
+        lastScheduleTime: isoText(SLOT),
+        active: [{ name: RUN }],
+      });
+      expect(statusOf(store, 'zeta').lastScheduleTime).toBe(isoText(SLOT));
+    },
+  );
 
-  test('tells every change that was left', async () => {
+  test('reports every remaining change as skipped', async () => {
     const store = storeOf(richObjects());
     const { report } = await applyTick(store, { apply: { isStopped: () => true } });
     expect(linesOf(report).every((line) => line.endsWith(' skipped'))).toBe(true);
@@ -124,7 +129,7 @@ describe('a signal to stop', () => {
 });
 
 describe('events', () => {
-  test('are best effort: refused ones are told and count for nothing', async () => {
+  test('a forbidden Event is reported as failed but does not make the tick partial', async () => {
     const store = storeOf([settledSchedule(POLICY)]);
     store.failWrite(3, { kind: 'forbidden', message: 'events is forbidden' });
     const { report } = await applyTick(store);
@@ -133,7 +138,7 @@ describe('events', () => {
     expect(report).toMatchObject({ partial: false, diagnostics: [] });
   });
 
-  test('that were told already are not told again', async () => {
+  test('an Event that already exists is not emitted again', async () => {
     const store = storeOf([settledSchedule(POLICY)]);
     await applyTick(store);
     store.edit(keyOf(settledSchedule(POLICY)), withStatus({ lastScheduleTime: isoText(SLOT - HOUR) }));
@@ -145,7 +150,7 @@ describe('events', () => {
     expect(reasonsOf(store)).toEqual(['StampedRun']);
   });
 
-  test('tell the failure of a create once for its slot', async () => {
+  test('repeated create failures for one slot emit one Event', async () => {
     const store = storeOf([settledSchedule(POLICY)]);
     for (const nth of [1, 4]) {
       store.failWrite(nth, { kind: 'forbidden', message: 'no' });

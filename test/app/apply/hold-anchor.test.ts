@@ -13,7 +13,7 @@ const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
 const SLOT = '2026-06-10T03:00:00Z';
 const ANNOTATION = 'minutehand.dev/last-schedule-time';
 const KEY = { group: PLAN.group, kind: PLAN.kind, namespace: 'tenant-elm', name: 'ledger' };
-/** The writes of a tick: the BackupJob, the status, the annotation. */
+/** Positions of the writes in a tick, which writes the BackupJob, the status and then the annotation. */
 const STATUS = 2;
 const HELD = 3;
 
@@ -33,7 +33,7 @@ const LEDGER: KubeObject = {
   },
 };
 
-/** A server whose definition of a Plan declares conditions only. */
+/** Simulates a server whose Plan CRD declares only `status.conditions`. */
 function older(store: MemoryStore): Store {
   return {
     ...store,
@@ -72,54 +72,54 @@ function relabelled(object: KubeObject): KubeObject {
 }
 
 const CREATED = 'create done';
-const TOLD = 'event done';
-const STANDS = `apply done ${ANNOTATION} records the slot`;
+const REPORTED = 'event done';
+const ANNOTATED = `apply done ${ANNOTATION} records the slot`;
 
-describe('an anchor whose field is not declared', () => {
-  test('is held by the annotation, in one tick and for good', async () => {
+describe('a Plan whose CRD lacks status.lastScheduleTime', () => {
+  test('records the slot in an annotation, and the next tick writes nothing', async () => {
     const store = memoryStore({ objects: [LEDGER], now: NOW });
-    expect(await tick(store)).toEqual([CREATED, STANDS, TOLD]);
+    expect(await tick(store)).toEqual([CREATED, ANNOTATED, REPORTED]);
     expect(annotation(store)).toBe(SLOT);
     expect(await tick(store)).toEqual([]);
   });
 
-  test('is held although the object changes right before', async () => {
+  test('gets the slot annotation even if it is edited just before that write', async () => {
     const store = memoryStore({ objects: [LEDGER], now: NOW });
     store.beforeWrite(HELD, () => store.edit(KEY, relabelled));
-    expect(await tick(store)).toEqual([CREATED, STANDS, TOLD]);
+    expect(await tick(store)).toEqual([CREATED, ANNOTATED, REPORTED]);
     expect(annotation(store)).toBe(SLOT);
   });
 
-  test('is held where the version of the status was stale', async () => {
+  test('gets the slot annotation even if the status write conflicts', async () => {
     const store = memoryStore({ objects: [LEDGER], now: NOW });
     store.beforeWrite(STATUS, () => store.edit(KEY, relabelled));
-    const told = 'apply done the object changed during the tick; only the slot was recorded';
-    expect(await tick(store)).toEqual([CREATED, told, TOLD]);
+    const reported = 'apply done the object changed during the tick; only the slot was recorded';
+    expect(await tick(store)).toEqual([CREATED, reported, REPORTED]);
     expect(annotation(store)).toBe(SLOT);
     expect(await tick(store)).toEqual([]);
   });
 
-  test('is never moved back', async () => {
+  test('keeps a later slot annotation that another client wrote', async () => {
     const later = '2026-06-11T03:00:00Z';
     const store = memoryStore({ objects: [LEDGER], now: NOW });
     store.beforeWrite(HELD, () => store.edit(KEY, withAnnotation(later)));
-    expect(await tick(store)).toEqual([CREATED, STANDS, TOLD]);
+    expect(await tick(store)).toEqual([CREATED, ANNOTATED, REPORTED]);
     expect(annotation(store)).toBe(later);
   });
 
   test.each<[string, WriteFailure]>([
-    ['a right is missing', { kind: 'forbidden', message: 'plans is forbidden' }],
+    ['a permission is missing', { kind: 'forbidden', message: 'plans is forbidden' }],
     ['the server is busy', { kind: 'transient', message: 'reset' }],
-  ])('is a failed write where %s, and made good by the next tick', async (_why, failure) => {
+  ])('reports a failed annotation write if %s, and retries in the next tick', async (_why, failure) => {
     const store = memoryStore({ objects: [LEDGER], now: NOW });
     store.failWrite(HELD, failure);
-    expect(await tick(store)).toEqual([CREATED, `apply failed ${failure.message}`, TOLD]);
+    expect(await tick(store)).toEqual([CREATED, `apply failed ${failure.message}`, REPORTED]);
     expect(annotation(store)).toBeUndefined();
-    expect(await tick(store)).toEqual([STANDS]);
+    expect(await tick(store)).toEqual([ANNOTATED]);
     expect(annotation(store)).toBe(SLOT);
   });
 
-  test('is not written to an object that took the name meanwhile', async () => {
+  test('is not annotated if it was recreated during the tick', async () => {
     const store = memoryStore({ objects: [LEDGER], now: NOW });
     store.beforeWrite(HELD, () => {
       store.remove(KEY);
@@ -131,7 +131,7 @@ describe('an anchor whose field is not declared', () => {
   });
 });
 
-test('a store that keeps the field needs no annotation', async () => {
+test('a Plan that has status.lastScheduleTime gets no slot annotation', async () => {
   const store = memoryStore({ objects: [LEDGER], now: NOW });
   const fields: JsonObject = { lastScheduleTime: SLOT };
   const { uid = '', resourceVersion = '' } = store.objects()[0]?.metadata ?? {};

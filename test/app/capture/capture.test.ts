@@ -8,7 +8,7 @@ import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { edited, FILES, made, NOW, planOf, SOURCE } from './captured.ts';
 
-describe('a capture takes the place of its source', () => {
+describe('replaying a capture with --from', () => {
   test.each([
     ['plan'],
     ['plan', '-o', 'json'],
@@ -18,7 +18,7 @@ describe('a capture takes the place of its source', () => {
     ['explain', 'etcddefragpolicy/night'],
     ['explain', 'cj/early', '-o', 'json'],
     ['explain', 'cj/missing'],
-  ])('%s %s %s %s', async (...argv) => {
+  ])('gives the same output as the source for: %s %s %s %s', async (...argv) => {
     const { run } = await made();
     const source = await run(...argv, ...SOURCE);
     expect(source.stdout + source.stderr).not.toBe('');
@@ -26,7 +26,7 @@ describe('a capture takes the place of its source', () => {
     expect({ code, stdout }).toEqual({ code: source.code, stdout: source.stdout });
   });
 
-  test('in JSON as well, and through standard input', async () => {
+  test('accepts a JSON capture on standard input', async () => {
     const { cwd, run } = await made();
     const { stdout } = await run('capture', ...SOURCE, '-o', 'json');
     expect(stdout.startsWith('{\n')).toBe(true);
@@ -34,7 +34,7 @@ describe('a capture takes the place of its source', () => {
     expect(replay.stdout).toBe((await run('plan', ...SOURCE)).stdout);
   });
 
-  test('at another time it tells what is due then', async () => {
+  test('plans the slots that are due at a later --now', async () => {
     const { run } = await made();
     const later = ['--now', '2026-06-10T04:00:10Z', '-o', 'json'];
     const { stdout } = await run('plan', '--from', 'capture.yaml', ...later);
@@ -46,7 +46,7 @@ describe('a capture takes the place of its source', () => {
     [['-n', 'quay'], 1],
     [['-l', 'tier in (gold,silver)'], 1],
     [['--grace', '0s', '--dst', 'safe', '--max-creates', '0'], 4],
-  ])('with %j it was made, and goes by that', async (flags, schedules) => {
+  ])('applies the flags %j that the capture was made with', async (flags, schedules) => {
     const { run } = await made(...flags);
     const source = await run('plan', ...SOURCE, ...flags, '-o', 'json');
     const replay = await run('plan', '--from', 'capture.yaml', '-o', 'json');
@@ -55,7 +55,7 @@ describe('a capture takes the place of its source', () => {
     expect(JSON.parse(replay.stdout).schedules).toHaveLength(schedules);
   });
 
-  test('it holds the configuration, over which flags win', async () => {
+  test('uses the captured configuration, and lets flags override it', async () => {
     const cwd = await temporaryFolder({
       ...FILES,
       'config.yaml':
@@ -71,7 +71,7 @@ describe('a capture takes the place of its source', () => {
     expect(JSON.parse(replay.stdout).schedules).toHaveLength(1);
   });
 
-  test('of a state folder too, with what a tick recorded there', async () => {
+  test('includes the runs that a tick recorded in the state directory', async () => {
     const { cwd, run } = await made();
     const later = [...SOURCE.slice(0, 2), '--now', '2026-06-11T03:00:20Z', '--state', 'state'];
     expect((await run('reconcile', ...SOURCE, '--state', 'state')).code).toBe(0);
@@ -89,7 +89,7 @@ describe('a capture takes the place of its source', () => {
     expect(captured.stdout).toContain('kind: EtcdDefrag\n');
   });
 
-  test('what was not asked when it was made is unreadable, not empty', async () => {
+  test('treats a list that is missing from the capture as unreadable, not empty', async () => {
     const { text } = await made();
     const { code, stdout, stderr } = await planOf(
       edited(text, /\n {2}- group: batch\n {4}kind: Job\n[\s\S]*?(?=\n {2}- group)/, ''),
@@ -99,7 +99,7 @@ describe('a capture takes the place of its source', () => {
     expect(stderr).toContain('jobs could not be read: jobs are not in the capture');
   });
 
-  test('places are those of the manifests, without a picture of lines that are not here', async () => {
+  test('reports positions in the original manifests, without source excerpts', async () => {
     const { run } = await made();
     const source = await run('plan', ...SOURCE);
     const replay = await run('plan', '--from', 'capture.yaml');
@@ -111,17 +111,17 @@ describe('a capture takes the place of its source', () => {
   });
 });
 
-describe('a state folder is told', () => {
+describe('notes about the state directory', () => {
   test.each([
     ['capture', '--state', 'nope'],
     ['plan', '--state', 'nope'],
-  ])('by %s, where the one that is named is not there', async (...argv) => {
+  ])('%s notes that the --state directory does not exist', async (...argv) => {
     const { run } = await made();
     const { stderr } = await run(...argv, ...SOURCE);
     expect(stderr).toContain('note: state directory nope does not exist; using only the manifests\n');
   });
 
-  test('where one lies unread', async () => {
+  test('capture notes that an existing .minutehand directory was not read', async () => {
     const cwd = await temporaryFolder({ ...FILES, '.minutehand/x': '' });
     const { stderr } = await runMinutehand(['capture', ...SOURCE], { cwd });
     expect(stderr).toContain('note: state directory ./.minutehand was not read: add --state .minutehand');
@@ -151,7 +151,7 @@ describe('a capture of a cluster', () => {
     return { openCluster: async () => ({ ok: true, store: listed }) };
   }
 
-  test('keeps which lists are absent, unreadable and incomplete, and what the store told', async () => {
+  test('preserves absent, unreadable and incomplete lists and server warnings', async () => {
     const captured = await runMinutehand(['capture', '--now', NOW], world());
     expect(captured.code).toBe(1);
     expect(captured.stdout).not.toContain('hunter2x');
@@ -181,7 +181,7 @@ describe('--from', () => {
     [['-f', 'in'], '--from cannot be used with -f or -k'],
     [['--context', 'x'], '--from cannot be used with --context'],
     [['--state', 'x'], '--from cannot be used with --state'],
-  ])('does not go with %j', async (flags, message) => {
+  ])('cannot be used with %j', async (flags, message) => {
     for (const verb of [['plan'], ['next'], ['explain', 'cj/early']]) {
       const { code, stdout, stderr } = await runMinutehand([...verb, '--from', 'x.yaml', ...flags]);
       expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
@@ -189,14 +189,14 @@ describe('--from', () => {
     }
   });
 
-  test.each(['reconcile', 'validate', 'adopt'])('is no flag of %s', async (verb) => {
+  test.each(['reconcile', 'validate', 'adopt'])('is rejected by %s', async (verb) => {
     const { code, stderr } = await runMinutehand([verb, '--from', 'x.yaml']);
     expect(code).toBe(64);
     expect(stderr).toContain('--from');
   });
 });
 
-describe('what looks secret', () => {
+describe('secrets in a capture', () => {
   const env = [
     { name: 'PGPASSWORD', value: 'hunter2' },
     { name: 'MODE', value: 'verbose' },
@@ -214,7 +214,7 @@ describe('what looks secret', () => {
     return cronJob(name, { metadata: { annotations }, spec: { jobTemplate: { spec: { template } } } });
   }
 
-  test('is masked and counted, equal values alike; the rest is kept and said to be', async () => {
+  test('are masked and counted, and equal values get the same mask', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(secretive('a', 'hunter2'), secretive('b', 'hunter2'), secretive('c', 'other')),
     });
@@ -236,7 +236,7 @@ describe('what looks secret', () => {
     expect(stderr).toMatch(/^note: 3 values masked; .* review it before sharing\n$/);
   });
 
-  test('is told where the plan is not the same without it', async () => {
+  test('cause a warning and exit 3 if masking them changes the plan', async () => {
     const spec = { concurrencyPolicy: 'A1b2C3d4E5f6G7h8I9j0K1l2M3n4O5p6Q7' };
     const cwd = await temporaryFolder({ 'in/a.json': list(cronJob('a', { spec })) });
     const { code, stdout, stderr } = await runMinutehand(['capture', ...SOURCE], { cwd });

@@ -24,7 +24,7 @@ export interface Made {
   readonly run: (...argv: readonly string[]) => Promise<CliResult>;
 }
 
-/** A capture of the manifests, in the file `capture.yaml` of a folder of its own. */
+/** Captures the manifests into `capture.yaml` in a new temporary directory. */
 export async function made(...flags: readonly string[]): Promise<Made> {
   const cwd = await temporaryFolder(FILES);
   const { code, stdout } = await runMinutehand(['capture', ...SOURCE, ...flags], { cwd });
@@ -33,7 +33,7 @@ export async function made(...flags: readonly string[]): Promise<Made> {
   return { cwd, text: stdout, run: (...argv) => runMinutehand(argv, { cwd }) };
 }
 
-/** A plan of a capture that somebody has edited. */
+/** Runs `plan` on the given capture text. */
 export async function planOf(text: string, world: CliWorld = {}): Promise<CliResult> {
   const cwd = await temporaryFolder({ 'capture.yaml': text });
   return runMinutehand(['plan', '--from', 'capture.yaml'], { cwd, ...world });

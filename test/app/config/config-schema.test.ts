@@ -5,14 +5,14 @@ import { fromJSONSchema, type ZodType } from 'zod';
 import { parseConfig } from '#app/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 
-/** Read back from the published file, so that it is the file which is tested and not what made it. */
+/** Loaded from the published file, so that the tests cover the file and not its generator. */
 let published: ZodType;
 
 beforeAll(async () => {
   published = fromJSONSchema(JSON.parse(await readFile('examples/config.schema.json', 'utf8')));
 });
 
-/** What an editor with a reader of YAML 1.2 says. */
+/** Whether an editor with a YAML 1.2 parser and the schema accepts the text. */
 function editorTakes(text: string): boolean {
   return published.safeParse(parse(text)).success;
 }
@@ -137,7 +137,7 @@ const BAD = [
   'retries: {attempts: 3}',
 ];
 
-/** Rules that no JSON schema can say: an editor lets these pass, and the reader does not. */
+/** Invalid settings that JSON Schema cannot express, so only the parser rejects them. */
 const BEYOND = [
   'defaults: {timeZone: Europe/Berln}',
   'defaults: {timeZone: ""}',
@@ -148,19 +148,19 @@ const BEYOND = [
   'snapshotSchedule: off\nsnapshotPolicy: {retention: manage}',
 ];
 
-describe('the published schema of the configuration', () => {
-  test.each(GOOD)('and the reader take %j', (text) => {
+describe('the published configuration schema', () => {
+  test.each(GOOD)('and the parser both accept %j', (text) => {
     expect({ editor: editorTakes(text), reader: readerTakes(text) }).toEqual({ editor: true, reader: true });
   });
 
-  test.each(BAD)('and the reader refuse %j', (text) => {
+  test.each(BAD)('and the parser both reject %j', (text) => {
     expect({ editor: editorTakes(text), reader: readerTakes(text) }).toEqual({
       editor: false,
       reader: false,
     });
   });
 
-  test.each(BEYOND)('leaves it to the reader to refuse %j', (text) => {
+  test.each(BEYOND)('accepts %j, which only the parser can reject', (text) => {
     expect({ editor: editorTakes(text), reader: readerTakes(text) }).toEqual({ editor: true, reader: false });
   });
 
@@ -177,8 +177,8 @@ describe('the published schema of the configuration', () => {
   });
 });
 
-describe('a configuration', () => {
-  test('is read whole', () => {
+describe('parseConfig', () => {
+  test('parses a file that uses every setting', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', EVERYTHING);
     expect(read.diagnostics).toEqual([]);
     const { selector, ...config } = read.ok ? read.config : { selector: undefined };
@@ -216,7 +216,7 @@ describe('a configuration', () => {
     ]);
   });
 
-  test('says nothing of what it leaves out', () => {
+  test('adds no defaults for omitted settings', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', 'cronJob: observe\n');
     expect(read).toEqual({
       ok: true,
@@ -225,12 +225,12 @@ describe('a configuration', () => {
     });
   });
 
-  test('names every namespace once', () => {
+  test('removes duplicate namespaces', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', 'namespaces: [b, a, b]\n');
     expect(read.ok ? read.config.namespaces : undefined).toEqual(['b', 'a']);
   });
 
-  test('that holds names of the language itself is refused', () => {
+  test('rejects Object.prototype keys such as __proto__', () => {
     for (const key of ['__proto__', 'constructor', 'toString', 'hasOwnProperty']) {
       expect([key, readerTakes(`"${key}": {a: 1}\n`)]).toEqual([key, false]);
       expect([key, readerTakes(`defaults: {"${key}": 1}\n`)]).toEqual([key, false]);

@@ -13,7 +13,7 @@ const LABELLED = { ...DUE, metadata: { labels: { tier: 'gold' } } };
 const ELSEWHERE = { ...DUE, metadata: { namespace: 'orchard', labels: { tier: 'gold' } } };
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 
-async function folder(config: string, more: Readonly<Record<string, string>> = {}): Promise<string> {
+async function directory(config: string, more: Readonly<Record<string, string>> = {}): Promise<string> {
   return temporaryFolder({
     'in/a.json': list(
       cronJob('c', DUE),
@@ -31,14 +31,14 @@ function run(cwd: string, argv: readonly string[], world: CliWorld = {}): Promis
 }
 
 async function names(config: string, more: readonly string[] = []): Promise<readonly string[]> {
-  const { stdout } = await run(await folder(config), ['plan', '-o', 'json', ...more]);
+  const { stdout } = await run(await directory(config), ['plan', '-o', 'json', ...more]);
   const schedules: readonly ScheduleDocument[] = JSON.parse(stdout).schedules;
   return schedules.map(({ name }) => name).sort();
 }
 
-/** The kinds that a plan asks its store for. */
+/** The kinds that `plan` lists from its store. */
 async function listedKinds(config: string): Promise<readonly string[]> {
-  const cwd = await folder(config);
+  const cwd = await directory(config);
   const kinds: string[] = [];
   const { code } = await run(cwd, ['plan'], {
     openStore: async (request) => {
@@ -66,15 +66,15 @@ const SNAPSHOTS = [
 ];
 
 const DEFRAGS = ['EtcdDefrag', 'EtcdDefragPolicy'];
-/** What the driver needs of the family, and the Job that every backup has. */
+/** The backup kinds that the Job driver reads. */
 const BACKUPS = ['Backup', 'BackupClass', 'BackupJob', 'JobBackupStrategy', 'RestoreJob'];
 const ALL = ['CronJob', 'Event', 'Job', 'Plan', ...DEFRAGS, ...SNAPSHOTS, ...BACKUPS];
 
-describe('a kind that is off', () => {
+describe('a kind that is set to off', () => {
   test.each([
     ['{}', ALL],
     ['cronJob: observe', ALL],
-    // The Job of a Snapshot or of a backup is a Job too.
+    // Snapshots and backups also run as Jobs, so Jobs are still listed.
     ['cronJob: off', ALL.filter((kind) => kind !== 'CronJob')],
     ['{cronJob: off, snapshotSchedule: off}', ['Event', 'Job', 'Plan', ...DEFRAGS, ...BACKUPS]],
     [
@@ -87,19 +87,19 @@ describe('a kind that is off', () => {
       '{"cronJob": "off", "snapshotSchedule": "off", "etcdDefragPolicy": "off", "backupPlan": "off", "jobDriver": "off", "managedJobs": "off"}',
       ['Event'],
     ],
-  ])('is not even listed, nor what only it needs: %s', async (config, kinds) => {
+  ])('is not listed, nor are the kinds that only it needs: %s', async (config, kinds) => {
     expect(await listedKinds(config)).toEqual([...kinds].sort());
   });
 
-  test('has no verdict', async () => {
+  test('is omitted from the plan', async () => {
     expect(await names('cronJob: manage')).toEqual(['c', 'far', 'gold', 'p']);
     expect(await names('cronJob: off')).toEqual(['far', 'gold', 'p']);
     expect(await names('etcdDefragPolicy: off')).toEqual(['c']);
   });
 
-  test('is left alone in a state folder, where every other kind is managed', async () => {
+  test('is not written to the state directory', async () => {
     const groups = async (config: string): Promise<readonly string[]> => {
-      const cwd = await folder(config);
+      const cwd = await directory(config);
       expect((await run(cwd, ['reconcile', '--state', 'state'])).code).toBe(0);
       return (await readdir(join(cwd, 'state'))).filter((name) => /batch|etcd/.test(name)).sort();
     };
@@ -108,30 +108,30 @@ describe('a kind that is off', () => {
     expect(await groups('etcdDefragPolicy: off')).toEqual(['batch']);
   });
 
-  test('costs no exit code when its manifests or runs cannot be used', async () => {
+  test('does not fail the plan if its manifests are invalid', async () => {
     const broken = {
       'in/b.json': list({ ...cronJob('x'), kind: 'Cronjob' }, { ...job('c-1', 'c', {}), kind: 'Jobs' }),
     };
-    const both = await run(await folder('{}', broken), ['plan']);
+    const both = await run(await directory('{}', broken), ['plan']);
     expect({ code: both.code, told: both.stderr.includes('UnknownKind') }).toEqual({ code: 3, told: true });
     const off = 'cronJob: off\nsnapshotSchedule: off\njobDriver: off\nmanagedJobs: off\n';
-    expect(await run(await folder(off, broken), ['plan'])).toMatchObject({ code: 0, stderr: '' });
+    expect(await run(await directory(off, broken), ['plan'])).toMatchObject({ code: 0, stderr: '' });
   });
 
-  test('is named where one of its objects is asked for', async () => {
-    const { code, stderr } = await run(await folder('cronJob: off\n'), ['explain', 'cj/c']);
+  test('is named in the error when explain cannot find an object of that kind', async () => {
+    const { code, stderr } = await run(await directory('cronJob: off\n'), ['explain', 'cj/c']);
     expect({ code, stderr }).toEqual({
       code: 1,
       stderr: 'error: no CronJob named c was found (3 schedules); the configuration sets cronJob: off\n',
     });
-    const next = await run(await folder('cronJob: off\n'), ['next', 'policy/c']);
+    const next = await run(await directory('cronJob: off\n'), ['next', 'policy/c']);
     expect(next.stderr).not.toContain('off');
   });
 
-  test('is checked as far as any other object', async () => {
+  test('gets only metadata checks from validate', async () => {
     const wrong = { 'in/b.json': list(cronJob('wrong', { spec: { schedule: 'never' } })) };
-    expect((await run(await folder('cronJob: observe\n', wrong), ['validate'])).code).toBe(3);
-    expect(await run(await folder('cronJob: off\n', wrong), ['validate'])).toMatchObject({
+    expect((await run(await directory('cronJob: observe\n', wrong), ['validate'])).code).toBe(3);
+    expect(await run(await directory('cronJob: off\n', wrong), ['validate'])).toMatchObject({
       code: 0,
       stdout:
         'Checked 3 schedules in 5 objects; 2 objects of other kinds (metadata only): CronJob (batch/v1) 2.\n',
@@ -154,7 +154,7 @@ describe('namespaces and selector', () => {
     ['{selector: tier=gold, namespaces: [orchard]}', [], ['far']],
     ['{selector: tier=gold, namespaces: [orchard]}', ['-n', 'vault-a'], ['gold']],
     ['{selector: tier=gold, namespaces: [orchard]}', ['-l', ''], ['far']],
-  ])('%s with %j look at %j', async (config, argv, wanted) => {
+  ])('the configuration %s with flags %j selects %j', async (config, argv, wanted) => {
     expect(await names(config, argv)).toEqual(wanted);
   });
 
@@ -171,27 +171,30 @@ describe('namespaces and selector', () => {
     ['namespaces: [nowhere]', ['-n', 'vault-a'], ''],
     ['namespaces: [nowhere]', ['-A'], ''],
     ['{}', [], ''],
-  ])('%s with %j say where no schedule was found', async (config, argv, told) => {
-    const note = told === '' ? '' : `note: ${told}\n`;
-    for (const verb of [['plan'], ['next'], ['reconcile']]) {
-      const { code, stderr } = await run(await folder(config), [...verb, ...argv]);
-      expect({ code, stderr }).toEqual({ code: 0, stderr: note });
-    }
-  });
+  ])(
+    'the configuration %s with flags %j prints a note only if a filter matches no schedule',
+    async (config, argv, reported) => {
+      const note = reported === '' ? '' : `note: ${reported}\n`;
+      for (const verb of [['plan'], ['next'], ['reconcile']]) {
+        const { code, stderr } = await run(await directory(config), [...verb, ...argv]);
+        expect({ code, stderr }).toEqual({ code: 0, stderr: note });
+      }
+    },
+  );
 
-  test('say that labels may be the reason, and nothing where something could not be read', async () => {
+  test('the no-schedules note mentions the selector, and is omitted after a read error', async () => {
     const config = 'namespaces: [orchard, harbor]\n';
-    const gold = await run(await folder(config), ['plan', '-l', 'tier=gold']);
+    const gold = await run(await directory(config), ['plan', '-l', 'tier=gold']);
     expect(gold.stderr).toBe(
       'note: no schedules with these labels were found in namespace harbor; 3 schedules were not selected\n',
     );
-    const broken = await run(await folder(config, { 'in/b.yaml': 'kind: [' }), ['plan', '-n', 'nowhere']);
+    const broken = await run(await directory(config, { 'in/b.yaml': 'kind: [' }), ['plan', '-n', 'nowhere']);
     expect([broken.code, broken.stderr.includes('were found')]).toEqual([1, false]);
   });
 
-  test('are told of where they leave out what is named', async () => {
+  test('the not-found error says that a filter excluded the named schedule', async () => {
     for (const verb of ['explain', 'next', 'timeline', 'run', 'suspend']) {
-      const found = await run(await folder('{}'), [verb, 'cj/c', '-n', 'vault-a']);
+      const found = await run(await directory('{}'), [verb, 'cj/c', '-n', 'vault-a']);
       expect([found.code, found.stderr.split('\n')[0]]).toEqual([
         1,
         'error: no CronJob named c was found (2 schedules); excluded by the namespace or selector: CronJob harbor/c',
@@ -199,27 +202,27 @@ describe('namespaces and selector', () => {
     }
   });
 
-  test('narrow the schedules and not the runs: one that is left out still holds', async () => {
+  test('an active Job without the selected labels still holds its Forbid CronJob', async () => {
     const forbid = cronJob('busy', { ...LABELLED, spec: { concurrencyPolicy: 'Forbid' } });
     const running = { 'in/b.json': list(forbid, job('busy-29684280', 'busy', { active: 1 })) };
-    const cwd = await folder('{cronJob: manage, selector: tier=gold, namespaces: [harbor]}', running);
+    const cwd = await directory('{cronJob: manage, selector: tier=gold, namespaces: [harbor]}', running);
     const { stdout } = await run(cwd, ['plan', '-o', 'json']);
     const schedules: readonly ScheduleDocument[] = JSON.parse(stdout).schedules;
     expect(schedules.map(({ name, verdict }) => [name, verdict.code])).toEqual([['busy', 'held']]);
   });
 
   test.each(['namespaces: [vault-a]', 'selector: tier=gold', 'cronJob: off'])(
-    'keep --prune from running, which looks at everything: %s',
+    '--prune is rejected if the configuration has %s',
     async (config) => {
       for (const dry of [[], ['--dry-run=client']]) {
-        const { code, stderr } = await run(await folder(config), ['reconcile', '--prune', ...dry]);
+        const { code, stderr } = await run(await directory(config), ['reconcile', '--prune', ...dry]);
         expect({ code, stderr }).toEqual({
           code: 64,
           stderr:
             'error: --prune needs the whole state directory, but the configuration sets namespaces or a selector, or turns a kind off\n',
         });
       }
-      expect((await run(await folder('cronJob: observe'), ['reconcile', '--prune'])).code).toBe(0);
+      expect((await run(await directory('cronJob: observe'), ['reconcile', '--prune'])).code).toBe(0);
     },
   );
 });

@@ -25,7 +25,7 @@ function codes({ stdout }: CliResult): Readonly<Record<string, string>> {
   return Object.fromEntries(schedules.map(({ name, verdict }) => [name, verdict.code]));
 }
 
-/** The text, and the head line of what is told about it. */
+/** Invalid configurations, each with the start of its error message. */
 const WRONG: readonly (readonly [string, string])[] = [
   ['cronJob: perhaps\n', 'c.yaml:1:10: error InvalidConfig: cronJob is "perhaps"'],
   ['cronjob: manage\n', 'c.yaml:1:1: error InvalidConfig: unknown setting "cronjob"'],
@@ -98,14 +98,14 @@ const WRONG: readonly (readonly [string, string])[] = [
   ],
 ];
 
-describe('a configuration', () => {
-  test.each(WRONG)('%j is an error 64 with its place', async (text, head) => {
+describe('a configuration file', () => {
+  test.each(WRONG)('containing %j exits 64 with the position of the error', async (text, head) => {
     const { code, stdout, stderr } = await plan(text);
     expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
     expect(stderr.slice(0, head.length)).toBe(head);
   });
 
-  test('that names a setting nearly right gets the right one told', async () => {
+  test('with a misspelled setting or wrong type gets a suggested fix', async () => {
     expect((await plan('cronjob: manage\n')).stderr).toContain('fix:    did you mean "cronJob"?\n');
     expect((await plan('defaults: {grace: 90}\n')).stderr).toContain('fix:    use a string such as "90s"\n');
     expect((await plan('snapshots: manage\n')).stderr.replaceAll(/\n {8,}/g, ' ')).toContain(
@@ -114,7 +114,7 @@ describe('a configuration', () => {
     expect((await plan('retries: {buget: 1s}\n')).stderr).toContain('fix:    did you mean "budget"?\n');
   });
 
-  test('with a URL that cannot be used does not show it', async () => {
+  test('with an invalid URL is rejected without printing the URL', async () => {
     const { stderr } = await plan('telemetry: {ping: "htps://ping.example/5ecret-id"}\n');
     expect(stderr.split('\n')[0]).toBe(
       'c.yaml:1:19: error InvalidConfig: telemetry.ping must be an http or https URL',
@@ -122,12 +122,14 @@ describe('a configuration', () => {
     expect(stderr).not.toContain('5ecret');
   });
 
-  test('gets every fault told, from top to bottom, with the way out', async () => {
+  test('with several errors reports all of them in line order, each with a fix', async () => {
     const { stderr } = await plan(
       'cronJob: no\nbudgets: {most: 1, maxCreates: x}\nsnapshotPolicy: off\nnamespaces: [A]\ndefaults: {timeZone: Europe/Berln}\n',
     );
-    const told = stderr.split('\n').flatMap((line) => /^c\.yaml:(\d+):|^ +fix: +(.*)$/.exec(line)?.[0] ?? []);
-    expect(told.map((line) => line.trim())).toEqual([
+    const reported = stderr
+      .split('\n')
+      .flatMap((line) => /^c\.yaml:(\d+):|^ +fix: +(.*)$/.exec(line)?.[0] ?? []);
+    expect(reported.map((line) => line.trim())).toEqual([
       'c.yaml:1:',
       'fix:    use one of manage, observe, off',
       'c.yaml:2:',
@@ -147,17 +149,17 @@ describe('a configuration', () => {
     ['nowhere.yaml', 'error: the configuration nowhere.yaml does not exist\n'],
     ['in', 'error: the configuration in is a directory\n'],
     ['in/a.json/c.yaml', 'error: the configuration in/a.json/c.yaml has a parent that is not a directory\n'],
-  ])('that cannot be read, such as %s, is an error 64 in words', async (path, text) => {
+  ])('at the unreadable path %s exits 64 and gives the reason', async (path, text) => {
     const cwd = await temporaryFolder({ 'in/a.json': list() });
     const result = await runMinutehand(['plan', '-f', 'in', '--config', path], { cwd });
     expect(result).toEqual({ code: 64, stdout: '', stderr: text });
   });
 
-  test.each(['', '# nothing yet\n', '{}\n'])('of %j changes nothing', async (text) => {
+  test.each(['', '# nothing yet\n', '{}\n'])('containing only %j uses the defaults', async (text) => {
     expect(codes(await plan(text))).toEqual({ c: 'observed', p: 'fired', q: 'fired' });
   });
 
-  test('says who acts, per kind', async () => {
+  test('sets manage or observe for each kind', async () => {
     expect(codes(await plan('cronJob: manage\netcdDefragPolicy: observe\n'))).toEqual({
       c: 'fired',
       p: 'observed',
@@ -165,7 +167,7 @@ describe('a configuration', () => {
     });
   });
 
-  test('gives the zone of schedules that name none and have no rule of their own', async () => {
+  test('applies defaults.timeZone to CronJobs but not to EtcdDefragPolicies', async () => {
     const zoned = await plan(
       'cronJob: manage\ndefaults: {timeZone: Asia/Tokyo}\n',
       [],
@@ -179,7 +181,7 @@ describe('a configuration', () => {
     ]);
   });
 
-  test('gives the grace and the budgets, and flags win over both', async () => {
+  test('sets the grace period and budgets, and flags override both', async () => {
     const text = 'defaults: {grace: 5m}\nbudgets: {maxCreates: 1}\n';
     const configured = await plan(text);
     expect(JSON.parse(configured.stdout).graceSeconds).toBe(300);
@@ -193,7 +195,7 @@ describe('a configuration', () => {
     expect({ code: flagged.code, ...codes(flagged) }).toMatchObject({ code: 0, p: 'fired', q: 'fired' });
   });
 
-  test('gives the deadline of Plans, which have no field for it, and of nothing else', async () => {
+  test('applies plan.startingDeadlineSeconds to Plans only', async () => {
     const due = backupPlan('b');
     const cwd = await temporaryFolder({
       'in/a.json': list({ ...due, ...DUE }, policy('p', DUE)),
@@ -205,7 +207,7 @@ describe('a configuration', () => {
     expect(codes(limited)).toEqual({ b: 'expired', p: 'fired' });
   });
 
-  test('gives the rule at clock changes', async () => {
+  test('with dst: safe fires once in the repeated hour of a DST change', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(cronJob('c', { spec: { schedule: '30 2 * * *', timeZone: 'Europe/Berlin' } })),
       'c.yaml': 'defaults: {dst: safe}\n',

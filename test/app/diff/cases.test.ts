@@ -5,19 +5,19 @@ import { changeNames, loadChange, runChange } from './diff-case.ts';
 
 const NAMES = changeNames();
 
-/** Read back from the published file, so that it is the file which is tested and not what made it. */
+/** Loaded from the published file, so that the tests cover the file and not its generator. */
 let published: ZodType;
 
 beforeAll(async () => {
   published = fromJSONSchema(JSON.parse(await readFile('examples/comparison.schema.json', 'utf8')));
 });
 
-describe('golden changes', () => {
-  test('are at least forty', () => {
+describe('diff fixtures', () => {
+  test('include at least 40 cases', () => {
     expect(NAMES.length).toBeGreaterThanOrEqual(40);
   });
 
-  test.each(NAMES)('%s', async (name) => {
+  test.each(NAMES)('%s prints the expected output and exit code', async (name) => {
     const change = loadChange(name);
     const { code, stdout, stderr } = await runChange(change);
     expect(stdout, change.about).toBe(change.want);
@@ -25,7 +25,7 @@ describe('golden changes', () => {
     expect(code, change.about).toBe(change.code);
   });
 
-  test.each(NAMES)('%s, as data', async (name) => {
+  test.each(NAMES)('%s prints JSON that matches the published schema', async (name) => {
     const change = loadChange(name);
     const { code, stdout } = await runChange({ ...change, args: [...(change.args ?? []), '-o', 'json'] });
     const read = published.safeParse(JSON.parse(stdout));
@@ -33,7 +33,7 @@ describe('golden changes', () => {
     expect(code).toBe(change.code);
   });
 
-  test.each(NAMES)('%s, turned round, has as many firings', async (name) => {
+  test.each(NAMES)('%s has mirrored firing counts when base and head are swapped', async (name) => {
     const { base, head, ...change } = loadChange(name);
     const json = { ...change, args: [...(change.args ?? []), '-o', 'json'] };
     const there = JSON.parse((await runChange({ ...json, base, head })).stdout);

@@ -12,13 +12,13 @@ const CAN_BUILD = ['kustomize', 'kubectl'].some(
 
 type Files = Readonly<Record<string, string>>;
 
-const one = (folder: string, name: string): Files => ({ [`${folder}/a.json`]: list(policy(name)) });
-const built = (folder: string, name: string): Files => ({
-  [`${folder}/a.json`]: JSON.stringify(policy(name)),
-  [`${folder}/kustomization.yaml`]: 'resources: [a.json]\n',
+const one = (directory: string, name: string): Files => ({ [`${directory}/a.json`]: list(policy(name)) });
+const built = (directory: string, name: string): Files => ({
+  [`${directory}/a.json`]: JSON.stringify(policy(name)),
+  [`${directory}/kustomization.yaml`]: 'resources: [a.json]\n',
 });
 
-/** Two commits, the second of which is checked out. */
+/** Creates a repository with two commits, and checks out the second. */
 async function changed(before: Files, after: Files): Promise<Repository> {
   const repository = await newRepository();
   await repository.lay(before);
@@ -45,7 +45,7 @@ interface Case {
 }
 
 const CASES: Readonly<Record<string, Case>> = {
-  'a folder that goes': {
+  'a removed directory': {
     paths: ['-f', 'deploy', '-f', 'other'],
     before: { ...one('deploy', 'night'), ...one('other', 'other') },
     after: one('other', 'other'),
@@ -53,7 +53,7 @@ const CASES: Readonly<Record<string, Case>> = {
     removed: ['deploy'],
     stops: true,
   },
-  'the only folder, which goes': {
+  'removal of the only directory': {
     paths: ['-f', 'deploy'],
     before: one('deploy', 'night'),
     after: one('other', 'other'),
@@ -61,7 +61,7 @@ const CASES: Readonly<Record<string, Case>> = {
     removed: ['deploy'],
     stops: true,
   },
-  'a file that goes, and a folder that comes': {
+  'a removed file and an added directory': {
     paths: ['-f', 'deploy/a.json', '-f', 'fresh', '-f', 'other'],
     before: { ...one('deploy', 'night'), ...one('other', 'other') },
     after: { ...one('fresh', 'fresh'), ...one('other', 'other') },
@@ -70,7 +70,7 @@ const CASES: Readonly<Record<string, Case>> = {
     added: ['fresh'],
     stops: true,
   },
-  'a folder that moves': {
+  'a moved directory': {
     paths: ['-f', 'deploy', '-f', 'fresh'],
     before: one('deploy', 'night'),
     after: one('fresh', 'night'),
@@ -79,7 +79,7 @@ const CASES: Readonly<Record<string, Case>> = {
     added: ['fresh'],
     stops: false,
   },
-  'a kustomization that goes': {
+  'a removed kustomization': {
     paths: ['-k', 'deploy'],
     before: built('deploy', 'night'),
     after: one('other', 'other'),
@@ -87,7 +87,7 @@ const CASES: Readonly<Record<string, Case>> = {
     removed: ['deploy'],
     stops: true,
   },
-  'a kustomization that comes': {
+  'an added kustomization': {
     paths: ['-k', 'deploy'],
     before: one('other', 'other'),
     after: built('deploy', 'night'),
@@ -97,35 +97,41 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-describe.each(Object.entries(CASES))('%s', (_name, { paths, before, after, schedules, stops, ...told }) => {
-  const { removed = [], added = [] } = told;
+describe.each(Object.entries(CASES))(
+  'diff of %s',
+  (_name, { paths, before, after, schedules, stops, ...reported }) => {
+    const { removed = [], added = [] } = reported;
 
-  const isUnbuilt = paths.includes('-k') && !CAN_BUILD;
+    const isUnbuilt = paths.includes('-k') && !CAN_BUILD;
 
-  test.skipIf(isUnbuilt).each([
-    ['in the working tree', [], 'the working tree'],
-    ['in the revision that is looked at', ['--head', 'git:HEAD'], 'git:HEAD'],
-  ])('%s', async (_side, head, where) => {
-    const repository = await changed(before, after);
-    const argv = [...paths, '--base', 'git:HEAD~1', ...head, '--fail-on', 'stops,invalid'];
-    const { code, stdout, stderr } = await diff(repository, argv);
-    expect(stdout).toContain(`Schedules: ${schedules}.\n`);
-    const lines = [
-      ...removed.map(
-        (path) => `warning PathAbsent: ${path} is not in the head (${where}): the change removes it`,
-      ),
-      ...added.map(
-        (path) => `warning PathAbsent: ${path} is not in the base (git:HEAD~1): the change adds it`,
-      ),
-    ];
-    const count = lines.length === 1 ? '1 warning.' : `${lines.length} warnings.`;
-    expect(stderr.split('\n').slice(0, lines.length + 1)).toEqual([...lines, count]);
-    expect(stderr.includes('guard stops: EtcdDefragPolicy vault-a/night')).toBe(stops);
-    expect(code).toBe(stops ? 3 : 0);
-  });
-});
+    test.skipIf(isUnbuilt).each([
+      ['in the working tree', [], 'the working tree'],
+      ['in a Git revision', ['--head', 'git:HEAD'], 'git:HEAD'],
+    ])(
+      'warns about the absent path and counts the schedules, with the head %s',
+      async (_side, head, where) => {
+        const repository = await changed(before, after);
+        const argv = [...paths, '--base', 'git:HEAD~1', ...head, '--fail-on', 'stops,invalid'];
+        const { code, stdout, stderr } = await diff(repository, argv);
+        expect(stdout).toContain(`Schedules: ${schedules}.\n`);
+        const lines = [
+          ...removed.map(
+            (path) => `warning PathAbsent: ${path} is not in the head (${where}): the change removes it`,
+          ),
+          ...added.map(
+            (path) => `warning PathAbsent: ${path} is not in the base (git:HEAD~1): the change adds it`,
+          ),
+        ];
+        const count = lines.length === 1 ? '1 warning.' : `${lines.length} warnings.`;
+        expect(stderr.split('\n').slice(0, lines.length + 1)).toEqual([...lines, count]);
+        expect(stderr.includes('guard stops: EtcdDefragPolicy vault-a/night')).toBe(stops);
+        expect(code).toBe(stops ? 3 : 0);
+      },
+    );
+  },
+);
 
-test('a path that the base lacks is found from a folder that the base lacks too', async () => {
+test('diff works from a current directory that does not exist in the base revision', async () => {
   const after = { ...one('fresh', 'fresh'), ...one('other', 'other') };
   const { cwd } = await changed(one('other', 'other'), after);
   const argv = ['-f', '.', '-f', '../other', '--base', 'git:HEAD~1'];
@@ -148,19 +154,19 @@ describe('a path that neither side has', () => {
   test.each([
     ['the working tree', []],
     ['another revision', ['--head', 'git:HEAD']],
-  ])('is misspelt, and told once, where the head is %s', async (_name, head) => {
+  ])('is reported once as an error when the head is %s', async (_name, head) => {
     const repository = await changed(BOTH, BOTH);
     const sides = ['--base', 'git:HEAD~1', ...head];
     for (const path of ['-f', '-k']) {
       const alone = await diff(repository, [path, 'deplyo', ...sides]);
       expect(alone).toMatchObject({ code: 1, stdout: '', stderr: ERROR });
     }
-    const beside = await diff(repository, ['-f', 'deploy', '-f', 'deplyo', ...sides]);
-    expect(beside.stdout).toMatch(/^No change to the firings of 1 schedule: /);
-    expect(beside).toMatchObject({ code: 3, stderr: ERROR });
+    const combined = await diff(repository, ['-f', 'deploy', '-f', 'deplyo', ...sides]);
+    expect(combined.stdout).toMatch(/^No change to the firings of 1 schedule: /);
+    expect(combined).toMatchObject({ code: 3, stderr: ERROR });
   });
 
-  test('removes nothing, where another path goes', async () => {
+  test('does not hide the removal of another path', async () => {
     const repository = await changed(BOTH, one('deploy', 'night'));
     const argv = ['-f', 'deploy', '-f', 'deplyo', '-f', 'other', '--base', 'git:HEAD~1'];
     const { code, stdout, stderr } = await diff(repository, argv);
@@ -169,7 +175,7 @@ describe('a path that neither side has', () => {
     expect(code).toBe(3);
   });
 
-  test('is an error before a cluster, whose schedules --prune would take for removed', async () => {
+  test('is an error with --base cluster, so --prune cannot treat all schedules as removed', async () => {
     const repository = await changed(BOTH, BOTH);
     const argv = ['-f', 'deplyo', '--base', 'cluster', '--head', 'git:HEAD', '--prune'];
     const { code, stdout, stderr } = await diff(repository, argv);
@@ -179,7 +185,7 @@ describe('a path that neither side has', () => {
   });
 });
 
-test('of a side that is named by itself nobody knows whether a path was added, or misspelt', async () => {
+test('with an explicit --head, a path missing from the base gets a warning that it may be misspelled', async () => {
   const repository = await changed(one('other', 'other'), one('other', 'other'));
   const argv = ['-f', 'deplyo', '--base', 'git:HEAD', '--head', 'other'];
   const { code, stdout, stderr } = await diff(repository, argv);

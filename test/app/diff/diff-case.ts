@@ -12,16 +12,16 @@ import type { CliResult } from '#test/support/run-cli.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** A change as a file that a person can read: both sides, what ran so far, and what `diff` prints. */
+/** A diff fixture: both sides, the run history and the expected output. */
 const ChangeCase = z.strictObject({
   about: z.string(),
   now: z.string(),
   args: z.optional(z.array(z.string())),
   base: z.string(),
   head: z.string(),
-  /** Objects as the API holds them: schedules with their status, runs. */
+  /** Live objects: schedules with their status, and runs. */
   state: z.optional(z.string()),
-  /** Admission policies of the user, below the folder `rules`. */
+  /** The user's admission policies, written to the directory `rules`. */
   rules: z.optional(z.string()),
   code: z.int(),
   stderr: z.optional(z.string()),
@@ -29,7 +29,7 @@ const ChangeCase = z.strictObject({
 });
 export type ChangeCase = z.infer<typeof ChangeCase>;
 
-const FOLDER = join(import.meta.dirname, '../../fixtures/diff');
+const DIRECTORY = join(import.meta.dirname, '../../fixtures/diff');
 
 const StateObject = z.looseObject({
   apiVersion: z.string(),
@@ -38,13 +38,13 @@ const StateObject = z.looseObject({
 });
 
 export function changeNames(): readonly string[] {
-  return readdirSync(FOLDER)
+  return readdirSync(DIRECTORY)
     .map((file) => file.replace(/\.yaml$/, ''))
     .sort();
 }
 
 export function loadChange(name: string): ChangeCase {
-  return ChangeCase.parse(parse(readFileSync(join(FOLDER, `${name}.yaml`), 'utf8')));
+  return ChangeCase.parse(parse(readFileSync(join(DIRECTORY, `${name}.yaml`), 'utf8')));
 }
 
 function stateFiles(text: string): Record<string, string> {
@@ -53,7 +53,7 @@ function stateFiles(text: string): Record<string, string> {
     const { metadata, ...rest } = StateObject.parse(document.toJS());
     const known = { generation: 1, resourceVersion: '7', creationTimestamp: '2026-01-01T00:00:00Z' };
     const object = { ...rest, metadata: { ...known, ...metadata } } as KubeObject;
-    // As a tick records what a manifest spells out: without the manifest it is gone.
+    // A tick records schedules with the origin `manifest`, so they disappear with their manifest.
     const isSchedule = KINDS.some(({ resource }) => resource.kind === object.kind);
     const origin = isSchedule ? 'manifest' : 'store';
     files[`state/${objectPath(keyOf(object))}`] = stateText({ object, origin });
@@ -61,7 +61,7 @@ function stateFiles(text: string): Record<string, string> {
   return files;
 }
 
-/** Runs `diff` on both sides as the case says. */
+/** Runs `diff` on the fixture's base and head. */
 export async function runChange({
   now,
   args = [],

@@ -5,8 +5,8 @@ import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T12:00:00Z'];
-/** Something that is there on both sides, so that a side is never empty. */
-const BESIDE = policy('beside');
+/** Present on both sides, so that neither side is empty. */
+const UNCHANGED = policy('beside');
 const APPLICATION = { kind: 'MariaDB', name: 'ledger' };
 
 function object(apiVersion: string, kind: string, name: string, spec: JsonObject): JsonObject {
@@ -31,40 +31,40 @@ function clusterWide({ metadata, ...rest }: JsonObject): JsonObject {
 
 const INDEX_LIMIT = { backoffLimitPerIndex: 1, completions: 3 };
 
-/** What the API refuses on create, with the path of its first fault. */
-const REFUSED: readonly (readonly [string, JsonObject, string])[] = [
+/** Objects that the API server rejects on create, each with the path of its first error. */
+const REJECTED: readonly (readonly [string, JsonObject, string])[] = [
   ['a managed Job with a negative limit', managedJob('job', { backoffLimit: -1 }), 'spec.backoffLimit'],
   [
-    'a managed Job with a limit for indexes that it has not',
+    'a non-indexed managed Job with backoffLimitPerIndex',
     managedJob('job', INDEX_LIMIT),
     'spec.backoffLimitPerIndex',
   ],
-  ['a managed Job under a name that none has', managedJob('bad_name'), 'metadata.name'],
+  ['a managed Job with an invalid name', managedJob('bad_name'), 'metadata.name'],
   [
-    'a BackupJob that names no class',
+    'a BackupJob without backupClassName',
     ofBackups('BackupJob', 'ledger', { applicationRef: APPLICATION }),
     'spec.backupClassName',
   ],
-  ['a RestoreJob of nothing', ofBackups('RestoreJob', 'ledger', {}), 'spec.backupRef'],
+  ['a RestoreJob without backupRef', ofBackups('RestoreJob', 'ledger', {}), 'spec.backupRef'],
   [
-    'a BackupClass whose strategies are none',
+    'a BackupClass whose strategies is not a list',
     clusterWide(ofBackups('BackupClass', 'weekly', { strategies: 'weekly' })),
     'spec.strategies',
   ],
-  ['a Backup of nothing', ofBackups('Backup', 'ledger', {}), 'spec.applicationRef'],
-  ['a schedule under a name that none has', cronJob('ba_d'), 'metadata.name'],
+  ['a Backup without applicationRef', ofBackups('Backup', 'ledger', {}), 'spec.applicationRef'],
+  ['a CronJob with an invalid name', cronJob('ba_d'), 'metadata.name'],
   [
-    'a schedule that is suspended and makes no sense',
+    'a suspended CronJob with an invalid cron expression',
     cronJob('night', { spec: { suspend: true, schedule: '61 3 * * *' } }),
     'spec.schedule',
   ],
   [
-    'an object that schedules have nothing to do with',
+    'a ConfigMap with an invalid name',
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'UPPER', namespace: 'prod' }, data: {} },
     'metadata.name',
   ],
   [
-    'a label that none can have',
+    'a Secret with an invalid label value',
     { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's', namespace: 'prod', labels: { team: 'a b' } } },
     'metadata.labels.team',
   ],
@@ -80,21 +80,21 @@ async function diff(
   return runMinutehand(['diff', ...sides, ...NOW, ...argv], { cwd });
 }
 
-interface Told {
+interface Reported {
   readonly code: string;
   readonly severity: string;
   readonly path: readonly string[];
   readonly what: string;
 }
 
-function errorsOf(diagnostics: readonly Told[]): readonly Told[] {
+function errorsOf(diagnostics: readonly Reported[]): readonly Reported[] {
   return diagnostics
     .filter(({ severity }) => severity === 'error')
     .map(({ code, severity, path, what }) => ({ code, severity, path, what }));
 }
 
-async function validated(one: JsonObject): Promise<readonly Told[]> {
-  const cwd = await temporaryFolder({ 'a.json': list(BESIDE, one) });
+async function validated(one: JsonObject): Promise<readonly Reported[]> {
+  const cwd = await temporaryFolder({ 'a.json': list(UNCHANGED, one) });
   const { stdout } = await runMinutehand(['validate', '-f', '.', '-o', 'json', ...NOW], { cwd });
   return errorsOf(JSON.parse(stdout).diagnostics);
 }
@@ -104,14 +104,14 @@ function labelled(one: JsonObject): JsonObject {
   return { ...one, metadata: { ...metadata, annotations: { note: 'another' } } };
 }
 
-describe.each(REFUSED)('%s', (_name, refused, path) => {
-  const { kind = '', metadata } = refused;
+describe.each(REJECTED)('diff of %s', (_name, rejected, path) => {
+  const { kind = '', metadata } = rejected;
   const { name = '', namespace } = metadata as JsonObject;
 
-  test('is as invalid as validate says, once it is added', async () => {
-    const errors = await validated(refused);
+  test('reports the same errors as validate when the object is added', async () => {
+    const errors = await validated(rejected);
     expect(errors[0]?.path.join('.')).toBe(path);
-    const { code, stdout } = await diff([BESIDE], [BESIDE, refused], ['-o', 'json']);
+    const { code, stdout } = await diff([UNCHANGED], [UNCHANGED, rejected], ['-o', 'json']);
     const { totals, schedules, referents, tripped } = JSON.parse(stdout);
     const [one, ...others] = [...schedules, ...referents];
     expect(others).toEqual([]);
@@ -122,26 +122,26 @@ describe.each(REFUSED)('%s', (_name, refused, path) => {
     expect(code).toBe(3);
   });
 
-  test('is no news where it was so before, whatever else is altered', async () => {
-    for (const head of [refused, labelled(refused)]) {
-      const { code, stdout, stderr } = await diff([BESIDE, refused], [BESIDE, head]);
+  test('does not report errors that the base already has', async () => {
+    for (const head of [rejected, labelled(rejected)]) {
+      const { code, stdout, stderr } = await diff([UNCHANGED, rejected], [UNCHANGED, head]);
       expect(stdout).not.toContain('broken');
       expect(stderr).not.toContain('guard');
       expect(code).toBe(0);
     }
   });
 
-  test('does not trip the guard where it goes, or where somebody acknowledged it', async () => {
-    expect((await diff([BESIDE, refused], [BESIDE])).code).toBe(0);
+  test('does not trip the invalid guard if the object is removed or acknowledged', async () => {
+    expect((await diff([UNCHANGED, rejected], [UNCHANGED])).code).toBe(0);
     const whose = namespace === undefined ? name : `${namespace}/${name}`;
     const acknowledged = ['--acknowledge', `invalid=${whose}`];
-    expect((await diff([BESIDE], [BESIDE, refused], acknowledged)).code).toBe(0);
+    expect((await diff([UNCHANGED], [UNCHANGED, rejected], acknowledged)).code).toBe(0);
   });
 });
 
-test('every form tells what is invalid, and whose it is', async () => {
+test('every diff output format reports the error of an invalid Job', async () => {
   const asked = (output: string): Promise<CliResult> =>
-    diff([BESIDE], [BESIDE, managedJob('job', { backoffLimit: -1 })], ['-o', output]);
+    diff([UNCHANGED], [UNCHANGED, managedJob('job', { backoffLimit: -1 })], ['-o', output]);
   const what = 'spec.backoffLimit: Invalid value: -1: must be greater than or equal to 0';
   const text = (await asked('text')).stdout;
   expect(text).toContain('On merge: 1 object would be invalid.');
@@ -157,62 +157,62 @@ test('every form tells what is invalid, and whose it is', async () => {
   for (const output of ['sarif', 'junit']) expect((await asked(output)).stdout).toContain(what);
 });
 
-test('a change that makes an order invalid is told with its field, and the other way round as mended', async () => {
+test('diff reports the field that makes a Job invalid, and reports the reverse change as fixed', async () => {
   const [fine, broken] = [managedJob('job', { backoffLimit: 1 }), managedJob('job', { backoffLimit: -1 })];
-  const there = await diff([BESIDE, fine], [BESIDE, broken]);
+  const there = await diff([UNCHANGED, fine], [UNCHANGED, broken]);
   expect(there.stdout).toContain('changed  Job prod/job');
   expect(there.stdout).toContain('fields    spec.backoffLimit: 1 → -1');
   expect(there.code).toBe(3);
-  const back = await diff([BESIDE, broken], [BESIDE, fine]);
+  const back = await diff([UNCHANGED, broken], [UNCHANGED, fine]);
   expect(back.stdout).toContain('fixed     spec.backoffLimit: Invalid value: -1');
   expect(back.code).toBe(0);
 });
 
-test('another fault of an object that was invalid before is news', async () => {
+test('diff reports only the new error of an object that was already invalid', async () => {
   const { code, stdout } = await diff(
-    [BESIDE, managedJob('job', { backoffLimit: -1 })],
-    [BESIDE, managedJob('job', { backoffLimit: -1, parallelism: -2 })],
+    [UNCHANGED, managedJob('job', { backoffLimit: -1 })],
+    [UNCHANGED, managedJob('job', { backoffLimit: -1, parallelism: -2 })],
   );
   expect(stdout).toContain('broken    InvalidField: spec.parallelism');
   expect(stdout).not.toContain('InvalidField: spec.backoffLimit');
   expect(code).toBe(3);
 });
 
-test('what only may be missing elsewhere is a warning, for orders as for schedules', async () => {
+test('diff only warns about a missing BackupClass, for both a BackupJob and a Plan', async () => {
   const order = ofBackups('BackupJob', 'ledger', { applicationRef: APPLICATION, backupClassName: 'nowhere' });
   const other = clusterWide(ofBackups('BackupClass', 'other', { strategies: [] }));
-  const base = [BESIDE, other];
+  const base = [UNCHANGED, other];
   const { code, stdout } = await diff(base, [...base, order, backupPlan('nightly')], ['-o', 'json']);
   const { totals, schedules, referents } = JSON.parse(stdout);
   const severities = [...schedules, ...referents].flatMap(({ broken }) =>
-    broken.map(({ severity }: Told) => severity),
+    broken.map(({ severity }: Reported) => severity),
   );
   expect(severities).toEqual(['warning', 'warning']);
   expect(totals.invalid).toBe(0);
   expect(code).toBe(0);
 });
 
-describe('what is not looked at', () => {
-  const refused = managedJob('job', { backoffLimit: -1 });
+describe('the invalid guard with -n or -l', () => {
+  const rejected = managedJob('job', { backoffLimit: -1 });
   const wide = clusterWide(ofBackups('BackupClass', 'weekly', { strategies: 'weekly' }));
 
   test.each([
-    ['an order in another namespace', refused, ['-n', 'vault-a'], 0],
-    ['an order in that namespace', refused, ['-n', 'prod'], 3],
-    ['an order with other labels', refused, ['-l', 'team=a'], 0],
-    ['what belongs to no namespace', wide, ['-n', 'vault-a'], 3],
-    ['what belongs to no namespace, beside labels', wide, ['-l', 'team=a'], 3],
+    ['ignores a Job in another namespace', rejected, ['-n', 'vault-a'], 0],
+    ['trips for a Job in the selected namespace', rejected, ['-n', 'prod'], 3],
+    ['ignores a Job with other labels', rejected, ['-l', 'team=a'], 0],
+    ['trips for a cluster-scoped object despite -n', wide, ['-n', 'vault-a'], 3],
+    ['trips for a cluster-scoped object despite -l', wide, ['-l', 'team=a'], 3],
   ])('%s', async (_name, one, flags, want) => {
-    expect((await diff([BESIDE], [BESIDE, one], flags)).code).toBe(want);
+    expect((await diff([UNCHANGED], [UNCHANGED, one], flags)).code).toBe(want);
   });
 });
 
 test.each([
-  ['nothing changed', [BESIDE]],
-  ['a schedule changed', [labelled(BESIDE)]],
+  ['nothing changed', [UNCHANGED]],
+  ['a schedule changed', [labelled(UNCHANGED)]],
 ])('a missing --policies path fails the comparison if %s', async (_name, head) => {
-  expect((await diff([BESIDE], head)).code).toBe(0);
-  const { code, stderr } = await diff([BESIDE], head, ['--policies', 'nowhere']);
+  expect((await diff([UNCHANGED], head)).code).toBe(0);
+  const { code, stderr } = await diff([UNCHANGED], head, ['--policies', 'nowhere']);
   expect(code).toBe(3);
   expect(stderr).toContain('nowhere');
 });

@@ -36,7 +36,7 @@ async function diff(
   return runMinutehand([...argv, '--now', '2027-01-12T12:58:00Z', ...flags], { cwd });
 }
 
-describe('the peak of schedules without a uid', () => {
+describe('peak starts of SnapshotSchedules without a UID', () => {
   test.each([
     [11, { cron: 'H * * * *' }, 1],
     [120, { cron: 'H * * * *' }, 2],
@@ -44,7 +44,7 @@ describe('the peak of schedules without a uid', () => {
     [12, { cron: '0 3 * * *', jitter: '30s' }, 12],
     [12, { cron: '0 3 * * *', jitter: '2m' }, 6],
     [12, { cron: '0 3 * * *' }, 12],
-  ])('%i times %j is %i', async (count, schedule, starts) => {
+  ])('%i schedules with %j have a peak of %i', async (count, schedule, starts) => {
     const head = Array.from({ length: count }, (_, index) => snapshots(`app${index}`, schedule));
     const { stdout, code } = await diff([], head, ['--fail-on', 'peak>10']);
     expect(JSON.parse(stdout).peaks[0].after.starts).toBe(starts);
@@ -52,7 +52,7 @@ describe('the peak of schedules without a uid', () => {
   });
 });
 
-describe('resuming', () => {
+describe('the fires-now guard when a schedule is resumed', () => {
   const GUARD = ['--fail-on', 'fires-now'];
   const nightly = (suspend: boolean, more: object = {}): object =>
     snapshots('nightly', { cron: '0 3 * * *', suspend, ...more });
@@ -73,12 +73,12 @@ describe('resuming', () => {
     expect((await diff([defrag(true)], [defrag(false)], GUARD, config)).code).toBe(code);
   });
 
-  test('starts nothing after the deadline', async () => {
+  test('does not trip after the starting deadline', async () => {
     const deadline = { startingDeadlineSeconds: 600 };
     expect((await diff([nightly(true, deadline)], [nightly(false, deadline)], GUARD)).code).toBe(0);
   });
 
-  test('a handed-over schedule starts nothing', async () => {
+  test('does not trip for a schedule that was handed over to Minutehand', async () => {
     const paused = (value: string): object =>
       snapshots(
         'nightly',
@@ -88,7 +88,7 @@ describe('resuming', () => {
     expect((await diff([paused('true')], [paused('false')], GUARD)).code).toBe(0);
   });
 
-  test('fires although the operator recorded the suspension', async () => {
+  test('trips for an observed policy even if the operator recorded the suspension', async () => {
     const status = {
       lastScheduleTime: '2027-01-01T03:00:00Z',
       conditions: [

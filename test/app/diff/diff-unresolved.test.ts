@@ -47,7 +47,7 @@ const UNRELATED: Readonly<Record<string, Files>> = {
   'JSON with comments': { '.vscode/settings.json': '{\n  // tabs\n  "a": 2,\n}\n' },
   'a template': { 'node.yaml': 'machine:\n  hostname: {{ .Name }}\n' },
   'a tool configuration': { 'kind.yaml': 'apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n' },
-  'namesakes in overlays': {
+  'a duplicate ConfigMap name in overlays': {
     'a/c.yaml': CONFIG_MAP,
     'b/c.yaml': CONFIG_MAP,
     'a/kustomization.yaml': 'namespace: a\n',
@@ -74,7 +74,7 @@ describe('a change that -f does not evaluate', () => {
     ['kustomize-json-patch', 'overlays/live/kustomization.yaml'],
     ['kustomize-merge-patch', 'overlays/live/time.yaml'],
     ['kustomize-unlisted-file', 'app/kustomization.yaml'],
-  ])('is unresolved in %s', async (name, file) => {
+  ])('is reported as unresolved in the fixture %s', async (name, file) => {
     const { code, stdout } = await diffCase(name, '-o', 'json', ...GUARDS);
     expect(JSON.parse(stdout)).toMatchObject({
       unresolved: [{ file: `${CASES}/${name}/repo/${file}`, change: 'changed' }],
@@ -141,17 +141,20 @@ spec: # note
 });
 
 describe('a problem on both sides', () => {
-  it('trips no guard in unchanged-namesakes', async () => {
+  it('trips no guard in the fixture unchanged-namesakes', async () => {
     expect((await diffCase('unchanged-namesakes', ...GUARDS, '--detailed-exitcode')).code).toBe(0);
   });
 
-  it.each(readdirSync(CASES))('lets %s equal itself', async (name) => {
-    const path = `${CASES}/${name}/repo`;
-    const argv = ['diff', '-R', '-f', path, '--base', `./${path}`, '--detailed-exitcode', ...GUARDS];
-    expect((await runMinutehand(argv)).code).toBe(0);
-  });
+  it.each(readdirSync(CASES))(
+    'gives no difference when the fixture %s is compared with itself',
+    async (name) => {
+      const path = `${CASES}/${name}/repo`;
+      const argv = ['diff', '-R', '-f', path, '--base', `./${path}`, '--detailed-exitcode', ...GUARDS];
+      expect((await runMinutehand(argv)).code).toBe(0);
+    },
+  );
 
-  it('lets any tree equal its copy', async () => {
+  it('gives no difference when a generated tree is compared with its copy', async () => {
     const parts = [
       JOB,
       ...Object.values(UNRELATED),

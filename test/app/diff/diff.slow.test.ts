@@ -36,17 +36,17 @@ async function repository(files: Readonly<Record<string, string>>): Promise<stri
   return cwd;
 }
 
-describe('the sides of a diff', () => {
+describe('diff compares', () => {
   const CHANGED = expect.stringContaining('spec.schedule: 0 3 * * * → 0 13 * * *');
 
-  test('are two folders', async () => {
+  test('two directories', async () => {
     const { code, stdout } = await diff(SIDES, ['-f', 'head', '--base', 'base']);
     expect(stdout).toEqual(CHANGED);
     expect(stdout).toContain('base → head, as of');
     expect(code).toBe(0);
   });
 
-  test('are a revision and the files as they are, and the work tree stays as it is', async () => {
+  test('a Git revision with the working tree, without modifying the working tree', async () => {
     const cwd = await repository({ 'deploy/a.json': BEFORE });
     await writeFile(`${cwd}/deploy/a.json`, AFTER);
     const { stdout, code } = await runMinutehand(['diff', '-f', 'deploy', '--base', 'git:main', ...NOW], {
@@ -59,7 +59,7 @@ describe('the sides of a diff', () => {
     expect(status.stdout).toBe(' M deploy/a.json');
   });
 
-  test('are two revisions', async () => {
+  test('two Git revisions', async () => {
     const cwd = await repository({ 'deploy/a.json': BEFORE });
     await writeFile(`${cwd}/deploy/a.json`, AFTER);
     await execa('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', 'commit', '-qam', 'head'], {
@@ -72,14 +72,14 @@ describe('the sides of a diff', () => {
     expect(code).toBe(0);
   });
 
-  test('are a folder and standard input', async () => {
+  test('a directory with standard input', async () => {
     const { stdout, code } = await diff(SIDES, ['-f', '-', '--base', 'base'], { stdin: AFTER });
     expect(stdout).toEqual(CHANGED);
     expect(stdout).toContain('base → standard input, as of');
     expect(code).toBe(0);
   });
 
-  test('are a kustomization as it is and as a revision has it', async ({ skip }) => {
+  test('a kustomization in a Git revision with the one in the working tree', async ({ skip }) => {
     if (!CAN_BUILD) skip(NO_BUILDER);
     const cwd = await repository({
       'base/a.json': JSON.stringify(JSON.parse(BEFORE).items[0]),
@@ -94,7 +94,7 @@ describe('the sides of a diff', () => {
     expect(code).toBe(0);
   });
 
-  test('are two kustomizations', async ({ skip }) => {
+  test('two kustomizations', async ({ skip }) => {
     if (!CAN_BUILD) skip(NO_BUILDER);
     const kustomization = 'resources: [a.json]\nnamespace: prod\n';
     const { stdout, code, stderr } = await diff(
@@ -113,13 +113,13 @@ describe('the sides of a diff', () => {
   });
 });
 
-describe('folders below', () => {
+describe('subdirectories in a diff', () => {
   const files = { 'deploy/a.json': AFTER, 'deploy/below/b.json': list(policy('below')) };
 
   test.each([
     ['with -R', ['-R'], '2 schedules'],
     ['without', [], '1 schedule'],
-  ])('are read on both sides %s', async (_name, recursive, count) => {
+  ])('are read on both sides only with -R (%s)', async (_name, recursive, count) => {
     const sides = [
       ['-f', 'deploy', '--base', 'deploy'],
       ['--base', 'deploy', '--head', 'deploy'],
@@ -144,25 +144,29 @@ test.each([
     'no schedules were found in namespace nope; 1 schedule was not selected',
   ],
   [
-    'labels that none has',
+    'a selector that matches nothing',
     ['-l', 'a=b'],
     'neither side has a schedule with these labels; 1 schedule was not selected',
   ],
-  ['pruning without a cluster', ['--prune'], '--prune has no effect: the base is not a cluster'],
-  ['paths that are not read', ['--head', 'head'], '-f has no effect: --base and --head name both sides'],
+  ['--prune without a cluster', ['--prune'], '--prune has no effect: the base is not a cluster'],
+  [
+    '-f with both --base and --head',
+    ['--head', 'head'],
+    '-f has no effect: --base and --head name both sides',
+  ],
   [
     'an acknowledgement without its namespace',
     ['--acknowledge', 'fires-now=night'],
     '--acknowledge fires-now=night matches no changed schedule: use fires-now=vault-a/night',
   ],
-])('%s: what has no effect is said', async (_name, flags, want) => {
+])('diff prints a note about %s, which has no effect', async (_name, flags, want) => {
   const { code, stderr } = await diff(SIDES, ['-f', 'head', '--base', 'base', ...flags]);
   expect(stderr).toBe(`note: ${want}\n`);
   expect(code).toBe(0);
 });
 
-describe('what ran so far', () => {
-  test('is told as far as manifests spell it out, and what is counted is known', async () => {
+describe('run history in a diff', () => {
+  test('comes from runs in the manifests, and is reported as unknown without them', async () => {
     const done = {
       conditions: [{ type: 'Complete', status: 'True' }],
       completionTime: '2026-06-09T03:04:00Z',
@@ -187,7 +191,7 @@ describe('what ran so far', () => {
   const RAN = { status: { lastScheduleTime: '2026-06-10T11:00:00Z' } };
   const EARLIER = list(policy('night', { spec: { schedule: '0 10 * * *' } }));
 
-  test('comes from a capture, at the time of which the sides are compared', async () => {
+  test('comes from a --statuses capture, whose time becomes the comparison time', async () => {
     const cwd = await temporaryFolder({
       'base/a.json': BEFORE,
       'head/a.json': EARLIER,
@@ -205,7 +209,7 @@ describe('what ran so far', () => {
     expect(code).toBe(0);
   });
 
-  test('fails where the capture is none', async () => {
+  test('exits 1 if the --statuses file is not a capture', async () => {
     const argv = ['-f', 'head', '--base', 'base', '--statuses', 'head/a.json'];
     const { code, stdout, stderr } = await diff(SIDES, argv);
     expect(stderr).toContain('head/a.json');
@@ -213,7 +217,7 @@ describe('what ran so far', () => {
     expect(code).toBe(1);
   });
 
-  test('fails where there is no such file', async () => {
+  test('exits 1 if the --statuses file does not exist', async () => {
     const argv = ['-f', 'head', '--base', 'base', '--statuses', 'clutser'];
     const { code, stderr } = await diff(SIDES, argv);
     expect(stderr).toContain('clutser does not exist');
@@ -221,19 +225,24 @@ describe('what ran so far', () => {
   });
 });
 
-describe('a state folder that cannot be used', () => {
+describe('diff with unusable state', () => {
   const OVERLAP = 'error StateUnusable';
   test.each<readonly [string, Readonly<Record<string, string>>, string, string]>([
-    ['somebody else has it', { 'state/notes.txt': '' }, 'state', 'error StateUnusable'],
-    ['it is the whole repository', {}, '.', OVERLAP],
-    ['what describes it makes no sense', { 'state/meta.json': '{' }, 'state', 'error StateUnusable'],
     [
-      'a newer build wrote it',
+      'the state directory contains unrelated files',
+      { 'state/notes.txt': '' },
+      'state',
+      'error StateUnusable',
+    ],
+    ['the state directory contains the manifests', {}, '.', OVERLAP],
+    ['meta.json is malformed', { 'state/meta.json': '{' }, 'state', 'error StateUnusable'],
+    [
+      'a newer version wrote the state',
       { 'state/meta.json': '{"formatVersion":99,"resourceVersion":1}' },
       'state',
       'has format version 99',
     ],
-  ])('%s: told alone, as one that is missing', async (_name, files, state, message) => {
+  ])('exits 64 with a single error if %s', async (_name, files, state, message) => {
     for (const output of ['text', 'json', 'markdown']) {
       const argv = ['-f', 'head', '--base', 'base', '--state', state, '-o', output];
       const { code, stdout, stderr } = await diff({ ...SIDES, ...files }, argv);
@@ -245,7 +254,7 @@ describe('a state folder that cannot be used', () => {
     }
   });
 
-  test('counts also where only the head lies in it', async () => {
+  test("exits 64 if the state directory contains only the head's manifests", async () => {
     const cwd = await repository({ 'deploy/a.json': BEFORE });
     const argv = ['diff', '-f', 'deploy', '--base', 'git:main', '--state', '.', ...NOW];
     const { code, stdout, stderr } = await runMinutehand(argv, { cwd });
@@ -254,7 +263,7 @@ describe('a state folder that cannot be used', () => {
     expect(code).toBe(64);
   });
 
-  test('is another matter than one that is empty', async () => {
+  test('accepts an empty state directory', async () => {
     const cwd = await temporaryFolder(SIDES);
     await mkdir(`${cwd}/state`);
     const argv = ['diff', '-f', 'head', '--base', 'base', '--state', 'state', ...NOW];
@@ -274,7 +283,7 @@ describe('a state folder that cannot be used', () => {
   }
   const BY_CAPTURE = ['diff', '-f', 'head', '--base', 'base', '--statuses', 'capture.json'];
 
-  test('nothing is compared by a capture of which no list could be read', async () => {
+  test('exits 1 if every list in the --statuses capture is unreadable', async () => {
     const cwd = await unreadCapture(() => true);
     const { code, stdout, stderr } = await runMinutehand(BY_CAPTURE, { cwd });
     expect(stdout).toBe('');
@@ -282,7 +291,7 @@ describe('a state folder that cannot be used', () => {
     expect(code).toBe(1);
   });
 
-  describe('of schedules whose list could not be read, beside others', () => {
+  describe('when only the CronJob list is unreadable', () => {
     const isCronJobs = ({ kind }: JsonObject): boolean => kind === 'CronJob';
     const dump = cronJob('dump');
     const later = cronJob('dump', { spec: { schedule: '0 5 * * *' } });
@@ -292,10 +301,10 @@ describe('a state folder that cannot be used', () => {
     });
 
     test.each([
-      ['one is added', [], [dump], 'spec.schedule', false],
-      ['one is removed', [dump], [], 'spec.schedule', false],
-      ['one is changed', [dump], [later], 'spec.schedule: 0 3 * * * → 0 5 * * *', true],
-    ])('%s: it is not passed over', async (_name, base, head, field, isReported) => {
+      ['an added CronJob', [], [dump], 'spec.schedule', false],
+      ['a removed CronJob', [dump], [], 'spec.schedule', false],
+      ['a changed CronJob', [dump], [later], 'spec.schedule: 0 3 * * * → 0 5 * * *', true],
+    ])('reports %s with an unknown effect', async (_name, base, head, field, isReported) => {
       const cwd = await unreadCapture(isCronJobs, sidesOf(base, head));
       const { code, stdout } = await runMinutehand(BY_CAPTURE, { cwd });
       expect(stdout).toContain('Schedules: 1 changed, 1 unchanged.');
@@ -307,7 +316,7 @@ describe('a state folder that cannot be used', () => {
       expect(others.stdout).toMatch(/^No change to the firings of 1 schedule:/);
     });
 
-    test('one that stands there alike is no change', async () => {
+    test('reports no change for an identical CronJob, but exits 3', async () => {
       const cwd = await unreadCapture(isCronJobs, sidesOf([dump], [dump]));
       const { code, stdout } = await runMinutehand(BY_CAPTURE, { cwd });
       expect(stdout).toMatch(/^No change to the firings of 1 schedule:/);
@@ -316,26 +325,26 @@ describe('a state folder that cannot be used', () => {
   });
 });
 
-describe('bounds of flags', () => {
+describe('limits of diff flags', () => {
   test.each([
     ['--window', '92d', '93d', '92d'],
     ['--comment-limit', '4000', '3999', 'at least 4000'],
-  ])('of %s are told by the help', async (flag, last, beyond, told) => {
+  ])('the limit of %s is enforced and shown in the help', async (flag, last, beyond, reported) => {
     const argv = ['-f', 'head', '--base', 'base', flag];
     expect((await diff(SIDES, [...argv, last])).code).toBe(0);
     expect((await diff(SIDES, [...argv, beyond])).code).toBe(64);
     const { stdout } = await runMinutehand(['diff', '--help']);
-    expect(stdout).toMatch(new RegExp(`${flag} [^\\n]*${told}`));
+    expect(stdout).toMatch(new RegExp(`${flag} [^\\n]*${reported}`));
   });
 });
 
-describe('a diff that cannot be made', () => {
+describe('diff with invalid arguments', () => {
   test.each<readonly [string, readonly string[], string]>([
-    ['nothing to compare', [], 'no manifests to compare: specify -f PATH or -k DIR'],
-    ['files and a kustomization', ['-f', 'head', '-k', 'head'], '-k cannot be used with -f'],
+    ['omitting -f and -k', [], 'no manifests to compare: specify -f PATH or -k DIR'],
+    ['combining -f and -k', ['-f', 'head', '-k', 'head'], '-k cannot be used with -f'],
     ['an empty revision', ['-f', 'head', '--base', 'git:'], 'expected a revision after git:'],
-    ['two readers of one stream', ['-f', '-', '--base', '-'], 'only one side can read standard input'],
-    ['standard input of a revision', ['-f', '-', '--base', 'git:main'], 'standard input has no revisions'],
+    ['standard input on both sides', ['-f', '-', '--base', '-'], 'only one side can read standard input'],
+    ['standard input with a Git base', ['-f', '-', '--base', 'git:main'], 'standard input has no revisions'],
     ['a cluster as head', ['-f', 'head', '--base', 'base', '--head', 'cluster'], 'can only be the base'],
     [
       'two sources of statuses',
@@ -343,12 +352,12 @@ describe('a diff that cannot be made', () => {
       '--state cannot be used with --statuses',
     ],
     [
-      'a state folder that is not there',
+      'a missing state directory',
       ['-f', 'head', '--base', 'base', '--state', 's'],
       '--state: directory s does not exist',
     ],
     [
-      'a state folder beside a cluster',
+      '--state with a cluster as base',
       ['-f', 'head', '--state', 's'],
       '--state cannot be used with a cluster',
     ],
@@ -359,9 +368,13 @@ describe('a diff that cannot be made', () => {
       ['-f', 'head', '--base', 'base', '--acknowledge', 'x'],
       'is not a known guard',
     ],
-    ['a window of nothing', ['-f', 'head', '--base', 'base', '--window', '0d'], 'must be greater than zero'],
-    ['a window of years', ['-f', 'head', '--base', 'base', '--window', '200d'], 'the maximum is 92d'],
-    ['a window of words', ['-f', 'head', '--base', 'base', '--window', 'week'], 'is not a duration'],
+    ['a window of 0d', ['-f', 'head', '--base', 'base', '--window', '0d'], 'must be greater than zero'],
+    ['a window of 200d', ['-f', 'head', '--base', 'base', '--window', '200d'], 'the maximum is 92d'],
+    [
+      'a window that is not a duration',
+      ['-f', 'head', '--base', 'base', '--window', 'week'],
+      'is not a duration',
+    ],
   ])('%s is a usage error', async (_name, argv, message) => {
     const { code, stdout, stderr } = await diff(SIDES, argv);
     expect(stderr).toContain(message);
@@ -369,7 +382,7 @@ describe('a diff that cannot be made', () => {
     expect(code).toBe(64);
   });
 
-  test('an unknown revision fails, and nothing is taken for new', async () => {
+  test('an unknown revision exits 1 and reports no schedule as added', async () => {
     const cwd = await repository({ 'deploy/a.json': BEFORE });
     const argv = ['diff', '-f', 'deploy', '--base', 'git:origin/main', ...NOW];
     const { code, stdout, stderr } = await runMinutehand(argv, { cwd });
@@ -379,7 +392,7 @@ describe('a diff that cannot be made', () => {
     expect(code).toBe(1);
   });
 
-  test('a missing folder fails', async () => {
+  test('a missing base directory exits 1', async () => {
     const { code, stdout, stderr } = await diff(SIDES, ['-f', 'head', '--base', 'bse']);
     expect(stderr).toContain('bse does not exist');
     expect(stdout).toBe('');
@@ -389,25 +402,29 @@ describe('a diff that cannot be made', () => {
 
 describe('exit codes of a diff', () => {
   test.each<readonly [string, readonly string[], number]>([
-    ['changes are fine', [], 0],
-    ['changes with --detailed-exitcode', ['--detailed-exitcode'], 2],
-    ['a guard that is not tripped', ['--fail-on', 'cancels,prunes'], 0],
-    ['a guard that is tripped', ['--fail-on', 'peak>1'], 3],
-    ['a guard wins over --detailed-exitcode', ['--fail-on', 'peak>1', '--detailed-exitcode'], 3],
-    ['a peak that is acknowledged', ['--fail-on', 'peak>1', '--acknowledge', 'peak'], 0],
+    ['changes exit 0', [], 0],
+    ['changes with --detailed-exitcode exit 2', ['--detailed-exitcode'], 2],
+    ['a guard that does not trip exits 0', ['--fail-on', 'cancels,prunes'], 0],
+    ['a tripped guard exits 3', ['--fail-on', 'peak>1'], 3],
+    [
+      'a tripped guard exits 3 even with --detailed-exitcode',
+      ['--fail-on', 'peak>1', '--detailed-exitcode'],
+      3,
+    ],
+    ['an acknowledged peak exits 0', ['--fail-on', 'peak>1', '--acknowledge', 'peak'], 0],
   ])('%s', async (_name, argv, want) => {
     const files = { ...SIDES, 'head/b.json': AFTER.replaceAll('night', 'noon') };
     expect((await diff(files, ['-f', 'head', '--base', 'base', ...argv])).code).toBe(want);
   });
 
-  test('no change is one line, whatever is asked for', async () => {
+  test('identical sides print one line and exit 0 with --detailed-exitcode', async () => {
     const same = { 'base/a.json': BEFORE, 'head/a.json': BEFORE };
     const { code, stdout } = await diff(same, ['-f', 'head', '--base', 'base', '--detailed-exitcode']);
     expect(stdout).toMatch(/^No change to the firings of 1 schedule: .*\n$/);
     expect(code).toBe(0);
   });
 
-  test('reports that cannot be written fail', async () => {
+  test('an unwritable --report file exits 1', async () => {
     const argv = ['-f', 'head', '--base', 'base', '--report', 'sarif=no/such/folder/a.sarif'];
     const { code, stderr } = await diff(SIDES, argv);
     expect(stderr).toContain('its directory does not exist');
@@ -415,13 +432,13 @@ describe('exit codes of a diff', () => {
   });
 });
 
-describe('places of what a diff finds', () => {
+describe('file paths in diff reports', () => {
   const PAUSED = {
     'base/a.json': list(cronJob('p', { spec: { suspend: true } })),
     'head/a.json': list(cronJob('p')),
   };
 
-  test('begin at the clone of a pipeline', async () => {
+  test('are relative to GITHUB_WORKSPACE', async () => {
     const cwd = await temporaryFolder(
       Object.fromEntries(Object.entries(PAUSED).map(([name, text]) => [`apps/prod/${name}`, text])),
     );
@@ -430,7 +447,7 @@ describe('places of what a diff finds', () => {
     expect(stdout).toContain('::warning file=apps/prod/head/a.json,');
   });
 
-  test('are none where the head was built', async ({ skip }) => {
+  test('are omitted if kustomize built the head', async ({ skip }) => {
     if (!CAN_BUILD) skip(NO_BUILDER);
     const kustomization = 'resources: [a.json]\n';
     const one = (text: string): string => JSON.stringify(JSON.parse(text).items[0]);
@@ -444,7 +461,7 @@ describe('places of what a diff finds', () => {
     expect(stdout).toMatch(/^::warning title=/);
   });
 
-  test('are never replaced by a report', async () => {
+  test('a --report path that would overwrite an input file is rejected', async () => {
     const { code, stderr } = await diff(SIDES, [
       '-f',
       'head',
@@ -458,7 +475,7 @@ describe('places of what a diff finds', () => {
   });
 });
 
-describe('what a diff selects', () => {
+describe('diff filters', () => {
   const files = {
     'base/a.json': list(policy('night'), cronJob('other')),
     'head/a.json': list(
@@ -467,7 +484,7 @@ describe('what a diff selects', () => {
     ),
   };
 
-  test('-n leaves the others out', async () => {
+  test('-n omits schedules in other namespaces', async () => {
     const { stdout } = await diff(files, ['-f', 'head', '--base', 'base', '-n', 'harbor']);
     expect(stdout).toContain('CronJob harbor/other');
     expect(stdout).not.toContain('vault-a/night');

@@ -52,7 +52,7 @@ async function run(line: string, objects: readonly KubeObject[], forbidden = '')
   );
 }
 
-describe('the installed configuration', () => {
+describe('the configuration installed in the cluster', () => {
   test.each([
     ['in the ConfigMap minutehand/minutehand', [configMap(MANAGE)], '', 'pending'],
     ['in the ConfigMap ops/settings', installation('ops'), '', 'pending'],

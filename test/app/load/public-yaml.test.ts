@@ -10,7 +10,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 const MAIN = resolve(import.meta.dirname, '../../..', 'src', 'main.ts');
 
-/** A whole CronJob, its schedule as it is written. */
+/** A complete CronJob manifest with the schedule inserted verbatim. */
 function written(name: string, schedule: string, more = ''): string {
   return `apiVersion: batch/v1
 kind: CronJob
@@ -33,12 +33,12 @@ async function planned(files: Readonly<Record<string, string>>): Promise<Planned
   return { ...result, schedules: Object.fromEntries(schedules.map((one) => [one.name, one])) };
 }
 
-/** The head lines of diagnostics. */
+/** The first line of each diagnostic. */
 function heads(text: string): readonly string[] {
   return text.split('\n').filter((line) => /(^|: )(error|warning|note) [A-Z]/.test(line));
 }
 
-describe('pub-067: aliases that multiply', () => {
+describe('YAML alias bombs', () => {
   const rows = ['a: &a [x,x,x,x,x,x,x,x,x]'];
   for (const [index, name] of [...'bcdefghi'].entries()) {
     rows.push(
@@ -69,7 +69,7 @@ spec:
 ${env.replaceAll('      - ', '            - ')}`;
   const files = { 'bomb.yaml': bomb, 'legit.yaml': legit, 'other.json': list(cronJob('other')) };
 
-  test('are refused by the file; the others are planned, one with 150 small aliases too', async () => {
+  test('fail only their own file, and a file with 150 small aliases is still planned', async () => {
     const { code, stderr, schedules } = await planned(files);
     expect(code).toBe(3);
     expect(Object.keys(schedules)).toEqual(['legit', 'other']);
@@ -86,13 +86,13 @@ ${env.replaceAll('      - ', '            - ')}`;
   });
 });
 
-describe('YAML as people write it', () => {
+describe('YAML syntax variants', () => {
   test.each([
     ['without quotes', '0 3 * * *', '2026-06-11T03:00:00Z'],
     ['with leading zeros', '00 03 * * *', '2026-06-11T03:00:00Z'],
     ['folded over lines', '>-\n    0 3\n    * * *', '2026-06-11T03:00:00Z'],
-    ['with a comment behind it', '"0 3 * * *" # nightly', '2026-06-11T03:00:00Z'],
-    ['as a shortcut in quotes', "'@daily'", '2026-06-11T00:00:00Z'],
+    ['with a trailing comment', '"0 3 * * *" # nightly', '2026-06-11T03:00:00Z'],
+    ['as a quoted @daily', "'@daily'", '2026-06-11T00:00:00Z'],
     ['with a tag', '!!str 0 3 * * *', '2026-06-11T03:00:00Z'],
     ['by an anchor', '&nightly "0 3 * * *"', '2026-06-11T03:00:00Z'],
   ])('a schedule %s is read as kubectl reads it', async (_, schedule, next) => {
@@ -101,17 +101,17 @@ describe('YAML as people write it', () => {
   });
 
   test.each([
-    ['a star', '* * * * *', 'quote the cron expression: "* * * * *"'],
-    ['a step', '*/5 * * * *', 'quote the cron expression: "*/5 * * * *"'],
-    ['a shortcut', '@daily', 'quote the cron expression: "@daily"'],
-  ])('%s without quotes is refused with the quotes that it needs', async (_, schedule, fix) => {
+    ['a schedule starting with *', '* * * * *', 'quote the cron expression: "* * * * *"'],
+    ['a schedule starting with */5', '*/5 * * * *', 'quote the cron expression: "*/5 * * * *"'],
+    ['@daily', '@daily', 'quote the cron expression: "@daily"'],
+  ])('%s without quotes is rejected with a hint to quote it', async (_, schedule, fix) => {
     const { code, stderr, schedules } = await planned({ 'a.yaml': written('a', schedule) });
     expect({ code, schedules }).toEqual({ code: 1, schedules: {} });
     expect(stderr).toMatch(/^a\.yaml:5:13: error InvalidYaml: /);
     expect(stderr).toContain(fix);
   });
 
-  test('a byte order mark, CRLF, several documents, a List and merge keys change nothing', async () => {
+  test('a byte order mark, CRLF, multiple documents, a List and merge keys are accepted', async () => {
     const text = `\uFEFF${written('a', '"0 3 * * *"')}---\n${written('b', '"0 4 * * *"')}`;
     const merged = `x: &x {schedule: "0 5 * * *"}\napiVersion: v1\nkind: List\nitems:\n- apiVersion: batch/v1\n  kind: CronJob\n  metadata: {name: c, namespace: harbor}\n  spec:\n    <<: *x\n    jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: m, image: b}]}}}}\n`;
     const { schedules, stderr } = await planned({
@@ -126,7 +126,7 @@ describe('YAML as people write it', () => {
     ]);
   });
 
-  test('numbers with leading zeros are octal, as for kubectl, and told', async () => {
+  test('a number with a leading zero is read as octal, as in kubectl, with a warning', async () => {
     const more = '  startingDeadlineSeconds: 0600\n  successfulJobsHistoryLimit: 08\n';
     const cwd = await temporaryFolder({ 'a.yaml': written('a', '"0 3 * * *"', more) });
     const { stdout } = await runMinutehand(['validate', '-f', '.', ...NOW], { cwd });
@@ -137,7 +137,7 @@ describe('YAML as people write it', () => {
   });
 });
 
-describe('templates in the tree', () => {
+describe('Helm templates among manifests', () => {
   const chart = {
     'cron.yaml': `{{- if .Values.on }}\n${written('a', '"0 3 * * *"')}{{- end }}\n`,
     'named.yaml': written('{{ .Release.Name }}', '"0 3 * * *"').replace(
@@ -149,7 +149,7 @@ describe('templates in the tree', () => {
     'plain.yaml': written('e', '"0 3 * * *"'),
   };
 
-  test('are refused by name with the way to render them; the files beside them are read', async () => {
+  test('are rejected with a hint to run helm template, and the other files are read', async () => {
     const { stderr, schedules } = await planned(chart);
     expect(heads(stderr)).toEqual([
       'cron.yaml:1:1: error TemplateSyntax: `{{- if .Values.on }}` is a template, not YAML',
@@ -165,8 +165,8 @@ describe('templates in the tree', () => {
   });
 });
 
-describe('variables that Flux replaces', () => {
-  test('are told by name where a decision needs the value, and left alone where it does not', async () => {
+describe('Flux substitution variables', () => {
+  test('are errors in fields that affect scheduling, and are ignored in the image', async () => {
     const { schedules, stderr } = await planned({
       'a.yaml': written('a', `\${CRON}`),
       'b.yaml': written('b', `"\${CRON:=0 3 * * *}"`),
@@ -193,15 +193,15 @@ describe('variables that Flux replaces', () => {
   });
 });
 
-describe('files that SOPS encrypted', () => {
+describe('SOPS-encrypted files', () => {
   const CIPHER = 'ENC[AES256_GCM,data:c2VjcmV0Cg==,iv:aaaa,tag:bbbb,type:str]';
   const record = `sops:\n  mac: ${CIPHER}\n  version: 3.9.0\n`;
 
   test.each([
     ['as a whole', written('a', CIPHER).replace('batch/v1', CIPHER).replace('name: a', `name: "${CIPHER}"`)],
     ['in its schedule', written('a', CIPHER)],
-    ['elsewhere, its schedule legible', written('a', '"0 3 * * *"').replace('busybox', `"${CIPHER}"`)],
-  ])('a schedule encrypted %s is told, not used, and no value of it is shown', async (_, text) => {
+    ['only in its image', written('a', '"0 3 * * *"').replace('busybox', `"${CIPHER}"`)],
+  ])('a CronJob encrypted %s is rejected without printing the ciphertext', async (_, text) => {
     for (const file of [text + record, text, `${text}sops: {age: [], lastmodified: x}\n`]) {
       const { code, stdout, stderr, schedules } = await planned({
         'a.yaml': file,
@@ -214,7 +214,7 @@ describe('files that SOPS encrypted', () => {
     }
   });
 
-  test('in one line shows no picture of it', async () => {
+  test('single-line JSON is rejected without a source excerpt', async () => {
     const text = `{"apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": "a"}, "spec": {"schedule": "${CIPHER}"}}`;
     const { stdout, stderr } = await planned({ 'a.json': text });
     expect(heads(stderr)).toEqual([
@@ -223,7 +223,7 @@ describe('files that SOPS encrypted', () => {
     expect(stdout + stderr).not.toContain('c2VjcmV0');
   });
 
-  test('as Secrets in a directory are skipped: no decision needs them', async () => {
+  test('an encrypted Secret is skipped with a note', async () => {
     const secret = `apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {password: "${CIPHER}"}\n${record}`;
     const { code, stdout, stderr } = await planned({
       's.yaml': secret,

@@ -11,7 +11,7 @@ import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = '2026-06-10T03:00:10Z';
-/** What is asked for in every tick. */
+/** The types that every tick lists. */
 const FIRST = new Set(FIRST_TYPES.map(({ plural }) => plural));
 
 function plurals(isWanted: (type: ResourceType) => boolean): string {
@@ -22,9 +22,9 @@ function plurals(isWanted: (type: ResourceType) => boolean): string {
 }
 
 const NAMESPACED = plurals(({ namespaced }) => namespaced);
-/** Where nothing is seen, nothing is seen to point anywhere. */
+/** Referenced types are not listed if no object that refers to them is readable. */
 const UNREFERRED = plurals((type) => !isReferred(type));
-/** Where no schedule can be seen, nobody needs its runs. */
+/** Run types are not listed if no schedule is readable. */
 const FIRST_NAMESPACED = NAMESPACED.split(', ')
   .filter((plural) => FIRST.has(plural))
   .join(', ');
@@ -38,7 +38,7 @@ const SNAPSHOT_SCHEDULE = {
   spec: { policyRef: { name: 'p' }, schedule: { cron: '0 4 * * *' } },
 };
 
-/** The command line on the cluster at an address, without blanks and breaks of layout on stderr. */
+/** Runs the CLI against a server, and unwraps the lines of stderr. */
 async function run(
   server: string,
   argv: readonly string[],
@@ -51,15 +51,20 @@ async function run(
   return { ...result, stderr: result.stderr.replace(/\n {2,}(?!(?:why|fix):)/g, ' ') };
 }
 
-describe('an API server that gives no answer is told once, by its address', () => {
+describe('an unreachable API server', () => {
   const fix = 'check that the server is up and reachable, or select another cluster with --context';
 
   test.each<[string, readonly string[], CliWorld, number]>([
-    ['once at a terminal, before the wait', ['plan'], { terminal: { stderr: true } }, 1],
-    ['once by a tick at a terminal', ['reconcile'], { terminal: { stderr: true } }, 1],
-    ['not in a log of JSON', ['reconcile', '--log-format', 'json'], { terminal: { stderr: true } }, 0],
-    ['not if you do not usebody waits', ['plan'], {}, 0],
-  ])('and that it is asked again: %s', async (_name, argv, world, times) => {
+    ['plan prints one retry note on a terminal', ['plan'], { terminal: { stderr: true } }, 1],
+    ['reconcile prints one retry note on a terminal', ['reconcile'], { terminal: { stderr: true } }, 1],
+    [
+      'the JSON log has no retry note',
+      ['reconcile', '--log-format', 'json'],
+      { terminal: { stderr: true } },
+      0,
+    ],
+    ['plan prints no retry note without a terminal', ['plan'], {}, 0],
+  ])('during retries: %s', async (_name, argv, world, times) => {
     const patient = 'retries: {budget: 2s, timeout: 1s}\n';
     const { code, stdout, stderr } = await run('http://127.0.0.1:1', argv, patient, world);
     expect(code).toBe(1);
@@ -70,7 +75,7 @@ describe('an API server that gives no answer is told once, by its address', () =
     expect(`${stdout}${stderr}`.match(/retrying/g) ?? []).toHaveLength(times);
   });
 
-  test.each(VERBS)('by %s, if you do not usething listens', async (...argv) => {
+  test.each(VERBS)('makes %s exit 1 with one error that names the address', async (...argv) => {
     const { code, stdout, stderr } = await run('http://127.0.0.1:1', argv);
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
     expect(stderr).toBe(
@@ -79,7 +84,7 @@ describe('an API server that gives no answer is told once, by its address', () =
     );
   });
 
-  test('where it never answers', async () => {
+  test('is reported as slow if it accepts connections but never responds', async () => {
     const { url } = await startReceiver('hang');
     const { code, stderr } = await run(url, ['plan']);
     expect(code).toBe(1);
@@ -89,7 +94,7 @@ describe('an API server that gives no answer is told once, by its address', () =
   });
 });
 
-test.each(VERBS)('an address that is no URL is told by %s', async (...argv) => {
+test.each(VERBS)("%s exits 64 if the kubeconfig's server is not a URL", async (...argv) => {
   const { code, stdout, stderr } = await run('foo', argv);
   expect({ code, stdout, stderr }).toEqual({
     code: 64,
@@ -98,7 +103,7 @@ test.each(VERBS)('an address that is no URL is told by %s', async (...argv) => {
   });
 });
 
-describe('lists that a cluster forbids', () => {
+describe('forbidden lists', () => {
   const why = '  why:    objects that depend on an incomplete list are skipped\n';
   const role =
     'bind the ClusterRole minutehand-reconcile (minutehand-read for read-only commands) from policies/rbac';
@@ -135,7 +140,7 @@ describe('lists that a cluster forbids', () => {
   });
 
   test.each(VERBS.filter(([verb]) => verb !== 'next' && verb !== 'explain'))(
-    'are told by %s in one error for one way out',
+    'make %s print one error for each distinct RBAC fix',
     async (...argv) => {
       forbid(({ verb, resource }) => verb === 'list' && resource !== EVENT.plural);
       const { code, stderr } = await run(server.url, argv);
@@ -160,7 +165,7 @@ describe('lists that a cluster forbids', () => {
     },
   );
 
-  test('of what only one kind needs leave the others, and the setting is named', async () => {
+  test('that only one kind needs do not block other kinds, and the error suggests turning it off', async () => {
     server.reset([policy('p', {}), SNAPSHOT_SCHEDULE]);
     forbid(({ verb, resource }) => verb === 'list' && resource === CLUSTER_REPOSITORY.plural);
     const { code, stdout, stderr } = await run(server.url, ['plan']);
@@ -172,7 +177,7 @@ describe('lists that a cluster forbids', () => {
     expect([off.code, off.stderr]).toEqual([0, '']);
   });
 
-  test('of each namespace that is read are told likewise', async () => {
+  test('in every configured namespace give one error that suggests a RoleBinding in each', async () => {
     forbid(({ verb, namespace }) => verb === 'list' && namespace !== '');
     const { code, stderr } = await run(server.url, ['plan'], 'namespaces: [harbor, quay]\n');
     expect(code).toBe(1);
@@ -187,7 +192,7 @@ describe('lists that a cluster forbids', () => {
     expect(stderr).toContain('\n1 error.\n');
   });
 
-  test('of some namespaces are told once for all types and namespaces', async () => {
+  test('in some namespaces give one error for all types and namespaces', async () => {
     const isOther = (namespace: string): boolean => !['', 'harbor'].includes(namespace);
     forbid(({ verb, namespace }) => verb === 'list' && isOther(namespace));
     const { code, stderr } = await run(server.url, ['plan'], 'namespaces: [harbor, vault, quay]\n');
@@ -200,7 +205,7 @@ describe('lists that a cluster forbids', () => {
     expect(stderr).toContain('\n1 error.\n');
   });
 
-  test('of one namespace by -n are told with the binding that is missing there', async () => {
+  test('in the -n namespace give an error that suggests a RoleBinding there', async () => {
     forbid(({ verb }) => verb === 'list');
     const { code, stderr } = await run(server.url, ['plan', '-n', 'quay']);
     expect(code).toBe(1);
@@ -209,7 +214,7 @@ describe('lists that a cluster forbids', () => {
   });
 });
 
-describe('a namespace in which no schedule was found is named', () => {
+describe('a namespace without schedules', () => {
   let server: FakeApiServer;
   beforeAll(async () => {
     const objects = [policy('p', {})];
@@ -217,7 +222,7 @@ describe('a namespace in which no schedule was found is named', () => {
   });
   afterAll(() => server.close());
 
-  test.each(['plan', 'reconcile', 'next'])('by %s', async (verb) => {
+  test.each(['plan', 'reconcile', 'next'])('is named in a note by %s', async (verb) => {
     const { code, stdout, stderr } = await run(server.url, [verb, '-n', 'nowhere']);
     expect({ code, stderr }).toEqual({
       code: 0,

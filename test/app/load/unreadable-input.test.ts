@@ -13,8 +13,8 @@ async function run(verb: string, files: Readonly<Record<string, string>>): Promi
   return runMinutehand([verb, '-f', '.', '--now', '2026-06-10T03:00:10Z'], { cwd });
 }
 
-describe('what could not be read', () => {
-  test.each(['plan', 'reconcile', 'next'])('is never told as success on stdout by %s', async (verb) => {
+describe('unreadable manifests', () => {
+  test.each(['plan', 'reconcile', 'next'])('make %s exit 1 without a success message', async (verb) => {
     const { code, stdout } = await run(verb, { 'a.yaml': BROKEN });
     expect(code).toBe(1);
     expect(stdout).toContain(FAILED);
@@ -22,28 +22,31 @@ describe('what could not be read', () => {
   });
 
   test.each(['plan', 'reconcile', 'next'])(
-    'of a schedule that is defined twice is told likewise by %s',
+    'make %s exit 1 if the only schedule is defined twice',
     async (verb) => {
       const { code, stdout } = await run(verb, { 'a.json': WAITING, 'b.json': WAITING });
       expect({ code, told: stdout.includes(FAILED) }).toEqual({ code: 1, told: true });
     },
   );
 
-  test.each(['plan', 'reconcile', 'next'])('is told by %s beside what could be read', async (verb) => {
-    const { code, stdout } = await run(verb, { 'a.json': WAITING, 'b.yaml': BROKEN });
-    expect(code).toBe(3);
-    expect(stdout).toContain('EtcdDefragPolicy vault-a/p');
-    expect(stdout).toContain(PARTLY);
-  });
+  test.each(['plan', 'reconcile', 'next'])(
+    'make %s mark its report as incomplete if other files are readable',
+    async (verb) => {
+      const { code, stdout } = await run(verb, { 'a.json': WAITING, 'b.yaml': BROKEN });
+      expect(code).toBe(3);
+      expect(stdout).toContain('EtcdDefragPolicy vault-a/p');
+      expect(stdout).toContain(PARTLY);
+    },
+  );
 
-  test('is not told of where there is nothing', async () => {
+  test('are not reported for an empty List', async () => {
     expect((await run('reconcile', { 'a.json': list() })).stdout).toMatch(
       /\n\nNo schedules were found\.\n\nNothing to do\.\n$/,
     );
     expect((await run('next', { 'a.json': list() })).stdout).toBe('No schedules were found.\n');
   });
 
-  test('is not told of by an idle tick, which keeps its short line', async () => {
+  test('are not reported by an idle tick, which prints one line', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': WAITING });
     const argv = ['reconcile', '-f', 'in', '--now', '2026-06-10T03:00:10Z'];
     await runMinutehand(argv, { cwd });

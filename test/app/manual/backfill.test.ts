@@ -15,7 +15,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const CREATED = '2026-06-09T12:00:00Z';
 const AT = '2026-06-10T12:00:20Z';
 const FROM = ['--from', '2026-06-09T00:00:00Z'] as const;
-/** Every six hours from FROM to AT; the last one is what the tick at AT starts. */
+/** The six-hourly slots from FROM to AT. The tick at AT starts the last one. */
 const SLOTS = [29682720, 29683080, 29683440, 29683800, 29684160, 29684520, 29684880];
 
 const MANIFESTS = `apiVersion: batch/v1
@@ -70,7 +70,7 @@ describe('backfill on files', () => {
     return JSON.parse(await readFile(join(cwd, `state/batch/cronjob/shop/${name}.json`), 'utf8')).status;
   }
 
-  test('makes what the slots of a range lack under their names, and settles nothing', async () => {
+  test('creates the missing runs under their slot names, and leaves the status unchanged', async () => {
     await minutehand('reconcile');
     const status = await statusOf('report');
     const { code, stdout, stderr } = await backfill('cj/report', ...FROM);
@@ -90,7 +90,7 @@ describe('backfill on files', () => {
     ]).toEqual([0, true]);
   });
 
-  test('begins with the oldest, says what a budget leaves, and goes on from there', async () => {
+  test('creates the oldest runs up to --max-creates, and the rest on the next call', async () => {
     const first = await backfill('cj/report', ...FROM, '--max-creates', '4');
     expect(first.code).toBe(3);
     expect(first.stdout).toContain(
@@ -101,7 +101,7 @@ describe('backfill on files', () => {
     expect(await runs('batch/job')).toHaveLength(7);
   });
 
-  test('makes ten at most where no budget is set', async () => {
+  test('creates at most 10 runs by default', async () => {
     const { code, stdout } = await backfill('cj/report', '--from', '2026-06-01T00:00:00Z', '-o', 'json');
     expect(code).toBe(3);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -116,7 +116,7 @@ describe('backfill on files', () => {
     expect(JSON.parse(stdout).applied.schedules[0].applied).toHaveLength(10);
   });
 
-  test('keeps to both ends of the range, and never goes beyond now', async () => {
+  test('includes both ends of the range, and caps --to at the current time', async () => {
     const range = ['--from', '2026-06-09T06:00:00Z', '--to', '2026-06-09T18:00:00Z'];
     const { stdout } = await backfill('cj/report', ...range, '-o', 'json');
     const [{ changes, verdict }] = JSON.parse(stdout).changeSet.schedules;
@@ -134,7 +134,7 @@ describe('backfill on files', () => {
     expect(JSON.parse(later.stdout)).toMatchObject({ slots: 0, to: AT });
   });
 
-  test('only shows it in a dry run', async () => {
+  test('prints the runs without creating them in a dry run', async () => {
     await minutehand('reconcile');
     const before = await runs('batch/job');
     const { code, stdout } = await backfill('cj/report', ...FROM, '--dry-run=client');
@@ -144,12 +144,12 @@ describe('backfill on files', () => {
     expect(await runs('batch/job')).toEqual(before);
   });
 
-  test('makes BackupJobs of a Plan', async () => {
+  test('creates BackupJobs for a Plan', async () => {
     expect((await backfill('plan/db', ...FROM)).code).toBe(0);
     expect(await runs('backups.cozystack.io/backupjob')).toEqual(SLOTS.map((minutes) => `db-${minutes}`));
   });
 
-  test('starts one slot at a time where runs must not overlap, unless it is told to', async () => {
+  test('creates one run at a time under Forbid, unless --despite-running is given', async () => {
     const one = await backfill('etcddefragpolicy/main', ...FROM);
     expect(one.code).toBe(3);
     expect(one.stdout).toContain(
@@ -178,14 +178,14 @@ describe('backfill on files', () => {
     [['cj/report'], 64, '--from'],
     [['cj/report', ...FROM, '--dry-run=server'], 64, 'requires a cluster'],
     [['job/report', ...FROM], 64, 'is not a schedule'],
-  ])('refuses %j', async (argv, code, message) => {
+  ])('rejects the arguments %j', async (argv, code, message) => {
     const result = await backfill(...argv);
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
     expect(await readdir(cwd)).toEqual(['m']);
   });
 
-  test('makes no state folder where there is nothing to make', async () => {
+  test('creates no state directory if the range has no slot', async () => {
     const range = ['--from', '2026-06-09T06:00:01Z', '--to', '2026-06-09T06:00:02Z'];
     const { code, stdout } = await backfill('cj/report', ...range);
     expect([code, stdout.endsWith('0 runs to create.\nNothing to do.\n')]).toEqual([0, true]);
@@ -212,13 +212,13 @@ describe('backfill on a cluster', () => {
   const jobs = (): readonly string[] =>
     server.objects().flatMap(({ kind, metadata }) => (kind === 'Job' ? [metadata.name] : []));
 
-  test('leaves what somebody else acts on alone', async () => {
+  test('rejects a CronJob that the built-in controller manages', async () => {
     const { code, stderr } = await backfill('cronJob: observe\n');
     expect([code, jobs()]).toEqual([1, []]);
     expect(stderr).toContain('CronJob shop/nightly is managed by the built-in CronJob controller');
   });
 
-  test('stores nothing in a dry run of the server, and the budget of the configuration counts', async () => {
+  test('stores nothing in a server dry run, and applies the configured maxCreates', async () => {
     const config = 'cronJob: manage\nbudgets: {maxCreates: 1}\n';
     const dry = await backfill(config, '--dry-run=server');
     expect([dry.code, jobs()]).toEqual([3, []]);
@@ -227,12 +227,12 @@ describe('backfill on a cluster', () => {
     expect(jobs()).toEqual(['nightly-29682900']);
   });
 
-  test('of a CronJob has no lane that could be full', async () => {
+  test('does not apply maxCreatesPerLane to a CronJob', async () => {
     const config = 'cronJob: manage\nbudgets: {maxCreatesPerLane: 0}\n';
     expect((await backfill(config, '--dry-run=server')).code).toBe(0);
   });
 
-  test('goes on where one run is refused, and says so', async () => {
+  test('continues after a rejected create, names that run and exits 3', async () => {
     server.configure({
       admit: ({ object }) =>
         object.metadata.name === 'nightly-29682900'

@@ -32,7 +32,7 @@ const BACKUP_JOBS = [
   backupJob('of-staging', 'sessions-staging', { phase: 'Pending' }),
 ].join('');
 
-describe('run restorejob beside what is at work on the application', () => {
+describe('run restorejob with unfinished jobs on the target application', () => {
   async function restore(...argv: readonly string[]): Promise<CliResult> {
     const cwd = await temporaryFolder();
     await cp('examples/restore', join(cwd, 'manifests'), { recursive: true });
@@ -50,10 +50,10 @@ describe('run restorejob beside what is at work on the application', () => {
   }
 
   test.each([
-    ['a BackupJob', 'other', 'BackupJob of-other backs up'],
-    ['a BackupJob at a phase that nobody knows', 'odd', 'BackupJob odd-of-odd backs up'],
-    ['a BackupJob that nobody has looked at', 'new', 'BackupJob new-of-new backs up'],
-  ])('%s is named, and nothing is made', async (_name, application, what) => {
+    ['a running BackupJob', 'other', 'BackupJob of-other backs up'],
+    ['a BackupJob in an unknown phase', 'odd', 'BackupJob odd-of-odd backs up'],
+    ['a BackupJob without a phase', 'new', 'BackupJob new-of-new backs up'],
+  ])('is blocked by %s and names it', async (_name, application, what) => {
     const { code, stdout, stderr } = await restore('--target', `Redis/${application}`);
     expect(stderr).toContain(
       `error: ${what} Redis ${application} of apps.cozystack.io and is not finished; wait for it to finish, or use --despite-running\n`,
@@ -62,7 +62,7 @@ describe('run restorejob beside what is at work on the application', () => {
     expect((await restore('--target', `Redis/${application}`, '--despite-running')).code).toBe(0);
   });
 
-  test('a restore and a backup are both named', async () => {
+  test('names both a blocking RestoreJob and a blocking BackupJob', async () => {
     const { code, stdout, stderr } = await restore('--target', 'Redis/sessions-staging');
     expect(stderr).toBe(
       'error: RestoreJob sessions-into-staging restores into Redis sessions-staging of apps.cozystack.io and is not finished; ' +
@@ -72,25 +72,25 @@ describe('run restorejob beside what is at work on the application', () => {
     expect([code, stdout]).toEqual([3, '']);
   });
 
-  test('of several of a kind every one is named', async () => {
+  test('names every blocking BackupJob', async () => {
     expect((await restore('--target', 'Redis/twice')).stderr).toContain(
       'error: BackupJob first and BackupJob second back up Redis twice of apps.cozystack.io and are not finished; ' +
         'wait for them to finish, or use --despite-running\n',
     );
   });
 
-  test('neither those that are over nor those of another namespace stand in the way', async () => {
+  test('ignores BackupJobs that are finished or in another namespace', async () => {
     expect((await restore('--target', 'Redis/quiet')).code).toBe(0);
   });
 
-  test('is made with --despite-running, and says what it writes over', async () => {
+  test('proceeds with --despite-running, and names the application that it overwrites', async () => {
     const { code, stdout } = await restore('--target', 'Redis/sessions-staging', '--despite-running');
     expect(stdout).toContain('It overwrites Redis sessions-staging of apps.cozystack.io.');
     expect(code).toBe(0);
   });
 });
 
-describe('a run of a Plan by hand beside a restore', () => {
+describe('a manual run of a Plan during a restore', () => {
   const PLAN = `apiVersion: backups.cozystack.io/v1alpha1
 kind: Plan
 metadata: {name: db, namespace: shop, creationTimestamp: "2026-06-09T12:00:00Z"}
@@ -117,11 +117,11 @@ status: {phase: ${JSON.stringify(phase)}}
   const INTO_COPY = ', targetApplicationRef: {kind: Postgres, name: copy}';
 
   test.each<readonly [string, string, readonly string[], number]>([
-    ['into its application', restoreOf(INTO_DB, 'Running'), [], 3],
-    ['of a Backup of its application that names no other', restoreOf('', ''), [], 3],
-    ['that is wanted all the same', restoreOf(INTO_DB, 'Running'), ['--despite-running'], 0],
-    ['into another one', restoreOf(INTO_COPY, 'Running'), [], 0],
-    ['that is over', restoreOf(INTO_DB, 'Succeeded'), [], 0],
+    ["is blocked by a restore into the Plan's application", restoreOf(INTO_DB, 'Running'), [], 3],
+    ["is blocked by a restore whose target defaults to the Plan's application", restoreOf('', ''), [], 3],
+    ['proceeds with --despite-running', restoreOf(INTO_DB, 'Running'), ['--despite-running'], 0],
+    ['proceeds if the restore targets another application', restoreOf(INTO_COPY, 'Running'), [], 0],
+    ['proceeds if the restore has finished', restoreOf(INTO_DB, 'Succeeded'), [], 0],
   ])('%s', async (_name, restore, argv, code) => {
     const cwd = await temporaryFolder({ 'm/all.yaml': PLAN + restore });
     const where = ['-f', 'm', '--state', 'state', '--now', '2026-06-10T03:00:20Z'];
@@ -141,7 +141,7 @@ status: {phase: ${JSON.stringify(phase)}}
   test.each<readonly [readonly string[], number, number]>([
     [[], 3, 0],
     [['--despite-running'], 0, 1],
-  ])('backfill %j gives %i, and makes %i', async (argv, code, made) => {
+  ])('backfill with flags %j exits %i and creates %i runs', async (argv, code, made) => {
     const cwd = await temporaryFolder({ 'm/all.yaml': PLAN + restoreOf(INTO_DB, 'Running') });
     const asked = ['backfill', 'plan/db', '--from', '2026-06-10T00:00:00Z', ...argv, '-o', 'json'];
     const where = ['-f', 'm', '--state', 'state', '--now', '2026-06-10T03:00:20Z'];

@@ -20,22 +20,22 @@ async function leaveOrdersOut(file: string): Promise<void> {
 }
 
 describe('run restorejob on files', () => {
-  let folder: string;
+  let directory: string;
   beforeEach(async () => {
-    folder = await temporaryFolder();
-    await cp('examples/restore', join(folder, 'manifests'), { recursive: true });
-    // Its own orders are not finished, and would stand in the way.
-    await leaveOrdersOut(join(folder, 'manifests', 'restore.yaml'));
+    directory = await temporaryFolder();
+    await cp('examples/restore', join(directory, 'manifests'), { recursive: true });
+    // The example's RestoreJobs are unfinished and would block the restore.
+    await leaveOrdersOut(join(directory, 'manifests', 'restore.yaml'));
   });
 
   function minutehand(...argv: readonly string[]): Promise<CliResult> {
-    return runMinutehand([...argv, '-f', 'manifests', '--state', 'state', ...NOW], { cwd: folder });
+    return runMinutehand([...argv, '-f', 'manifests', '--state', 'state', ...NOW], { cwd: directory });
   }
   function restore(...argv: readonly string[]): Promise<CliResult> {
     return minutehand('run', 'restorejob', '--backup', BACKUP_NAME, ...argv);
   }
 
-  test('makes one that the next tick starts, and makes it once', async () => {
+  test('creates a RestoreJob that the next tick starts, and rejects a duplicate', async () => {
     const made = await restore('--target', 'Redis/sessions-staging');
     expect(made).toEqual({
       code: 0,
@@ -61,17 +61,17 @@ describe('run restorejob on files', () => {
     expect(running).toMatch(/target +Redis sessions-staging of apps\.cozystack\.io\n/);
   });
 
-  test('proposes a command that finds what was made, wherever that went', async () => {
+  test('prints an explain command that finds the new RestoreJob', async () => {
     const argv = ['run', 'restorejob', '--backup', BACKUP_NAME, '-f', 'manifests', '-R', '-n', 'tenant-shop'];
-    const { stdout } = await runMinutehand([...argv, ...NOW], { cwd: folder });
+    const { stdout } = await runMinutehand([...argv, ...NOW], { cwd: directory });
     const [, command = ''] = stdout.trimEnd().split('To follow it: minutehand ');
     expect(command).toBe(`explain restorejob/${NAME} -f manifests -R -n tenant-shop --state .minutehand`);
-    const followed = await runMinutehand([...command.split(' '), ...NOW], { cwd: folder });
+    const followed = await runMinutehand([...command.split(' '), ...NOW], { cwd: directory });
     expect(followed.code).toBe(0);
     expect(followed.stdout).toContain(`RestoreJob tenant-shop/${NAME}`);
   });
 
-  test('shows the object in a dry run, and makes none', async () => {
+  test('prints the RestoreJob without creating it in a dry run', async () => {
     const { code, stdout } = await restore(
       '--name',
       'undo',
@@ -98,33 +98,33 @@ describe('run restorejob on files', () => {
     expect((await minutehand('explain', 'restorejob/undo')).code).toBe(1);
   });
 
-  test('says in a dry run that the named state folder is not there', async () => {
+  test('notes in a dry run that the --state directory does not exist', async () => {
     const { stderr } = await restore('--target', 'Redis/sessions-staging', '--dry-run=client');
     expect(stderr).toBe('note: state directory state does not exist; using only the manifests\n');
   });
 
-  test('looks in a dry run where the real one would', async () => {
+  test('reads the default state directory in a dry run', async () => {
     const argv = ['run', 'restorejob', '--backup', BACKUP_NAME, '-f', 'manifests', '--name', 'undo', ...NOW];
-    await runMinutehand(['reconcile', '-f', 'manifests', ...NOW], { cwd: folder });
-    expect((await runMinutehand(argv, { cwd: folder })).code).toBe(0);
-    const dry = await runMinutehand([...argv, '--dry-run=client'], { cwd: folder });
+    await runMinutehand(['reconcile', '-f', 'manifests', ...NOW], { cwd: directory });
+    expect((await runMinutehand(argv, { cwd: directory })).code).toBe(0);
+    const dry = await runMinutehand([...argv, '--dry-run=client'], { cwd: directory });
     expect(dry.stderr).not.toContain('state directory');
   });
 
-  test('takes the kind of a target in any letter case, and writes it as the Backup does', async () => {
+  test("matches the --target kind case-insensitively, and uses the Backup's spelling", async () => {
     const { code, stdout, stderr } = await restore('--target', 'rEDIS/sessions-staging', '-o', 'json');
     expect([code, stderr]).toEqual([0, '']);
     expect(JSON.parse(stdout)).toMatchObject({ spec: { targetApplicationRef: { kind: 'Redis' } } });
   });
 
   test.each([
-    ['its own application', [], 'Redis sessions of apps.cozystack.io in namespace tenant-shop'],
+    ["the Backup's application", [], 'Redis sessions of apps.cozystack.io in namespace tenant-shop'],
     [
-      'a target, with what was probably meant',
+      'a misspelled --target',
       ['--target', 'Redis/sessions-stagin'],
       'Redis sessions-stagin of apps.cozystack.io in namespace tenant-shop',
     ],
-  ])('warns where the manifests lack %s, and makes it', async (_name, target, what) => {
+  ])('warns but creates the RestoreJob if the manifests lack %s', async (_name, target, what) => {
     const { code, stderr } = await restore(...target);
     const meant = target.length === 0 ? '' : '; did you mean sessions-staging?';
     expect(code).toBe(0);
@@ -156,7 +156,7 @@ describe('run restorejob on files', () => {
     [['restorejob'], 64, 'run restorejob requires --backup NAME'],
     [['restorejob', 'x', '--backup', 'x'], 64, 'unexpected argument "x"'],
     [['restorejob', '--backup', 'x', '--dry-run=server'], 64, 'requires a cluster'],
-  ])('refuses %j', async (argv, code, message) => {
+  ])('rejects the arguments %j', async (argv, code, message) => {
     const result = await minutehand('run', ...argv);
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
@@ -222,7 +222,7 @@ describe('run restorejob on a cluster', () => {
     return { ...result, stdout: result.stdout.replaceAll(cwd, '/home/me') };
   }
 
-  test('proposes a command for the same cluster', async () => {
+  test('prints an explain command with the same kubeconfig and context', async () => {
     expect(await restore('--backup', 'sessions-1', '--target', 'redis/staging', '--name', 'undo')).toEqual({
       code: 0,
       stderr: '',
@@ -255,7 +255,7 @@ describe('run restorejob on a cluster', () => {
     expect(parse(shown)).toMatchObject({ kind: 'RestoreJob', spec: { backupRef: { name: 'sessions-1' } } });
   });
 
-  test('refuses a target that does not exist', async () => {
+  test('rejects a target that does not exist', async () => {
     expect(await restore('--backup', 'sessions-1', '--target', 'Redis/stagin')).toEqual({
       code: 1,
       stdout: '',
@@ -263,7 +263,7 @@ describe('run restorejob on a cluster', () => {
     });
   });
 
-  test('only warns where the application of the Backup is gone: it may be on its way back', async () => {
+  test("only warns if the Backup's own application no longer exists", async () => {
     const { code, stderr } = await restore('--backup', 'gone-1');
     expect([code, stderr]).toEqual([
       0,
@@ -271,14 +271,14 @@ describe('run restorejob on a cluster', () => {
     ]);
   });
 
-  test('refuses a target of a kind that is not served', async () => {
+  test('rejects a target whose kind the cluster does not serve', async () => {
     const { code, stderr } = await restore('--backup', 'queue-1', '--target', 'Kafka/other');
     expect(code).toBe(1);
     expect(stderr).toContain('the cluster does not serve this kind');
   });
 
   test.each([['backupjobs'], ['restorejobs']])(
-    'is made only on demand where %s cannot be read',
+    'requires --despite-running if %s cannot be listed',
     async (plural) => {
       server.configure({ isForbidden: ({ resource }) => resource === plural });
       const { code, stdout, stderr } = await restore('--backup', 'sessions-1', '--dry-run=client');
@@ -289,7 +289,7 @@ describe('run restorejob on a cluster', () => {
     },
   );
 
-  test('only warns where nobody may look', async () => {
+  test('only warns if reading the target is forbidden', async () => {
     server.configure({ isForbidden: ({ resource }) => resource === 'redises' });
     const { code, stderr } = await restore('--backup', 'sessions-1', '--target', 'Redis/stagin');
     expect(code).toBe(0);

@@ -9,7 +9,7 @@ import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** Twenty seconds behind a slot of everything here. */
+/** Twenty seconds after a slot of every schedule in this file. */
 const AT = '2026-06-10T03:00:20Z';
 const MANUAL = { 'minutehand.dev/manual': 'true' };
 const SUFFIX = '1781060420-manual';
@@ -61,7 +61,7 @@ describe('run KIND/NAME on files', () => {
     return minutehand('run', ...argv, '--now', AT);
   }
 
-  test('makes the Job that kubectl would make, and the slot of that time fires all the same', async () => {
+  test('creates a manual Job, and the current slot still fires', async () => {
     expect(await run('cj/nightly')).toEqual({
       code: 0,
       stderr: '',
@@ -73,7 +73,7 @@ describe('run KIND/NAME on files', () => {
     expect(nightly.changes[0].object.name).toBe('nightly-29684340');
   });
 
-  test('marks it, with neither slot nor anchor, and shows it without secrets', async () => {
+  test('annotates the Job as manual without a slot, and masks secrets in the dry-run output', async () => {
     const { code, stdout } = await run('cronjob', 'nightly', '--dry-run=client');
     expect(code).toBe(0);
     const [said, shown = ''] = stdout.split('\n\n');
@@ -109,7 +109,7 @@ describe('run KIND/NAME on files', () => {
         planRef: { name: 'db' },
       },
     ],
-  ])('makes a run of %s', async (ref, kind, owner, spec) => {
+  ])('creates a run of %s', async (ref, kind, owner, spec) => {
     const { code, stdout } = await run(ref, '-o', 'json');
     expect(code).toBe(0);
     const object = JSON.parse(stdout);
@@ -117,7 +117,7 @@ describe('run KIND/NAME on files', () => {
     expect(object.metadata.annotations).toEqual({ ...MANUAL, 'minutehand.dev/owner-uid': `uid-${owner}` });
   });
 
-  test('runs what is suspended, and says so', async () => {
+  test('runs a suspended schedule and prints a note', async () => {
     const { code, stderr } = await run('etcddefragpolicy/main');
     expect([code, stderr]).toEqual([
       0,
@@ -125,7 +125,7 @@ describe('run KIND/NAME on files', () => {
     ]);
   });
 
-  test('asked twice within a second it makes one, whatever the policy', async () => {
+  test('rejects a second run in the same second, because the name is taken', async () => {
     expect((await run('plan/db')).code).toBe(0);
     const again = await run('plan/db');
     expect([again.code, again.stdout]).toEqual([1, '']);
@@ -135,7 +135,7 @@ describe('run KIND/NAME on files', () => {
     );
   });
 
-  test('respects Forbid: an unfinished run is named, unless it is to be started beside it', async () => {
+  test('is blocked by an unfinished run under Forbid, unless --despite-running is given', async () => {
     await minutehand('reconcile', '--now', AT);
     const held = await run('cj/nightly');
     expect([held.code, held.stdout]).toEqual([3, '']);
@@ -149,7 +149,7 @@ describe('run KIND/NAME on files', () => {
     expect(both.stderr).toContain(`Job nightly-${SUFFIX} (Active)`);
   });
 
-  test('no budget counts it', async () => {
+  test("does not count against the next tick's --max-creates", async () => {
     await run('plan/db');
     const tick = JSON.parse(
       (await minutehand('reconcile', '--now', AT, '--max-creates', '2', '-o', 'json')).stdout,
@@ -164,7 +164,7 @@ describe('run KIND/NAME on files', () => {
     [['cj/nightly', '--name', 'x'], 64, '--name can only be used with restorejob'],
     [['cj/nightly', '--backup', 'x'], 64, '--backup can only be used with restorejob'],
     [['cj/nightly', '--dry-run=server'], 64, 'requires a cluster'],
-  ])('refuses %j', async (argv, code, message) => {
+  ])('rejects the arguments %j', async (argv, code, message) => {
     const result = await run(...argv);
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
@@ -185,7 +185,7 @@ spec:
   sources: [{pvc: {name: uploads}}]
 `;
 
-describe('the explanation that run KIND/NAME points to', () => {
+describe('after run KIND/NAME', () => {
   const lineOf = (text: string, label: string): string => {
     const found = text.match(new RegExp(`^ {4}${label} .*(?:\\n {20}.*)*`, 'm'));
     return (found?.[0] ?? '').replaceAll(/\s+/g, ' ').trim();
@@ -196,7 +196,7 @@ describe('the explanation that run KIND/NAME points to', () => {
     ['plan/db', `db-${SUFFIX}`, 'pending'],
     ['etcddefragpolicy/main', `main-${SUFFIX}`, 'pending'],
     ['kopiasched/uploads', 'uploads-20260610030020-manual', 'pending'],
-  ])('of %s tells of what was made, which moves no anchor', async (ref, name, phase) => {
+  ])('explain %s shows the manual run and an unchanged anchor', async (ref, name, phase) => {
     const cwd = await temporaryFolder({ 'm/all.yaml': EVERY_KIND });
     const ask = (...argv: readonly string[]): Promise<CliResult> =>
       runMinutehand([...argv, '-f', 'm', '--state', 'state', '--now', AT], { cwd });
@@ -205,19 +205,19 @@ describe('the explanation that run KIND/NAME points to', () => {
     expect(lineOf(before, 'last run')).toBe('last run none found');
     const made = await ask('run', ref);
     const [, command = ''] = made.stdout.trimEnd().split('To follow it: minutehand ');
-    const told = await runMinutehand([...command.split(' '), '--now', '2026-06-10T03:02:20Z'], { cwd });
-    expect(told.code).toBe(0);
-    expect(lineOf(told.stdout, 'last run')).toBe('last run no scheduled run found');
-    expect(lineOf(told.stdout, 'manual')).toBe(
+    const reported = await runMinutehand([...command.split(' '), '--now', '2026-06-10T03:02:20Z'], { cwd });
+    expect(reported.code).toBe(0);
+    expect(lineOf(reported.stdout, 'last run')).toBe('last run no scheduled run found');
+    expect(lineOf(reported.stdout, 'manual')).toBe(
       `manual ${name}, ${phase}, created Wed 2026-06-10 03:00:20 UTC, 2 min ago`,
     );
-    expect(lineOf(told.stdout, 'unfinished')).toBe(`unfinished ${name} (manual)`);
-    expect(anchors(told.stdout)).toBe(anchors(before));
+    expect(lineOf(reported.stdout, 'unfinished')).toBe(`unfinished ${name} (manual)`);
+    expect(anchors(reported.stdout)).toBe(anchors(before));
     const data = JSON.parse((await ask('explain', ref, '-o', 'json')).stdout);
     expect(data).toMatchObject({ lastRun: null, active: [name], byHand: [{ name, finishedAt: null }] });
   });
 
-  test('a Snapshot made by hand that nobody has looked at holds another one made by hand', async () => {
+  test('a manual Snapshot without a phase blocks a second manual run', async () => {
     const cwd = await temporaryFolder({ 'm/all.yaml': EVERY_KIND });
     const run = (...argv: readonly string[]): Promise<CliResult> =>
       runMinutehand(['run', 'kopiasched/uploads', '-f', 'm', '--state', 'state', ...argv], { cwd });
@@ -279,7 +279,7 @@ describe('run KIND/NAME on a cluster', () => {
     return server.objects().filter(({ metadata }) => metadata.name.includes('manual'));
   }
 
-  test('makes a Snapshot for every policy, of the origin manual and without the label of the schedule', async () => {
+  test('creates a manual Snapshot for each unsuspended policy, without the schedule label', async () => {
     server.reset([
       schedule,
       snapshotPolicy('mail'),
@@ -305,7 +305,7 @@ describe('run KIND/NAME on a cluster', () => {
   test.each([
     ['Running', 3],
     ['Succeeded', 0],
-  ])('a Snapshot of the policy at %s that somebody else made: exit %i', async (phase, code) => {
+  ])('with a %s Snapshot of the policy from another client, exits %i', async (phase, code) => {
     server.reset([schedule, snapshotPolicy('mail'), snapshot('by-hand', phase)]);
     const result = await run('kopiasched/daily');
     expect(result.code).toBe(code);
@@ -313,7 +313,7 @@ describe('run KIND/NAME on a cluster', () => {
     if (code === 3) expect(result.stderr).toContain('Snapshot by-hand (Running) is unfinished');
   });
 
-  test('says why there is nothing to start', async () => {
+  test('exits 1 and gives the reason if every policy is suspended', async () => {
     server.reset([schedule, snapshotPolicy('mail', { suspend: true })]);
     const { code, stderr } = await run('kopiasched/daily');
     expect([code, stderr]).toEqual([
@@ -322,7 +322,7 @@ describe('run KIND/NAME on a cluster', () => {
     ]);
   });
 
-  test('runs a CronJob that its own controller acts on, and stores nothing in a dry run of the server', async () => {
+  test('runs a CronJob of the built-in controller, and stores nothing in a server dry run', async () => {
     server.reset([cronJob('shop', 'nightly'), job('shop', 'other')]);
     const { code, stdout } = await run('cj/nightly', '--dry-run=server');
     expect([code, stdout.split('\n')[0]]).toEqual([

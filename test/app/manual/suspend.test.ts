@@ -19,7 +19,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T03:00:20Z'];
 
-/** As a state folder holds it that nobody spelled out in a manifest. */
+/** A CronJob that exists only in the state directory and has no manifest. */
 function inState(spec: Readonly<Record<string, Json>> = {}, version = '7'): KubeObject {
   const base = cronJob('shop', 'nightly');
   return {
@@ -49,7 +49,7 @@ spec:
   schedule: {type: cron, cron: "0 2 * * *"}
 `;
 
-async function folderWith(object: KubeObject): Promise<string> {
+async function directoryWith(object: KubeObject): Promise<string> {
   return temporaryFolder({
     'manifests/others.yaml': OTHER,
     [`state/${objectPath(keyOf(object))}`]: stateText({ object, origin: 'store' }),
@@ -65,9 +65,9 @@ async function stored(cwd: string): Promise<KubeObject> {
   return JSON.parse(await readFile(join(cwd, 'state', objectPath(keyOf(inState()))), 'utf8'));
 }
 
-describe('suspend and resume in a state folder', () => {
-  test('suspend what no manifest spells out, and ticks pass it over', async () => {
-    const cwd = await folderWith(inState());
+describe('suspend and resume in a state directory', () => {
+  test('suspend updates a schedule that has no manifest, and ticks then skip it', async () => {
+    const cwd = await directoryWith(inState());
     expect(await minutehand(cwd, 'suspend', 'cj/nightly')).toEqual({
       code: 0,
       stderr: '',
@@ -90,7 +90,7 @@ describe('suspend and resume in a state folder', () => {
 
   test('suspend and resume annotate a Plan', async () => {
     const plan = { ...parse(OTHER.split('---')[1] ?? ''), metadata: inState().metadata };
-    const cwd = await folderWith(plan);
+    const cwd = await directoryWith(plan);
     for (const [command, count] of [
       ['suspend', 1],
       ['resume', undefined],
@@ -102,8 +102,8 @@ describe('suspend and resume in a state folder', () => {
     }
   });
 
-  test('resume shows the slot that fires, and then the tick fires it', async () => {
-    const cwd = await folderWith(inState({ suspend: true }));
+  test('resume previews the slot that will fire, and the next tick fires it', async () => {
+    const cwd = await directoryWith(inState({ suspend: true }));
     const dry = await minutehand(cwd, 'resume', 'cronjob/nightly', '--dry-run=client');
     expect(dry.code).toBe(0);
     expect(dry.stdout).toContain(
@@ -131,15 +131,15 @@ describe('suspend and resume in a state folder', () => {
     });
   });
 
-  test('resume shows nothing that fires where the slot is far', async () => {
-    const cwd = await folderWith(inState({ suspend: true, schedule: '0 9 11 6 *' }));
+  test('resume previews no run if no slot is due', async () => {
+    const cwd = await directoryWith(inState({ suspend: true, schedule: '0 9 11 6 *' }));
     const { stdout } = await minutehand(cwd, 'resume', 'cronjob/nightly');
     expect(stdout).toContain('waiting  CronJob shop/nightly\n');
     expect(stdout).not.toContain('create');
   });
 
-  test('as data, with the change set of the effect', async () => {
-    const cwd = await folderWith(inState({ suspend: true }));
+  test('resume -o json includes the change set of the next tick', async () => {
+    const cwd = await directoryWith(inState({ suspend: true }));
     const { stdout } = await minutehand(cwd, 'resume', 'cj', 'nightly', '-o', 'json', '--dry-run=client');
     const document = JSON.parse(stdout);
     expect(document).toMatchObject({
@@ -155,15 +155,15 @@ describe('suspend and resume in a state folder', () => {
     expect(document.effect.counts).toMatchObject({ schedules: 1, creates: 1 });
   });
 
-  test('a schedule that cannot be used can be suspended all the same', async () => {
-    const cwd = await folderWith(inState({ schedule: '61 * * * *' }));
+  test('an invalid schedule can be suspended', async () => {
+    const cwd = await directoryWith(inState({ schedule: '61 * * * *' }));
     expect((await minutehand(cwd, 'suspend', 'cj/nightly')).code).toBe(0);
     expect((await stored(cwd)).spec).toMatchObject({ suspend: true });
     const { code, stdout } = await minutehand(cwd, 'resume', 'cj/nightly', '--dry-run=client');
     expect([code, stdout.includes('invalid  CronJob shop/nightly')]).toEqual([0, true]);
   });
 
-  test('a manifest keeps its spec, and what resuming it would do is shown all the same', async () => {
+  test('resume rejects a schedule defined in a manifest, but a dry run still previews the effect', async () => {
     const manifest = (suspend: boolean): string => `apiVersion: batch/v1
 kind: CronJob
 metadata: {name: nightly, namespace: shop, creationTimestamp: "2026-06-01T12:00:00Z"}
@@ -175,21 +175,21 @@ spec:
     const cwd = await temporaryFolder({ 'manifests/a.yaml': manifest(true) });
     const way =
       'error: CronJob shop/nightly is defined in manifests/a.yaml:5: set spec.suspend: false there, or remove it\n';
-    const refused = await minutehand(cwd, 'resume', 'cj/nightly');
-    expect([refused.code, refused.stdout, refused.stderr.startsWith(way)]).toEqual([1, '', true]);
+    const rejected = await minutehand(cwd, 'resume', 'cj/nightly');
+    expect([rejected.code, rejected.stdout, rejected.stderr.startsWith(way)]).toEqual([1, '', true]);
     const dry = await minutehand(cwd, 'resume', 'cj/nightly', '--dry-run=client');
     expect([dry.code, dry.stderr.startsWith(way)]).toEqual([1, true]);
     expect(dry.stdout).toContain('create        Job shop/nightly-29684340\n');
     expect(dry.stdout).toMatch(/\nThis was a dry run: .*would be rejected\.\n$/);
     const data = await minutehand(cwd, 'resume', 'cj/nightly', '--dry-run=client', '-o', 'json');
     expect(JSON.parse(data.stdout)).toMatchObject({ outcome: 'refused', effect: { counts: { creates: 1 } } });
-    // What the error says works.
+    // The edit that the error suggests resumes the schedule.
     await writeFile(join(cwd, 'manifests/a.yaml'), manifest(false));
     const tick = await minutehand(cwd, 'reconcile', '-o', 'json');
     expect(JSON.parse(tick.stdout).changeSet.counts.creates).toBe(1);
   });
 
-  test('a schedule whose manifest is gone is not found, and that is told', async () => {
+  test('a schedule whose manifest was removed gives exit 1 and a ManifestGone note', async () => {
     const cwd = await temporaryFolder({
       'manifests/others.yaml': OTHER,
       'more/a.yaml': OTHER.replace('main', 'gone').split('---')[0] ?? '',
@@ -214,8 +214,8 @@ spec:
     [['suspend', 'cj/nightl'], 1, 'did you mean nightly?'],
     [['suspend', 'job/nightly'], 64, 'is not a schedule'],
     [['suspend', 'cj/nightly', '--dry-run=server'], 64, 'requires a cluster'],
-  ])('refuse %j, and write nothing', async (argv, code, message) => {
-    const cwd = await folderWith(inState());
+  ])('%j is rejected and writes nothing', async (argv, code, message) => {
+    const cwd = await directoryWith(inState());
     const result = await minutehand(cwd, ...argv);
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
@@ -251,7 +251,7 @@ describe('suspend and resume on a cluster', () => {
     return sent.map(({ path, query, body }) => [path, query['dryRun'], JSON.parse(body)]);
   }
 
-  test('patch the one field with the version that was read', async () => {
+  test('patch only the suspend field, with UID and resourceVersion preconditions', async () => {
     const before = server.objects().find(({ kind }) => kind === 'SnapshotSchedule');
     const { code, stdout } = await onCluster('suspend', 'kopiasched/mail');
     expect(code).toBe(0);
@@ -272,7 +272,7 @@ describe('suspend and resume on a cluster', () => {
     expect(after?.spec).toMatchObject({ schedule: { cron: '0 3 * * *', suspend: false } });
   });
 
-  test('dry runs of the client ask for no write, those of the server store none', async () => {
+  test('send no patch in a client dry run, and store nothing in a server dry run', async () => {
     expect((await onCluster('suspend', 'cj/nightly', '--dry-run=client')).stdout).toContain(
       'would be suspended',
     );
@@ -283,7 +283,7 @@ describe('suspend and resume on a cluster', () => {
     expect(server.objects()[0]?.spec).not.toHaveProperty('suspend');
   });
 
-  test('without the right, nothing is written, and whose rights count is told', async () => {
+  test('exit 3 and name the missing permission if the patch is forbidden', async () => {
     server.configure({ isForbidden: ({ verb }) => verb === 'patch' });
     const { code, stdout, stderr } = await onCluster('suspend', 'cj/nightly');
     expect([code, stdout]).toEqual([3, '']);
@@ -291,7 +291,7 @@ describe('suspend and resume on a cluster', () => {
     expect(stderr).toContain('to patch cronjobs; the roles in policies/rbac do not grant it');
   });
 
-  test('what changed since it was read is left as it is', async () => {
+  test('exit 3 if the object changed after it was read', async () => {
     server.configure({
       admit: ({ access }) => {
         if (access.verb !== 'patch') return undefined;

@@ -26,7 +26,7 @@ test.each([
   [1, 63],
   [20, 1],
 ])(
-  'the largest state of %i sinks, with names of %i letters, fits into an annotation',
+  'the largest state of %i sinks, with names of %i characters, fits in an annotation',
   async (count, length) => {
     const view = { now: NOW, isRouted: () => true, covers: () => true, bytes: ALERTS_BYTES / count };
     const opened = advanceAlerts([], { ...view, observations: brokenSchedules(length) }).alerts;

@@ -9,7 +9,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const EXAMPLE = resolve(import.meta.dirname, '../../..', 'examples', 'restore');
 const NOW = ['--now', '2026-11-29T16:30:20Z'];
 
-/** In an empty folder, so that no state folder of somebody else is near. */
+/** Runs in an empty directory, so that no unrelated state directory is found. */
 async function get(...argv: readonly string[]): Promise<CliResult> {
   return runMinutehand(['get', ...argv, '-f', EXAMPLE, ...NOW], { cwd: await temporaryFolder() });
 }
@@ -24,12 +24,16 @@ const BOTH = ['sessions-before-upgrade', 'sessions-redis-29932580'];
 
 describe('get backups', () => {
   test.each<[string, readonly string[], readonly string[]]>([
-    ['all, the newest first', [], BOTH],
-    ['those of an application', ['--application', 'Redis/sessions'], BOTH],
-    ['in any letter case of its kind', ['--application', 'redis/sessions'], BOTH],
-    ['of the group that is named', ['--application', 'Redis.apps.cozystack.io/sessions'], BOTH],
-    ['those of a Plan', ['--plan', 'sessions-redis'], ['sessions-redis-29932580']],
-    ['those of a namespace', ['-n', 'tenant-shop'], BOTH],
+    ['all Backups, newest first', [], BOTH],
+    ['the Backups of an application', ['--application', 'Redis/sessions'], BOTH],
+    ['the Backups of an application whose kind is in lower case', ['--application', 'redis/sessions'], BOTH],
+    [
+      'the Backups of an application with an explicit group',
+      ['--application', 'Redis.apps.cozystack.io/sessions'],
+      BOTH,
+    ],
+    ['the Backups of a Plan', ['--plan', 'sessions-redis'], ['sessions-redis-29932580']],
+    ['the Backups in a namespace', ['-n', 'tenant-shop'], BOTH],
   ])('lists %s', async (_name, filter, wanted) => {
     const result = await get('backups', ...filter, '-o', 'json');
     expect(names(result)).toEqual(wanted);
@@ -37,25 +41,33 @@ describe('get backups', () => {
   });
 
   test.each<[string, readonly string[], string]>([
-    ['a Plan', ['--plan', 'session-redis'], 'found for Plan session-redis; did you mean sessions-redis?'],
-    ['a Plan that is far off', ['--plan', 'nothing'], 'found for Plan nothing'],
     [
-      'the name of an application',
+      'a misspelled Plan',
+      ['--plan', 'session-redis'],
+      'found for Plan session-redis; did you mean sessions-redis?',
+    ],
+    ['an unknown Plan', ['--plan', 'nothing'], 'found for Plan nothing'],
+    [
+      'a misspelled application name',
       ['--application', 'Redis/session'],
       'found for application Redis/session; did you mean Redis/sessions?',
     ],
     [
-      'its kind',
+      'a misspelled application kind',
       ['--application', 'Reddis/sessions'],
       'found for application Reddis/sessions; did you mean Redis/sessions?',
     ],
     [
-      'its group',
+      'a misspelled application group',
       ['--application', 'Redis.app.cozystack.io/sessions'],
       'found for application Redis.app.cozystack.io/sessions; did you mean Redis.apps.cozystack.io/sessions?',
     ],
-    ['a namespace', ['-n', 'tenant-shp'], 'found in namespace tenant-shp; did you mean tenant-shop?'],
-  ])('lists none, and says what was probably meant, where the slip is in %s', async (_name, filter, note) => {
+    [
+      'a misspelled namespace',
+      ['-n', 'tenant-shp'],
+      'found in namespace tenant-shp; did you mean tenant-shop?',
+    ],
+  ])('lists nothing for %s, and suggests a close match if there is one', async (_name, filter, note) => {
     expect(await get('backups', ...filter)).toEqual({
       code: 0,
       stdout: 'No backups were found.\n',
@@ -69,27 +81,27 @@ describe('get backups', () => {
     [['backups', '--application', 'Redis/Sessions'], '"Sessions" is not a valid application name'],
     [['backups', '--application', 'Red is/sessions'], '"Red is" is not a valid kind'],
     [['backups', '--application', 'Redis.Apps/sessions'], '"Apps" is not a valid API group'],
-  ])('refuses %j', async (argv, message) => {
+  ])('rejects the arguments %j', async (argv, message) => {
     const { code, stderr } = await get(...argv);
     expect(code).toBe(64);
     expect(stderr).toContain(message);
   });
 
-  test('says what to write where --state has no manifests beside it', async () => {
+  test('suggests -f if --state is given without manifests', async () => {
     const result = await runMinutehand(['get', 'backups', '--state', 'st'], { cwd: await temporaryFolder() });
     expect(result.code).toBe(64);
     expect(result.stderr).toContain('add -f PATH\n');
   });
 
-  test('does not speak of schedules in its namespace flags', async () => {
+  test('describes its namespace flags in terms of objects, not schedules', async () => {
     const { stdout } = await get('--help');
     expect(stdout).toMatch(/--namespace NAME +List objects in this namespace\n/);
     expect(stdout).toMatch(/--all-namespaces +List objects in all namespaces/);
   });
 });
 
-describe('a state folder is told', () => {
-  test('that lies in the current one and is not read', async () => {
+describe('get backups prints a note', () => {
+  test('if an existing .minutehand directory is not read', async () => {
     const cwd = await temporaryFolder();
     await mkdir(join(cwd, '.minutehand'));
     const { code, stderr } = await runMinutehand(['get', 'backups', '-f', EXAMPLE, ...NOW], { cwd });
@@ -99,7 +111,7 @@ describe('a state folder is told', () => {
     ]);
   });
 
-  test('that is named and is not there', async () => {
+  test('if the --state directory does not exist', async () => {
     expect((await get('backups', '--state', 'stat')).stderr).toBe(
       'note: state directory stat does not exist; using only the manifests\n',
     );
@@ -108,7 +120,7 @@ describe('a state folder is told', () => {
 
 const LONG = `ledger-${'x'.repeat(60)}`;
 
-/** A Backup whose record tells less than its labels. */
+/** A Backup whose labels hold information that its spec lacks. */
 function labelled(name: string, labels: Readonly<Record<string, string>>, spec: object): object {
   return {
     apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -122,7 +134,7 @@ function labelled(name: string, labels: Readonly<Record<string, string>>, spec: 
   };
 }
 
-describe('labels of the provenance', () => {
+describe('provenance labels on Backups', () => {
   const BACKUPS = 'backups.cozystack.io';
   const files = {
     'a.json': list(
@@ -150,21 +162,21 @@ describe('labels of the provenance', () => {
   };
 
   test.each<[string, readonly string[], readonly string[]]>([
-    ['the Plan', ['--plan', 'ledger'], ['by-label', 'by-record']],
-    ['a Plan of a name that a label cannot hold', ['--plan', LONG], ['by-cut-label']],
-    ['the application', ['--application', 'kafka/queue'], ['application-by-label']],
+    ['a Plan', ['--plan', 'ledger'], ['by-label', 'by-record']],
+    ['a Plan whose name is truncated in the label', ['--plan', LONG], ['by-cut-label']],
+    ['an application', ['--application', 'kafka/queue'], ['application-by-label']],
     [
-      'the application of the default group',
+      'an application in the default group',
       ['--application', 'Kafka.apps.cozystack.io/queue'],
       ['application-by-label'],
     ],
-    ['no application of another group', ['--application', 'Kafka.example.net/queue'], []],
-  ])('tell %s', async (_name, filter, wanted) => {
+    ['no application in another group', ['--application', 'Kafka.example.net/queue'], []],
+  ])('let get backups match %s', async (_name, filter, wanted) => {
     const argv = ['get', 'backups', ...filter, '-f', '.', ...NOW, '-o', 'json'];
     expect(names(await runMinutehand(argv, { cwd: await temporaryFolder(files) }))).toEqual(wanted);
   });
 
-  test('are shown where the record tells no Plan', async () => {
+  test('fill the Plan column if the spec has no planRef', async () => {
     const argv = ['get', 'backups', '--plan', 'ledger', '-f', '.', ...NOW];
     const { stdout } = await runMinutehand(argv, { cwd: await temporaryFolder(files) });
     expect(stdout).toMatch(/^shop +by-label +Redis\/a +ledger /m);

@@ -29,13 +29,13 @@ describe('explain of an order', () => {
         'fired (BackupJobCreated)',
       ],
     ],
-  ])('tells of %s', async (ref, wanted) => {
+  ])('prints the expected explanation or usage error for %s', async (ref, wanted) => {
     const { code, stdout } = await explain(ref);
     expect(code).toBe(wanted.length === 0 ? 64 : 0);
     for (const text of wanted) expect(stdout).toContain(text);
   });
 
-  test('gives the chain of a Plan as data, too', async () => {
+  test('includes the BackupJobs of a Plan in the JSON output', async () => {
     const { stdout } = await explain('plan/sessions-redis', '-o', 'json');
     expect(JSON.parse(stdout)).toMatchObject({
       kind: 'Plan',
@@ -44,14 +44,14 @@ describe('explain of an order', () => {
   });
 
   test.each(['job/shards', 'jobs/shards', 'job.batch/shards', 'jobs.v1.batch/shards'])(
-    'takes job for the Job of the group batch: %s',
+    'resolves %s to a batch/v1 Job',
     async (ref) => {
-      const folder = resolve(EXAMPLE, '..', 'indexed-job');
+      const directory = resolve(EXAMPLE, '..', 'indexed-job');
       const { code, stdout } = await runMinutehand([
         'explain',
         ref,
         '-f',
-        folder,
+        directory,
         '--now',
         '2026-11-30T12:01:05Z',
       ]);
@@ -62,19 +62,25 @@ describe('explain of an order', () => {
     },
   );
 
-  test('says of a Job that is not managed that somebody else carries it out', async () => {
-    const folder = resolve(EXAMPLE, '..', 'cron-job-dump');
-    const { code, stderr } = await runMinutehand(['explain', 'job/pg-backup-29885790', '-f', folder, ...NOW]);
+  test('exits 1 for a Job that another controller manages', async () => {
+    const directory = resolve(EXAMPLE, '..', 'cron-job-dump');
+    const { code, stderr } = await runMinutehand([
+      'explain',
+      'job/pg-backup-29885790',
+      '-f',
+      directory,
+      ...NOW,
+    ]);
     expect(code).toBe(1);
     expect(stderr).toContain(
       'Job pg-backup-29885790 is managed by another controller; if a schedule created it, explain the schedule',
     );
   });
 
-  test('says of a Job that the configuration leaves out that nothing is known of it', async () => {
+  test('exits 1 for a Job if managedJobs is off, and names the setting', async () => {
     const cwd = await temporaryFolder({ 'off.yaml': 'managedJobs: "off"\n' });
-    const folder = resolve(EXAMPLE, '..', 'cron-job-dump');
-    const words = ['explain', 'job/pg-backup-29885790', '-f', folder, '--config', 'off.yaml', ...NOW];
+    const directory = resolve(EXAMPLE, '..', 'cron-job-dump');
+    const words = ['explain', 'job/pg-backup-29885790', '-f', directory, '--config', 'off.yaml', ...NOW];
     const { code, stderr } = await runMinutehand(words, { cwd });
     expect(code).toBe(1);
     expect(stderr).toContain(
@@ -82,7 +88,7 @@ describe('explain of an order', () => {
     );
   });
 
-  test('finds no order of a name that is nearly right', async () => {
+  test('suggests the closest name for a misspelled BackupJob', async () => {
     const { code, stderr } = await explain('backupjob/sessions-before-upgrad');
     expect(code).toBe(1);
     expect(stderr).toContain('did you mean sessions-before-upgrade?');
@@ -116,8 +122,8 @@ const CLASS = object(
   {},
 );
 
-/** What is told of the first of these, which alone are there. */
-async function told(...objects: readonly [object, ...object[]]): Promise<string> {
+/** Explains the first object, with only these objects in the manifests. */
+async function reported(...objects: readonly [object, ...object[]]): Promise<string> {
   const cwd = await temporaryFolder({ 'a.json': list(...objects) });
   const { kind, metadata } = objects[0] as { kind: string; metadata: { name: string } };
   const { code, stdout } = await runMinutehand(['explain', `${kind}/${metadata.name}`, '-f', '.', ...NOW], {
@@ -127,14 +133,14 @@ async function told(...objects: readonly [object, ...object[]]): Promise<string>
   return stdout;
 }
 
-describe('an order that is over', () => {
-  test('is headed by how it ended, and still tells its strategy', async () => {
+describe('explain of a finished BackupJob or RestoreJob', () => {
+  test('starts with the outcome and shows the strategy', async () => {
     const done = object('BackupJob', 'done', BACKED, {
       phase: 'Succeeded',
       backupRef: { name: 'done' },
       ...ENDED,
     });
-    expect(await told(done, BACKUP)).toBe(`BackupJob shop/done: succeeded (BackupCompleted)
+    expect(await reported(done, BACKUP)).toBe(`BackupJob shop/done: succeeded (BackupCompleted)
     application     Redis sessions of apps.cozystack.io
     class           silver
     strategy        JobBackupStrategy dump of jobdriver.backups.cozystack.io
@@ -145,9 +151,9 @@ describe('an order that is over', () => {
 `);
   });
 
-  test('says whose word it is where only the class tells the strategy', async () => {
+  test('marks a strategy that is known only from the current BackupClass', async () => {
     const failed = object('BackupJob', 'bad', BACKED, { phase: 'Failed', message: 'no room', ...ENDED });
-    expect(await told(failed, CLASS)).toBe(`BackupJob shop/bad: failed (BackupFailed)
+    expect(await reported(failed, CLASS)).toBe(`BackupJob shop/bad: failed (BackupFailed)
     because         no room
     application     Redis sessions of apps.cozystack.io
     class           silver
@@ -184,34 +190,34 @@ describe('an order that is over', () => {
   const FAILED_LATE = { phase: 'Failed', message: 'ApplicationNotReady: no Redis, for more than 30 minutes' };
 
   test.each<[string, object, readonly object[], string | undefined]>([
-    ['not where it failed before there was one', FAILED_LATE, [CLASS], undefined],
+    ['omits the Job if the backup failed before creating it', FAILED_LATE, [CLASS], undefined],
     [
-      'not where the API refused it',
+      'omits the Job if the API server rejected it',
       { phase: 'Failed', message: 'creating Job bad-backup was refused: no quota' },
       [CLASS],
       undefined,
     ],
     [
-      'not where its name is somebody else’s',
+      'omits a Job of the same name that has another owner',
       { phase: 'Failed', message: 'NameConflict: Job bad-backup already exists and has a different owner' },
       [CLASS, { ...OWN_JOB, metadata: { name: 'bad-backup', namespace: 'shop' } }],
       undefined,
     ],
     [
-      'not where another driver did the work',
+      'omits the Job if another driver ran the backup',
       { phase: 'Succeeded', backupRef: { name: 'bad' } },
       [FOREIGN_BACKUP],
       undefined,
     ],
-    ['where it is there', FAILED_LATE, [CLASS, OWN_JOB], 'bad-backup'],
+    ['names an existing Job', FAILED_LATE, [CLASS, OWN_JOB], 'bad-backup'],
     [
-      'where it failed and is gone',
+      'names a Job that failed and is gone',
       { phase: 'Failed', message: 'BackoffLimitExceeded: Job has reached the specified backoff limit' },
       [CLASS],
       'bad-backup',
     ],
     [
-      'where it vanished',
+      'names a Job that was deleted before it finished',
       {
         phase: 'Failed',
         message: 'Job bad-backup was deleted before its result was recorded and will not be recreated',
@@ -219,25 +225,30 @@ describe('an order that is over', () => {
       [CLASS],
       'bad-backup',
     ],
-    ['where it succeeded', { phase: 'Succeeded' }, [CLASS], 'bad-backup'],
-  ])('names its Job %s', async (_name, status, more, wanted) => {
-    const text = await told(object('BackupJob', 'bad', BACKED, { ...ENDED, ...status }), ...more);
+    ['names the Job of a successful backup', { phase: 'Succeeded' }, [CLASS], 'bad-backup'],
+  ])('%s', async (_name, status, more, wanted) => {
+    const text = await reported(object('BackupJob', 'bad', BACKED, { ...ENDED, ...status }), ...more);
     expect(text).toContain('    started  ');
     expect(/^ {4}job +(.*)$/m.exec(text)?.[1]).toBe(wanted);
   });
 
   test.each<[string, object, readonly object[], string | undefined]>([
-    ['its own', { kind: 'Redis', name: 'copy' }, [BACKUP], 'Redis copy of apps.cozystack.io'],
-    ['that of the Backup', {}, [BACKUP], 'Redis sessions of apps.cozystack.io'],
-    ['its own, without the Backup', { kind: 'Redis', name: 'copy' }, [], 'Redis copy of apps.cozystack.io'],
-    ['none, where only a Backup that is gone tells it', {}, [], undefined],
-  ])('tells as the target of a restore %s', async (_name, target, more, wanted) => {
+    ['the explicit target', { kind: 'Redis', name: 'copy' }, [BACKUP], 'Redis copy of apps.cozystack.io'],
+    ["the Backup's application as the default target", {}, [BACKUP], 'Redis sessions of apps.cozystack.io'],
+    [
+      'the explicit target if the Backup is gone',
+      { kind: 'Redis', name: 'copy' },
+      [],
+      'Redis copy of apps.cozystack.io',
+    ],
+    ['no target if it was defaulted and the Backup is gone', {}, [], undefined],
+  ])('shows %s', async (_name, target, more, wanted) => {
     const spec = {
       backupRef: { name: 'done' },
       ...(Object.keys(target).length === 0 ? {} : { targetApplicationRef: target }),
     };
     const restored = object('RestoreJob', 'back', spec, { phase: 'Failed', message: 'no room', ...ENDED });
-    const text = await told(restored, ...more);
+    const text = await reported(restored, ...more);
     expect(text.split('\n')[0]).toBe('RestoreJob shop/back: failed (RestoreFailed)');
     expect(/^ {4}target +(.*)$/m.exec(text)?.[1]).toBe(wanted);
     const strategy =
@@ -245,7 +256,7 @@ describe('an order that is over', () => {
     expect(/^ {4}strategy +(.*)$/m.exec(text)?.[1]).toBe(strategy);
   });
 
-  test('says in its document how it ended', async () => {
+  test('includes the outcome in the JSON output', async () => {
     const failed = object('BackupJob', 'bad', BACKED, { phase: 'Failed', ...ENDED });
     const cwd = await temporaryFolder({ 'a.json': list(failed) });
     const { stdout } = await runMinutehand(['explain', 'backupjob/bad', '-f', '.', ...NOW, '-o', 'json'], {
@@ -259,9 +270,9 @@ describe('an order that is over', () => {
   });
 });
 
-test('an order on which a tick would write nothing is told as it stands', async () => {
+test('explain omits "if a tick ran now" once a tick would not change the RestoreJob', async () => {
   const waiting = object('RestoreJob', 'back', { backupRef: { name: 'none' } }, {});
-  expect((await told(waiting)).split('\n')[0]).toBe(
+  expect((await reported(waiting)).split('\n')[0]).toBe(
     'RestoreJob shop/back, if a tick ran now: pending (BackupNotReady)',
   );
   const cwd = await temporaryFolder({ 'in/a.json': list(waiting) });
@@ -271,7 +282,7 @@ test('an order on which a tick would write nothing is told as it stands', async 
   expect(stdout.split('\n')[0]).toBe('RestoreJob shop/back: pending (BackupNotReady)');
 });
 
-describe('a Plan of a type that nobody knows', () => {
+describe('explain of a Plan with an invalid schedule', () => {
   const plan = {
     apiVersion: 'backups.cozystack.io/v1alpha1',
     kind: 'Plan',
@@ -279,16 +290,16 @@ describe('a Plan of a type that nobody knows', () => {
     spec: { ...BACKED, schedule: { type: 'calendar', cron: '20 */4 * * *' } },
   };
 
-  test('has the type blamed, and not the expression beside it', async () => {
-    const text = await told(plan);
+  test('blames an unknown schedule type, not the valid cron expression', async () => {
+    const text = await reported(plan);
     expect(text).toContain('schedule        20 */4 * * *, not checked: spec.schedule.type is "calendar"\n');
     expect(text).toContain('because         spec.schedule.type is "calendar"\n');
     expect(text).toMatch(/hint +set the type to cron or remove it, and set spec\.schedule\.cron\n/);
     expect(text).not.toContain('a valid expression and time zone');
   });
 
-  test('of which a missing expression is told as missing', async () => {
-    const text = await told({ ...plan, spec: { ...BACKED, schedule: { type: 'cron', cron: '' } } });
+  test('reports an empty cron expression as missing', async () => {
+    const text = await reported({ ...plan, spec: { ...BACKED, schedule: { type: 'cron', cron: '' } } });
     expect(text).toContain('schedule        none: spec.schedule.cron is missing or empty\n');
     expect(text).toMatch(/hint +use five fields, such as 0 3 \* \* \*\n/);
   });

@@ -20,7 +20,7 @@ spec: {repository: {name: nas}, sources: [{pvc: {name: ${name}}}]${retention}}
 `;
 }
 
-/** Of an hour of one day: of two of them one is beyond a rule by days. */
+/** A Snapshot at the given hour of one fixed day, so `keepDaily` keeps only one of two. */
 function snapshot(hour: string): string {
   return `---
 apiVersion: kopiur.home-operations.com/v1alpha1
@@ -36,8 +36,8 @@ const KEPT = 'SnapshotPolicy mail: keepDaily 7, keepWeekly 4, for each repositor
 const MANAGE = 'snapshotPolicy: {retention: manage}\n';
 const UNSAID = 'because the configuration does not set snapshotPolicy.retention: manage';
 
-/** The facts labelled `retention`, each in one line. */
-async function told(
+/** The `retention` entries of the explanation, each unwrapped to one line. */
+async function reported(
   policies: string,
   config = '{}',
   argv: readonly string[] = [],
@@ -53,35 +53,39 @@ async function told(
   return facts === '' ? [] : facts.replaceAll(/\s+(?!$)/g, ' ').split(/ (?=SnapshotPolicy |and \d)/);
 }
 
-test.each<readonly [string, Parameters<typeof told>, readonly string[]]>([
+test.each<readonly [string, Parameters<typeof reported>, readonly string[]]>([
   [
-    'left to the operator',
+    'is left to the operator by default',
     [policy('mail', RULE)],
     [`${KEPT} the rest is left to the kopiur operator, ${UNSAID}`],
   ],
-  ['that ticks act on', [policy('mail', RULE), MANAGE], [`${KEPT} a tick deletes the rest, 1 now`]],
   [
-    'that ticks act on with a state folder',
+    'is applied by ticks if set to manage',
+    [policy('mail', RULE), MANAGE],
+    [`${KEPT} a tick deletes the rest, 1 now`],
+  ],
+  [
+    'is applied by ticks with a state directory',
     [policy('mail', RULE), '{}', ['--state', 'state']],
     [`${KEPT} a tick deletes the rest, 1 now`],
   ],
   [
-    'that ticks are told to leave alone',
+    'is left to the operator if set to observe',
     [policy('mail', RULE), 'snapshotPolicy: {retention: observe}\n', ['--state', 'state']],
     [`${KEPT} the rest is left to the kopiur operator, ${UNSAID}`],
   ],
   [
-    'of a policy whose status somebody else writes',
+    "is left to the manager of the policy's status",
     [policy('mail', RULE, FOREIGN), MANAGE],
     [`${KEPT} the rest is left to kopiur, which writes its status`],
   ],
   [
-    'of a policy that is not selected',
+    'is skipped for a policy that the selector excludes',
     [policy('mail', RULE), `${MANAGE}selector: tier=gold\n`],
     [`${KEPT} the rest is kept, because the label selector excludes this policy`],
   ],
   [
-    'with nothing beyond it, one for each policy',
+    'has one entry for each policy',
     [policy('files', ', retention: {keepLatest: 3}') + policy('mail', ''), MANAGE],
     [
       'SnapshotPolicy files: keepLatest 3, for each repository and each PVC or path; a tick deletes the rest',
@@ -89,24 +93,24 @@ test.each<readonly [string, Parameters<typeof told>, readonly string[]]>([
     ],
   ],
   [
-    'that would keep nothing',
+    'is ignored if it keeps nothing',
     [policy('mail', ', retention: {keepDaily: 0}'), MANAGE],
     ['SnapshotPolicy mail: ignored because it keeps nothing, so all successful runs are kept'],
   ],
-  ['of no policy', ['', MANAGE], []],
-])('explain tells of a retention %s', async (_name, given, wanted) => {
-  expect(await told(...given)).toEqual(wanted);
+  ['is empty without a policy', ['', MANAGE], []],
+])('explain shows that retention %s', async (_name, given, wanted) => {
+  expect(await reported(...given)).toEqual(wanted);
 });
 
-test('of many policies the first are told', async () => {
+test('explain shows the retention of the first 10 policies and counts the rest', async () => {
   const many = Array.from({ length: 12 }, (_, index) => policy(`p${String(index).padStart(2, '0')}`, ''));
-  const facts = await told(many.join(''));
+  const facts = await reported(many.join(''));
   expect(facts).toHaveLength(11);
   expect(facts[9]).toContain('SnapshotPolicy p09');
   expect(facts[10]).toBe('and 2 more');
 });
 
-test('as data it has numbers, and who acts on them', async () => {
+test('explain -o json gives the retention counts and who applies them', async () => {
   const cwd = await temporaryFolder({ 'm/a.yaml': SCHEDULE + policy('files', '') + policy('mail', RULE) });
   const argv = ['explain', 'kopiasched/daily', '-f', 'm', '--now', '2026-06-10T02:30:00Z', '-o', 'json'];
   const { stdout } = await runMinutehand(argv, { cwd });

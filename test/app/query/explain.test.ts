@@ -18,8 +18,8 @@ async function explain(...argv: readonly string[]): Promise<CliResult> {
   return runMinutehand(['explain', ...argv, '-f', '.', '--now', '2026-06-10T03:00:10Z'], { cwd });
 }
 
-/** One that a person asked a schedule for, by its marks: it has not the label of the schedule. */
-function handMade(name: string, { owner = 'uid-uploads', namespace = 'shop' } = {}): string {
+/** A manual Snapshot. It has the owner-uid annotation but not the schedule label. */
+function manualSnapshot(name: string, { owner = 'uid-uploads', namespace = 'shop' } = {}): string {
   return `---
 apiVersion: kopiur.home-operations.com/v1alpha1
 kind: Snapshot
@@ -33,7 +33,7 @@ status: {phase: Succeeded, timing: {endTime: "2026-06-10T02:04:00Z"}}
 `;
 }
 
-test('explain tells of a Snapshot that was made by hand how it ended, of those of other schedules nothing', async () => {
+test('explain shows the outcome of a manual Snapshot, and ignores those of other schedules', async () => {
   const schedule = `apiVersion: kopiur.home-operations.com/v1alpha1
 kind: SnapshotSchedule
 metadata: {name: uploads, namespace: shop, uid: uid-uploads, creationTimestamp: "2026-06-09T12:00:00Z"}
@@ -42,9 +42,9 @@ spec: {policyRef: {name: uploads}, schedule: {cron: "0 3 * * *"}}
   const cwd = await temporaryFolder({
     'a.yaml': [
       schedule,
-      handMade('mine'),
-      handMade('of-another', { owner: 'uid-other' }),
-      handMade('elsewhere', { namespace: 'quay' }),
+      manualSnapshot('mine'),
+      manualSnapshot('of-another', { owner: 'uid-other' }),
+      manualSnapshot('elsewhere', { namespace: 'quay' }),
     ].join(''),
   });
   const argv = ['explain', 'kopiasched/uploads', '-f', '.', '--now', '2026-06-10T02:30:00Z'];
@@ -77,19 +77,19 @@ describe('explain', () => {
     'cronjobs/nightly',
     'cronjob.batch/nightly',
     'CronJobs.v1.batch/nightly',
-  ])('finds the CronJob of `%s` in the namespace that is named', async (ref) => {
+  ])('finds the CronJob of `%s` in the -n namespace', async (ref) => {
     const { code, stdout } = await explain(ref, '-n', 'quay');
     expect(code).toBe(0);
     expect(stdout).toContain('CronJob quay/nightly, if a tick ran now: observed');
   });
 
-  test('tells who acts on an object that is only observed', async () => {
+  test('names the controller of an observed CronJob', async () => {
     const { stdout } = await explain('cj/nightly', '-n', 'harbor');
     expect(stdout).toContain('the built-in CronJob controller');
     expect(stdout).toContain('forecast');
   });
 
-  test('tells of an object that could not be decided what is wrong with it', async () => {
+  test('reports why an invalid schedule was not evaluated', async () => {
     const { code, stdout, stderr } = await explain('cj/broken');
     expect(code).toBe(0);
     expect(stdout).toBe(
@@ -98,19 +98,22 @@ describe('explain', () => {
     expect(stderr).toContain('error InvalidField: spec.schedule is a number, 5');
   });
 
-  test('keeps quiet about other objects', async () => {
+  test('prints no diagnostics about other objects', async () => {
     expect((await explain('etcddefragpolicy/kv')).stderr).toBe('');
   });
 
-  test.each(['next', 'timeline'])('so does %s, where a schedule is named', async (verb) => {
-    const cwd = await temporaryFolder(FILES);
-    const found = await runMinutehand([verb, 'etcddefragpolicy/kv', '-f', '.'], { cwd });
-    expect({ code: found.code, stderr: found.stderr }).toEqual({ code: 0, stderr: '' });
-    const all = await runMinutehand([verb, '-f', '.'], { cwd });
-    expect(all.stderr).toContain('error InvalidField');
-  });
+  test.each(['next', 'timeline'])(
+    '%s KIND/NAME also prints no diagnostics about other objects',
+    async (verb) => {
+      const cwd = await temporaryFolder(FILES);
+      const found = await runMinutehand([verb, 'etcddefragpolicy/kv', '-f', '.'], { cwd });
+      expect({ code: found.code, stderr: found.stderr }).toEqual({ code: 0, stderr: '' });
+      const all = await runMinutehand([verb, '-f', '.'], { cwd });
+      expect(all.stderr).toContain('error InvalidField');
+    },
+  );
 
-  test('tells why an object is not found that was refused, and that others were', async () => {
+  test('reports DuplicateObject for the requested schedule only', async () => {
     const cwd = await temporaryFolder({
       'a.json': FILES['a.json'],
       'b.json': list(policy('kv'), cronJob('twice'), cronJob('twice')),
@@ -129,7 +132,7 @@ describe('explain', () => {
     expect(named.stderr).toContain('several schedules');
   });
 
-  test('says where it tells of a part only, and nothing of the rest', async () => {
+  test('notes that other input was unreadable, and suggests a plan command for details', async () => {
     const cwd = await temporaryFolder({ 'b.json': list(policy('kv'), cronJob('twice'), cronJob('twice')) });
     const { code, stderr } = await runMinutehand(['explain', 'etcddefragpolicy/kv', '-f', '.'], { cwd });
     expect({ code, stderr }).toEqual({
@@ -140,7 +143,7 @@ describe('explain', () => {
     expect((await runMinutehand(command.split(' '), { cwd })).stderr).toContain('error DuplicateObject');
   });
 
-  test('gives a document', async () => {
+  test('prints the verdict and diagnostics with -o json', async () => {
     const { stdout } = await explain('etcddefragpolicy/kv', '-o', 'json');
     expect(JSON.parse(stdout)).toMatchObject({
       formatVersion: 1,
@@ -156,7 +159,7 @@ describe('explain', () => {
     });
   });
 
-  test('proposes the name that was meant', async () => {
+  test('suggests the closest name for a misspelled one', async () => {
     const { code, stdout, stderr } = await explain('cj/nigthly');
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
     expect(stderr).toBe('error: no CronJob named nigthly was found (4 schedules); did you mean nightly?\n');

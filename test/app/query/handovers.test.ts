@@ -23,7 +23,7 @@ async function get(...flags: string[]) {
   return runMinutehand(['get', 'handovers', '-f', 'all.json', ...flags], { cwd });
 }
 
-test('lists only the schedules that would stay suspended', async () => {
+test('get handovers lists only the schedules that would stay suspended', async () => {
   const { code, stdout } = await get('-o', 'json');
   expect(code).toBe(0);
   expect(JSON.parse(stdout).handovers).toMatchObject([
@@ -37,7 +37,7 @@ test.each([
   [['--detailed-exitcode'], 2],
   [['--detailed-exitcode', '-n', 'plain'], 0],
   [['--plan', 'a'], 64],
-])('%j exits with %i', async (flags, code) => {
+])('get handovers %j exits with %i', async (flags, code) => {
   expect((await get(...flags)).code).toBe(code);
 });
 

@@ -34,7 +34,7 @@ async function slots(...argv: readonly string[]): Promise<readonly string[]> {
 }
 
 describe('next', () => {
-  test('shows the slots of all schedules in the order of time', async () => {
+  test('lists the slots of all schedules in time order', async () => {
     const { stdout } = await next('--count', '1');
     expect(stdout.split('\n').map((line) => line.trimEnd())).toEqual([
       expect.stringMatching(/^UTC +LOCAL +IN +OBJECT +NOTE$/),
@@ -47,12 +47,12 @@ describe('next', () => {
     expect(stdout).toContain('Thu 2026-06-11 02:00 +02:00 Europe/Berlin');
   });
 
-  test('shows five of each unless --count says otherwise', async () => {
+  test('lists five slots per schedule unless --count is given', async () => {
     expect(await slots('etcddefragpolicy/night')).toHaveLength(5);
     expect(await slots('etcddefragpolicy/night', '--count', '7')).toHaveLength(7);
   });
 
-  test('with --for shows what lies within that time', async () => {
+  test('lists only the slots within --for', async () => {
     expect(await slots('--for', '24h')).toEqual([
       'harbor/early 2026-06-11T00:00:00Z',
       'quay/early 2026-06-10T12:00:00Z',
@@ -61,24 +61,24 @@ describe('next', () => {
     ]);
   });
 
-  test('with both shows what keeps within both', async () => {
+  test('applies both --for and --count', async () => {
     expect(await slots('cj/early', '-n', 'quay', '--for', '72h', '--count', '2')).toEqual([
       'quay/early 2026-06-10T12:00:00Z',
       'quay/early 2026-06-11T12:00:00Z',
     ]);
   });
 
-  test('shows every namespace that has the name', async () => {
+  test('lists a named schedule in every namespace that has it', async () => {
     expect(await slots('cronjob', 'early', '--count', '1')).toHaveLength(2);
   });
 
-  test('keeps to a namespace, to all with -A, and to labels', async () => {
+  test('filters by -n, -A and -l', async () => {
     expect(await slots('-n', 'quay', '--count', '1')).toHaveLength(1);
     expect(await slots('-n', 'quay', '-A', '--count', '1')).toHaveLength(4);
     expect(await slots('-l', 'tier in (b)', '--count', '1')).toEqual(['vault-a/paused 2026-06-11T00:00:00Z']);
   });
 
-  test('ends a long list and says so', async () => {
+  test('stops after 10080 slots of a schedule and says so', async () => {
     const cwd = await temporaryFolder({
       'a.json': list(policy('minutely', { spec: { schedule: '* * * * *' } })),
     });

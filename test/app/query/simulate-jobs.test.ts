@@ -17,7 +17,7 @@ function shards(name: string, more: JsonObject = {}): JsonObject {
   return { apiVersion: 'batch/v1', kind: 'Job', metadata, spec };
 }
 
-/** A CronJob on the hour, whose Jobs are carried out here. */
+/** An hourly CronJob that creates managed Jobs. */
 function hourly(name: string, spec: JsonObject = {}): JsonObject {
   const jobTemplate = { spec: { ...(TEMPLATE['spec'] as JsonObject), ...MANAGED } };
   return cronJob(name, { ...NEW, spec: { schedule: '0 * * * *', jobTemplate, ...spec } });
@@ -39,7 +39,7 @@ async function report(items: readonly object[], ...argv: readonly string[]): Pro
 }
 
 describe('simulate of managed Jobs', () => {
-  test('an index fails twice with an exit code and then succeeds', async () => {
+  test('reports an index that fails twice and then succeeds', async () => {
     const { jobs } = await report([shards('shards')], '--pod=shards=1m', '--pod=shards/2=1m:42,1m:42,30s');
     const [job] = jobs?.list ?? [];
     const of2 = job?.podList.filter(({ index }) => index === 2) ?? [];
@@ -62,18 +62,18 @@ describe('simulate of managed Jobs', () => {
     expect(job?.status).toMatchObject({ succeeded: 3, failed: 2, completedIndexes: '0-2' });
   });
 
-  test('the same as a drawing, index by index', async () => {
+  test('draws one row of pod attempts for each index', async () => {
     const { stdout } = await simulate(
       [shards('shards')],
       ['--pod=shards=1m', '--pod=shards/2=1m:42,1m:42,30s'],
     );
-    // A character is 5 s: a minute of work, a minute of back-off up to the next tick, and so on.
+    // One character is 5 s: the pod runs for a minute, then backs off until the next tick.
     expect(stdout).toMatch(/\n {2}0 ━{12}✓ {44}succeeded\n/);
     expect(stdout).toMatch(/\n {2}2 ━{12}✗ {11}━{12}✗ {11}━{6}✓ {2}2 × exit 42, succeeded\n/);
     expect(stdout).toMatch(/^6 h from .*\n1 managed Job: 1 succeeded, 0 failed; 5 pods started/);
   });
 
-  test('without --pod they end as runs do', async () => {
+  test('uses --duration and --outcome for pods if --pod is not given', async () => {
     const spans = async (...argv: readonly string[]): Promise<unknown> => {
       const { jobs } = await report([shards('shards', { backoffLimitPerIndex: 0 })], ...argv);
       const [{ podList: [pod] = [] } = {}] = jobs?.list ?? [];
@@ -84,10 +84,10 @@ describe('simulate of managed Jobs', () => {
     expect(await spans('--outcome=failed')).toEqual(['2026-06-10T00:05:00Z', 'failed']);
   });
 
-  test('the Jobs of a CronJob end with their pods, and hold its slots until then', async () => {
+  test("ends a CronJob's Jobs when their pods end, and holds its slots until then", async () => {
     const spec = { concurrencyPolicy: 'Forbid' };
     const { jobs, schedules } = await report([hourly('hourly', spec)], '--pod=hourly=40m:1,40m');
-    // Of 01:00 from 01:01 to 02:22, of 02:00 from 02:24 to 03:45, of 03:00 from 03:47 to 05:08: 04:00 waited in vain.
+    // The Jobs of 01:00, 02:00 and 03:00 run 01:01–02:22, 02:24–03:45 and 03:47–05:08. 04:00 is superseded.
     expect(schedules[0]).toMatchObject({ slots: { fired: 4, superseded: 1 }, successes: { count: 3 } });
     expect(jobs?.list.map(({ schedule, outcome }) => [schedule, outcome])).toEqual([
       ['hourly', 'succeeded'],
@@ -97,7 +97,7 @@ describe('simulate of managed Jobs', () => {
     ]);
   });
 
-  test('Replace deletes a Job with the pods that are at work', async () => {
+  test('stops the running pods of a Job that Replace deletes', async () => {
     const { jobs, schedules } = await report(
       [hourly('hourly', { concurrencyPolicy: 'Replace' })],
       '--pod=hourly=90m',
@@ -108,7 +108,7 @@ describe('simulate of managed Jobs', () => {
     expect(jobs?.totals).toMatchObject({ jobs: 5, succeeded: 0, failed: 0, deleted: 4, notOver: 1 });
   });
 
-  test('what replaced Jobs come to is told apart from those still running', async () => {
+  test('counts replaced Jobs separately from unfinished ones', async () => {
     const { stdout } = await simulate(
       [hourly('hourly', { concurrencyPolicy: 'Replace' })],
       ['--pod=hourly=90m'],
@@ -119,7 +119,7 @@ describe('simulate of managed Jobs', () => {
     expect(stdout).toMatch(/\nJob harbor\/hourly-\d+ {2}deleted Wed 2026-06-10 02:00 UTC\n/);
   });
 
-  test('a delete by the time to live is told, and the Job has succeeded', async () => {
+  test('reports a Job deleted by its TTL as succeeded, with the deletion time', async () => {
     const items = [shards('shards', { ttlSecondsAfterFinished: 120 })];
     const { jobs } = await report(items, '--pod=1m');
     expect(jobs?.list[0]).toMatchObject({
@@ -134,13 +134,13 @@ describe('simulate of managed Jobs', () => {
     );
   });
 
-  test('so is one by the history of its schedule', async () => {
+  test('reports Jobs deleted by the history limit as succeeded', async () => {
     const { jobs } = await report([hourly('hourly', { successfulJobsHistoryLimit: 1 })], '--pod=5m');
     const deleted = jobs?.list.map(({ outcome, deletedAt }) => [outcome, deletedAt !== undefined]);
     expect(deleted).toEqual([...Array.from({ length: 4 }, () => ['succeeded', true]), ['succeeded', false]]);
   });
 
-  test('a Job that had failed before it began, and is pruned then, has failed', async () => {
+  test('counts a Job as failed if it failed before the simulation and is then pruned', async () => {
     const made = hourly('hourly', { failedJobsHistoryLimit: 0 });
     const { uid } = made['metadata'] as { readonly uid: string };
     const job = shards('hourly-29683680');
@@ -160,17 +160,17 @@ describe('simulate of managed Jobs', () => {
     expect(jobs?.list[0]).toMatchObject({ outcome: 'failed', deletedAt: '2026-06-10T00:00:00Z' });
   });
 
-  test('how long its Jobs take and how they end is what their pods say, not what is assumed', async () => {
+  test("takes the duration and outcome of a CronJob's Jobs from their pods", async () => {
     const { schedules } = await report([hourly('hourly')], '--pod=hourly=7m:1,3m');
-    // Made at 01:00, its pod begins at 01:01, fails at 01:08, and the next one takes from 01:09 to 01:12.
+    // The Job is created at 01:00. Its first pod runs 01:01–01:08 and fails; the second runs 01:09–01:12.
     expect(schedules[0]?.duration).toEqual({ seconds: 720, from: 'parts', runs: 5 });
     const of = async (items: readonly object[], ...argv: readonly string[]): Promise<string> =>
       (await simulate(items, argv)).stdout;
     const alone = await of([hourly('hourly')], '--pod=hourly=7m:1');
     expect(alone).toMatch(/^1 schedule, .*, a tick every minute; runs end with their pods\n/);
     expect(alone).not.toContain('(assumed)');
-    const beside = await of([hourly('hourly'), policy('night', NEW)], '--pod=hourly=7m:1');
-    expect(beside).toMatch(
+    const combined = await of([hourly('hourly'), policy('night', NEW)], '--pod=hourly=7m:1');
+    expect(combined).toMatch(
       /^2 schedules, .*; runs of managed Jobs end with their pods, every other run succeeds\n/,
     );
     const replaced = await of([hourly('hourly', { concurrencyPolicy: 'Replace' })], '--pod=hourly=90m');
@@ -178,7 +178,7 @@ describe('simulate of managed Jobs', () => {
     expect(await of([policy('night', NEW)])).toMatch(/^1 schedule, .*; every run succeeds\n/);
   });
 
-  test('a pod that is taken from its node is drawn as that', async () => {
+  test('labels an evicted pod as disrupted', async () => {
     const [items, argv] = [[shards('shards')], ['--pod=shards=1m', '--pod=shards/2=1m:disrupted,1m:143,30s']];
     const { stdout } = await simulate(items, argv);
     expect(stdout).toContain('  disrupted, exit 143, succeeded\n');
@@ -191,7 +191,7 @@ describe('simulate of managed Jobs', () => {
     ]);
   });
 
-  test('a Job that is named is told alone, and of a schedule that is named its Jobs', async () => {
+  test('reports only the named Job, or only the Jobs of the named schedule', async () => {
     const items = [shards('shards'), hourly('hourly'), policy('night', NEW)];
     const named = await report(items, 'job/shards');
     expect(named.schedules).toEqual([]);
@@ -207,7 +207,7 @@ describe('simulate of managed Jobs', () => {
     });
   });
 
-  test('a name that Jobs of several namespaces have is refused, and they are listed', async () => {
+  test('rejects a Job name that exists in several namespaces, and lists the matches', async () => {
     const of = (namespace: string): JsonObject => {
       const job = shards('shards');
       const own = { ...(job['metadata'] as JsonObject), namespace, uid: `uid-${namespace}` };
@@ -223,14 +223,17 @@ describe('simulate of managed Jobs', () => {
     expect(jobs?.list.map(({ namespace }) => namespace)).toEqual(['west']);
   });
 
-  test.each(['off', 'observe'])('with managedJobs: %s those of a CronJob end by themselves', async (mode) => {
-    const items = [shards('shards'), hourly('hourly')];
-    const { jobs, schedules } = await report(items, `--config=${mode}.yaml`);
-    expect(jobs).toBeUndefined();
-    expect(schedules[0]).toMatchObject({ runs: 5, successes: { count: 5 } });
-  });
+  test.each(['off', 'observe'])(
+    "with managedJobs: %s, ends a CronJob's Jobs without simulating pods",
+    async (mode) => {
+      const items = [shards('shards'), hourly('hourly')];
+      const { jobs, schedules } = await report(items, `--config=${mode}.yaml`);
+      expect(jobs).toBeUndefined();
+      expect(schedules[0]).toMatchObject({ runs: 5, successes: { count: 5 } });
+    },
+  );
 
-  test('thousands of pods are counted, and few of them drawn', async () => {
+  test('counts all 2,000 pods of a Job but draws only 20 indexes', async () => {
     const wide = shards('wide', { completions: 2000, parallelism: 500 });
     const { stdout } = await simulate([wide], ['--pod=1m']);
     expect(stdout).toContain('2,000 pods started, 2,000 succeeded, 0 failed');
@@ -240,7 +243,7 @@ describe('simulate of managed Jobs', () => {
     expect(jobs?.list[0]?.podList.length).toBe(500);
   });
 
-  test('a row shows all that failed in its index, however many indexes there are', async () => {
+  test('shows every failed pod of each drawn index in a Job with 600 indexes', async () => {
     const wide = shards('wide', { completions: 600, parallelism: 600, backoffLimitPerIndex: 1 });
     const { stdout } = await simulate([wide], ['--pod=30s:1']);
     expect(stdout.match(/^ *\d+ ━+✗ +━+✗ {2}2 × exit 1$/gm)?.length).toBe(20);
@@ -263,7 +266,7 @@ describe('simulate of managed Jobs', () => {
     ['1m,', 'is not a duration such as 90s, 5m or 1h30m'],
     ['sharps=1m', 'no simulated Job has this name'],
     ['night=1m', 'no simulated Job has this name'],
-  ])('--pod %s is refused', async (text, why) => {
+  ])('rejects --pod %s', async (text, why) => {
     const { code, stdout, stderr } = await simulate(
       [shards('shards'), policy('night', NEW)],
       ['--pod', text],
@@ -282,9 +285,9 @@ describe('simulate of managed Jobs', () => {
     ['hourly/0=1m', 64, '--pod hourly/0: this is not an Indexed Job'],
     ['wide/7=1m', 0, ''],
     ['wide/8=1m', 64, '--pod wide/8: its indexes are 0 to 7'],
-    // The Jobs of this CronJob are carried out by somebody else.
+    // Another controller runs the Jobs of this CronJob.
     ['foreign=1m', 64, '--pod foreign: no simulated Job has this name'],
-  ])('of pods that there cannot be: --pod %s', async (text, wanted, why) => {
+  ])('checks --pod %s against the simulated Jobs and their indexes', async (text, wanted, why) => {
     const spec = { ...(TEMPLATE['spec'] as JsonObject), ...MANAGED };
     const items = [
       shards('shards'),
@@ -299,7 +302,7 @@ describe('simulate of managed Jobs', () => {
     expect(stderr).toContain(why);
   });
 
-  test('a capture is simulated like what it was taken from', async () => {
+  test('gives the same result for a capture as for its manifests', async () => {
     const argv = ['-f', 'examples/indexed-job', '--now', '2026-11-30T12:01:05Z'];
     const { stdout: capture } = await runMinutehand(['capture', ...argv]);
     const cwd = await temporaryFolder({ 'capture.json': capture });
@@ -308,13 +311,13 @@ describe('simulate of managed Jobs', () => {
     expect(stdout).toBe(await readFile('examples/indexed-job/expected/simulate.txt', 'utf8'));
   });
 
-  test('the page of the example shows what comes out', async () => {
+  test('matches the output in the indexed-job README', async () => {
     const page = await readFile('examples/indexed-job/README.md', 'utf8');
     expect(page).toContain(await readFile('examples/indexed-job/expected/simulate.txt', 'utf8'));
   });
 });
 
-test('at a terminal simulate says how far it has come, once it takes a second', async () => {
+test('simulate shows progress on a terminal after one second', async () => {
   let now = Date.parse(FROM);
   const clock = (): number => {
     now += 400;

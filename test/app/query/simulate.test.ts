@@ -36,11 +36,11 @@ async function report(items: readonly object[], ...argv: readonly string[]): Pro
   return JSON.parse(stdout);
 }
 
-/** New, so that nothing is owed yet. */
+/** Created at the start of the simulation, so no slot is due yet. */
 const NEW = { metadata: { creationTimestamp: FROM } };
 
 describe('simulate', () => {
-  test('counts what fires in thirty days', async () => {
+  test('counts the slots that fire in 30 days by default', async () => {
     const { formatVersion, from, until, totals, schedules } = await report([policy('night', NEW)]);
     expect({ formatVersion, from, until, totals }).toEqual({
       formatVersion: 1,
@@ -56,7 +56,7 @@ describe('simulate', () => {
     });
   });
 
-  test('a run that takes longer than the period makes Forbid wait, and Replace replace', async () => {
+  test('a run longer than the interval holds slots under Forbid and is replaced under Replace', async () => {
     const often = { schedule: '*/10 * * * *' };
     const { schedules } = await report(
       [
@@ -66,7 +66,7 @@ describe('simulate', () => {
       '--for=1h',
       '--duration=25m',
     );
-    // Slots at 10, 20, 30, 40 and 50: runs from 10 to 35 and from 35 on; 40 and 50 wait for it.
+    // Slots are at minutes 10 to 50. Runs start at 10 and 35, so the slots at 40 and 50 are held.
     expect(schedules.find(({ name }) => name === 'waits')).toMatchObject({
       slots: { fired: 2, superseded: 2, pending: 1 },
       held: { slots: 4, seconds: (10 + 5 + 10 + 10) * 60 },
@@ -82,7 +82,7 @@ describe('simulate', () => {
     });
   });
 
-  test('durations come from the flag of the kind, the flag for all, the history, an assumption', async () => {
+  test('takes durations from --duration, then from run history, then assumes 5 minutes', async () => {
     const ended = (name: string, seconds: number): object => {
       const made = job(name, 'known', {
         completionTime: new Date(Date.parse('2026-06-09T03:00:00Z') + seconds * 1000).toISOString(),
@@ -112,7 +112,7 @@ describe('simulate', () => {
     ]);
   });
 
-  test('reports the schedule that is named, and still lets the others take part', async () => {
+  test('reports only the named schedule, but simulates the others too', async () => {
     const items = [policy('night', NEW), cronJob('early', NEW)];
     const { schedules, totals } = await report(items, 'cronjob/early', '--max-creates', '1', '--for=4h');
     expect(schedules.map(({ name }) => name)).toEqual(['early']);
@@ -120,7 +120,7 @@ describe('simulate', () => {
     expect(schedules[0]?.starts.first).toBe('2026-06-10T03:00:00Z');
   });
 
-  test('says who acts on it, what is only an example, and why nothing starts', async () => {
+  test('reports the controller of an observed schedule, example-only slots and why nothing starts', async () => {
     const { schedules } = await report([
       cronJob('early', NEW),
       policy('bad', { spec: { schedule: 'every blue moon' } }),
@@ -138,7 +138,7 @@ describe('simulate', () => {
     expect(byName.get('early')?.example).toBeUndefined();
   });
 
-  test('a BackupJob ends by itself, without a driver', async () => {
+  test('completes BackupJobs without a driver', async () => {
     const { schedules } = await report([backupPlan('nightly')], '--for=48h');
     expect(schedules[0]).toMatchObject({
       slots: { fired: 2 },
@@ -147,7 +147,7 @@ describe('simulate', () => {
     });
   });
 
-  test('a capture is simulated as what it was made from', async () => {
+  test('gives the same result for a capture as for its manifests', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(policy('night', NEW), cronJob('early', NEW)) });
     const captured = await runMinutehand(['capture', '-f', 'a.json', '--now', FROM], { cwd });
     const given = await runMinutehand(['simulate', '-f', 'a.json', '--from', FROM, '-o', 'json'], { cwd });
@@ -158,12 +158,12 @@ describe('simulate', () => {
     expect(replayed).toMatchObject({ code: 0, stdout: given.stdout });
   });
 
-  test('--outcome failed ends every run without success', async () => {
+  test('--outcome failed makes every run fail', async () => {
     const { schedules } = await report([policy('night', NEW)], '--outcome=failed');
     expect(schedules[0]).toMatchObject({ starts: { count: 30 }, successes: { count: 0 } });
   });
 
-  test('tells the totals first, then each schedule, then what did not run', async () => {
+  test('prints the totals, then each schedule, then the slots that did not run', async () => {
     const spec = { schedule: '0 * * * *', concurrencyPolicy: 'Forbid' };
     const { stdout } = await simulate([cronJob('slow', { ...NEW, spec })], '--for=4h', '--duration=90m');
     expect(stdout.split('\n').map((line) => line.trimEnd())).toEqual([
@@ -186,7 +186,7 @@ describe('simulate', () => {
     ]);
   });
 
-  test('tells the slots that did not run by schedule and reason, and the document each of them', async () => {
+  test('groups missed slots by schedule and reason in text, and lists each one in JSON', async () => {
     const items = [
       policy('pause', { ...NEW, spec: { schedule: '*/30 * * * *', suspend: true } }),
       cronJob('slow', { ...NEW, spec: { schedule: '*/10 * * * *', concurrencyPolicy: 'Forbid' } }),
@@ -202,7 +202,7 @@ describe('simulate', () => {
     expect(schedules.map(({ missed }) => missed.length)).toEqual([85, 47]);
   });
 
-  test('names what never starts and what never succeeds, beside the longest gap', async () => {
+  test('names the schedules that never start or never succeed', async () => {
     const items = [
       cronJob('hourly', { ...NEW, spec: { schedule: '0 * * * *' } }),
       cronJob('once', { ...NEW, spec: { schedule: '0 3 11 6 *' } }),
@@ -223,7 +223,7 @@ describe('simulate', () => {
     expect(failed.stdout).toMatch(/^CronJob harbor\/hourly +47 +0 +0 +1 h +never +/m);
   });
 
-  test('the help says whose kind a duration is for, and what --from is', async () => {
+  test('describes --duration, --from and --now in its help', async () => {
     const { stdout } = await simulate([], '--help');
     const text = stdout.replaceAll(/\s+/g, ' ');
     expect(text).toMatch(/--duration \[KIND=\]DURATION [^-]*one kind \(CronJob=20m\)/);
@@ -234,7 +234,7 @@ describe('simulate', () => {
     );
   });
 
-  test('what objects say stays text', async () => {
+  test('prints no escape character from a manifest', async () => {
     const evil = cronJob('early', {
       ...NEW,
       spec: { schedule: '0 3 * * \u001b[31m' },
@@ -251,13 +251,13 @@ describe('simulate', () => {
     [['--from', 'tomorrow'], /--from cannot be used with -f/],
     [['--from', '2026-06-10'], /--from: "2026-06-10" must be a capture file or an RFC 3339 time/],
     [['--now', FROM], /--now cannot be used with a time in --from/],
-  ])('%j is refused by name', async (argv, message) => {
+  ])('rejects %j and names the problem', async (argv, message) => {
     const { code, stderr } = await simulate([policy('night', NEW)], ...argv);
     expect(stderr).toMatch(message);
     expect(code).toBe(64);
   });
 
-  test('a schedule that is not there is told', async () => {
+  test('exits 1 if the named schedule does not exist', async () => {
     const { code, stderr } = await simulate([policy('night', NEW)], 'cronjob/night');
     expect(stderr).toContain('no CronJob named night');
     expect(code).toBe(1);

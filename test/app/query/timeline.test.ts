@@ -30,7 +30,7 @@ async function document(...argv: readonly string[]): Promise<TimelineDocument> {
 }
 
 describe('timeline', () => {
-  test('shows the week that begins with today, as text', async () => {
+  test('prints the seven days from today as text', async () => {
     const { code, stdout } = await timeline();
     expect(code).toBe(0);
     expect(stdout.split('\n')[0]).toBe('Wed 10 Jun 2026 to Tue 16 Jun 2026, UTC: 4 schedules, 1,022 slots');
@@ -39,7 +39,7 @@ describe('timeline', () => {
     expect(stdout).toMatch(/^EtcdDefragPolicy vault-a\/night +o·{7}(?: o·{7}){6}$/m);
   });
 
-  test('gives a document of the same', async () => {
+  test('prints slots, bands and start counts with -o json', async () => {
     const { from, end, timeZone, schedules, starts, formatVersion, now } = await document('--window', '2d');
     expect({ formatVersion, now, from, end, timeZone }).toEqual({
       formatVersion: 1,
@@ -87,7 +87,7 @@ describe('timeline', () => {
     expect(starts.minutes.find(({ minute }) => minute === '00:00')).toMatchObject({ most: 2 });
   });
 
-  test('follows the days of --timezone and begins at --start', async () => {
+  test('uses the day boundaries of --timezone, and begins at --start', async () => {
     expect(await document('--timezone', 'Asia/Kathmandu', '--window', '1d')).toMatchObject({
       from: '2026-06-09T18:15:00Z',
       end: '2026-06-10T18:15:00Z',
@@ -100,7 +100,7 @@ describe('timeline', () => {
     ]);
   });
 
-  test('shows the named schedule alone', async () => {
+  test('shows only the named schedule, and exits 1 if it does not exist', async () => {
     const { schedules } = await document('etcddefragpolicy/night');
     expect(schedules.map(({ name }) => name)).toEqual(['night']);
     const missing = await timeline('cj/nobody');
@@ -108,7 +108,7 @@ describe('timeline', () => {
     expect(missing.stderr).toContain('error: no CronJob named nobody was found');
   });
 
-  test('gives a page and a picture of the same', async () => {
+  test('renders HTML and SVG', async () => {
     const html = await timeline('-o', 'html', '--timezone', 'Europe/Berlin');
     expect(html.code).toBe(0);
     expect(html.stdout).toMatch(/^<!doctype html>\n[\s\S]*<\/html>\n$/);
@@ -118,7 +118,7 @@ describe('timeline', () => {
     expect(svg.stdout).toMatch(/^<svg [\s\S]*<\/svg>\n$/);
   });
 
-  test('keeps to the width of a terminal', async () => {
+  test('fits the terminal width', async () => {
     const cwd = await temporaryFolder(FILES);
     const { stdout } = await runMinutehand(['timeline', '-f', '.', '--now', NOW, '--no-color'], {
       cwd,
@@ -127,7 +127,7 @@ describe('timeline', () => {
     expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(72);
   });
 
-  test('tells what an event says of a slot that has no run', async () => {
+  test('shows the MissSchedule Event of a slot that has no run', async () => {
     const event = {
       apiVersion: 'events.k8s.io/v1',
       kind: 'Event',
@@ -158,7 +158,7 @@ describe('timeline', () => {
     expect(html).toContain('"MissSchedule: slot 2026-06-10T00:10:00Z, 10m late"');
   });
 
-  test('tells of an object without a uid where its slots can lie', async () => {
+  test('shows a time range for each slot of a schedule without a UID', async () => {
     const cwd = await temporaryFolder({
       'a.yaml': `apiVersion: kopiur.home-operations.com/v1alpha1
 kind: SnapshotSchedule
@@ -196,7 +196,7 @@ spec:
   });
 });
 
-describe('timeline refuses', () => {
+describe('timeline usage errors', () => {
   test.each([
     [['--timezone', 'Mars/Olympus'], /^error: --timezone: /],
     [['--timezone', 'europe/berlin'], /Europe\/Berlin/],
@@ -205,7 +205,7 @@ describe('timeline refuses', () => {
     [['--start', 'tomorrow'], /--start.*is not an RFC 3339 time/],
     [['-o', 'yaml'], /--output/],
     [['thing/x'], /"thing" is not a schedule kind/],
-  ])('%j', async (argv, message) => {
+  ])('rejects %j', async (argv, message) => {
     const { code, stdout, stderr } = await timeline(...argv);
     expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
     expect(stderr).toMatch(message);

@@ -36,7 +36,7 @@ function backupOrder(kind: string, name: string, rest: string): string {
   return order('backups.cozystack.io/v1alpha1', kind, name, rest);
 }
 
-/** Orders of each driver and type that nothing can be done for, with the place of what is wrong and what it is. */
+/** Invalid orders of each driver and kind, with the expected error position and message. */
 const INVALID: readonly (readonly [what: string, text: string, place: string, said: string])[] = [
   [
     'a Job with a negative limit',
@@ -45,43 +45,43 @@ const INVALID: readonly (readonly [what: string, text: string, place: string, sa
     'InvalidField: spec.backoffLimit: Invalid value: -1: must be greater than or equal to 0',
   ],
   [
-    'a Job whose number is a text',
+    'a Job with a string for completions',
     job('bad', 'completions: "3"'),
     '10:16',
     'InvalidField: spec.completions: Invalid value: "3": spec.completions must be an integer, not a string',
   ],
   [
-    'a Job with a policy that its mode does not have',
+    'a non-indexed Job with a successPolicy',
     job('bad', 'successPolicy: { rules: [{ succeededCount: 1 }] }'),
     '10:18',
     'InvalidField: spec.successPolicy: Invalid value: requires indexed completion mode',
   ],
   [
-    'a Job that never ends',
+    'a Job with restartPolicy Always',
     job('bad', '', 'Always'),
     '12:22',
     'InvalidField: spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"',
   ],
   [
-    'a Job of an unknown mode',
+    'a Job with an unknown completionMode',
     job('bad', 'completionMode: Shuffled'),
     '10:19',
     'InvalidField: spec.completionMode: Unsupported value: "Shuffled": supported values: "NonIndexed", "Indexed"',
   ],
   [
-    'a Job with a name that no API takes',
+    'a Job with an invalid name',
     job('b_ad', ''),
     '4:9',
     'InvalidMetadata: metadata.name: Invalid value: "b_ad": a lowercase RFC 1123 subdomain must consist of',
   ],
   [
-    'a Job with a status that nobody wrote',
+    'a Job with a non-numeric status.failed',
     `${job('bad', '')}status:\n  failed: many\n`,
     '15:11',
     'InvalidField: status.failed is "many", not a non-negative integer',
   ],
   [
-    'a BackupJob that backs nothing up',
+    'a BackupJob without an application kind',
     backupOrder(
       'BackupJob',
       'bad',
@@ -91,7 +91,7 @@ const INVALID: readonly (readonly [what: string, text: string, place: string, sa
     'InvalidField: spec.applicationRef.kind is required',
   ],
   [
-    'a BackupJob in a phase that is not known',
+    'a BackupJob in an unknown phase',
     backupOrder(
       'BackupJob',
       'bad',
@@ -101,7 +101,7 @@ const INVALID: readonly (readonly [what: string, text: string, place: string, sa
     'UnknownPhase: BackupJob bad has the unknown phase "Sealing"',
   ],
   [
-    'a BackupJob with a name that no API takes',
+    'a BackupJob with an invalid name',
     backupOrder(
       'BackupJob',
       'b_ad',
@@ -111,7 +111,7 @@ const INVALID: readonly (readonly [what: string, text: string, place: string, sa
     'InvalidMetadata: metadata.name: Invalid value: "b_ad": a lowercase RFC 1123 subdomain must consist of',
   ],
   [
-    'a RestoreJob with a label that is none',
+    'a RestoreJob with an invalid label',
     backupOrder('RestoreJob', 'bad', 'spec:\n  backupRef: { name: monday }\n').replace(
       '  namespace: shop',
       '  namespace: shop\n  labels: { tier: "a b" }',
@@ -127,7 +127,7 @@ const INVALID: readonly (readonly [what: string, text: string, place: string, sa
   ],
 ];
 
-/** One that is fine, beside it. */
+/** A valid Job that accompanies each invalid order. */
 const GOOD = job('good', '');
 
 interface OrderPlan {
@@ -143,8 +143,8 @@ function run(cwd: string, verb: string, ...argv: readonly string[]): Promise<Cli
   return runMinutehand([verb, '-f', 'in', '--now', NOW, '--no-color', ...argv], { cwd });
 }
 
-async function filesBelow(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.json')).sort();
+async function filesBelow(directory: string): Promise<readonly string[]> {
+  return (await readdir(directory, { recursive: true })).filter((name) => name.endsWith('.json')).sort();
 }
 
 describe.each(INVALID)('%s', (_what, text, place, said) => {
@@ -153,7 +153,7 @@ describe.each(INVALID)('%s', (_what, text, place, said) => {
   test.each<[string, readonly string[]]>([
     ['plan', []],
     ['reconcile', ['--state', 'state']],
-  ])('is told by %s, with its place, and asks for its own exit code', async (verb, argv) => {
+  ])('is reported by %s with its position, and exits 3 only with --fail-on invalid', async (verb, argv) => {
     const cwd = await directoryOf(text);
     const watched = await run(cwd, verb, ...argv, '--fail-on', 'invalid');
     expect(watched.code).toBe(3);
@@ -164,7 +164,7 @@ describe.each(INVALID)('%s', (_what, text, place, said) => {
     expect((await run(again, verb, ...argv, '--fail-on', 'failed')).code).toBe(0);
   });
 
-  test('has nothing made for it, and the other order has', async () => {
+  test('gets no pod, while a valid Job in the same tick does', async () => {
     const cwd = await directoryOf(text);
     await run(cwd, 'reconcile', '--state', 'state');
     const made = await filesBelow(join(cwd, 'state'));
@@ -172,7 +172,7 @@ describe.each(INVALID)('%s', (_what, text, place, said) => {
     expect(pods).toEqual([expect.stringMatching(/^core\/pod\/shop\/good-\w{5}\.json$/)]);
   });
 
-  test('is an error in the log of a tick, and counted there', async () => {
+  test('is logged as an error and counted in the tick summary', async () => {
     const cwd = await directoryOf(text);
     const { code, stdout } = await run(cwd, 'reconcile', '--fail-on', 'invalid', '--log-format', 'json');
     expect(code).toBe(3);
@@ -198,7 +198,7 @@ describe.each(INVALID)('%s', (_what, text, place, said) => {
     });
   });
 
-  test('is data of a plan', async () => {
+  test('appears in the JSON plan as invalid, with no creates', async () => {
     const { stdout } = await run(await directoryOf(text), 'plan', '-o', 'json');
     const { works, counts, diagnostics } = JSON.parse(stdout);
     const creates = works.map(({ state, changes }: OrderPlan) => [
@@ -216,12 +216,12 @@ describe.each(INVALID)('%s', (_what, text, place, said) => {
 
 describe('a simulation', () => {
   test.each(INVALID.filter(([, text]) => text.includes('kind: Job\n')))(
-    'of %s gives it no pod',
+    'of %s starts no pod for it',
     async (_what, text) => {
       const { stdout } = await run(await directoryOf(text), 'simulate', '--for', '1h', '-o', 'json');
       const { jobs } = JSON.parse(stdout) as SimulationDocument;
-      const told = jobs?.list.map(({ state, pods }) => [state, pods.started]);
-      expect(told).toEqual([
+      const reported = jobs?.list.map(({ state, pods }) => [state, pods.started]);
+      expect(reported).toEqual([
         ['invalid', 0],
         ['succeeded', 1],
       ]);

@@ -66,7 +66,7 @@ function writes(): readonly string[] {
     .map(({ method, path }) => `${method} ${path.split('/').slice(-2).join('/')}`);
 }
 
-/** Held by somebody who is not this process, since now. */
+/** Makes another process the holder of the Lease, last renewed at the given time. */
 function holdIt(renewed: string, more: JsonObject = {}): void {
   const found = lease();
   if (found === undefined) throw new Error('no Lease yet');
@@ -82,8 +82,8 @@ function holdIt(renewed: string, more: JsonObject = {}): void {
   });
 }
 
-describe('a tick under a Lease', () => {
-  test('tells no lag while it is on time, and names the minutes that were missed', async () => {
+describe('a tick with a Lease', () => {
+  test('reports no lag when on time, and lists the missed minutes when late', async () => {
     expect((await reconcile('03:00:10')).stdout).not.toContain('lag');
     expect(completed()).toBe('2026-06-10T03:00:10Z');
     expect((await reconcile('03:01:05')).stdout).not.toContain('lag');
@@ -93,7 +93,7 @@ describe('a tick under a Lease', () => {
     expect(one.stdout).toMatch(/^lag: 1 minute without a completed tick: 03:10 UTC\n/);
   });
 
-  test('has its lag in the document, too', async () => {
+  test('includes the lag in the JSON output', async () => {
     await reconcile('03:00:10');
     const { stdout } = await reconcile('03:03:10', [...LEASED, '-o', 'json']);
     expect(JSON.parse(stdout).lag).toEqual({
@@ -105,7 +105,7 @@ describe('a tick under a Lease', () => {
     expect(JSON.parse((await reconcile('03:03:10', ['-o', 'json'])).stdout)).not.toHaveProperty('lag');
   });
 
-  test('tells that the clock went back, once', async () => {
+  test('reports once that the clock went backwards', async () => {
     await reconcile('03:10:10');
     const back = await reconcile('03:03:05');
     expect(back.stdout).toMatch(
@@ -114,7 +114,7 @@ describe('a tick under a Lease', () => {
     expect((await reconcile('03:04:05')).stdout).not.toContain('lag');
   });
 
-  test('writes nothing but its watermark where there is nothing to do', async () => {
+  test('writes only the Lease if there is nothing to do', async () => {
     await reconcile('03:00:10');
     const before = writes().length;
     await reconcile('03:01:10');
@@ -122,7 +122,7 @@ describe('a tick under a Lease', () => {
     expect(completed()).toBe('2026-06-10T03:01:10Z');
   });
 
-  test('waits for the next minute while somebody else is at it, and says who and since when', async () => {
+  test('exits 1 and names the holder while another process holds the Lease', async () => {
     await reconcile('02:58:10');
     holdIt('03:00:05');
     const before = writes().length;
@@ -141,39 +141,39 @@ describe('a tick under a Lease', () => {
   });
 
   const DELETE = 'if no tick is running, release it with kubectl delete lease tick -n ops\n';
-  const STUCK: readonly (readonly [what: string, renewed: string, more: JsonObject, told: string])[] = [
+  const STUCK: readonly (readonly [what: string, renewed: string, more: JsonObject, reported: string])[] = [
     [
-      'was renewed by a clock that is ahead',
+      'was renewed by a clock two hours ahead',
       '05:03:10',
       {},
       'the clock of its holder is 2h3m ahead of the local clock: unless renewed, it expires at 2026-06-10T05:03:25Z; ',
     ],
     [
-      'has a time that is garbage',
+      'has a renewTime in the year 9999',
       '03:00:00',
       { renewTime: '9999-12-31T23:59:59.999999Z' },
       's ahead of the local clock: unless renewed, it expires at 9999-12-31T23:59:59Z; ',
     ],
     [
-      'has a term that is garbage',
+      'has a duration of 68 years',
       '03:00:12',
       { leaseDurationSeconds: 2_147_483_647 },
       'its duration is longer than any tick requests: unless renewed, it expires at 2094-06-28T06:14:19Z; ',
     ],
   ];
-  test.each(STUCK)('says how to free one that %s', async (_what, renewed, more, told) => {
+  test.each(STUCK)('explains how to release a Lease that %s', async (_what, renewed, more, reported) => {
     await reconcile('02:58:10');
     holdIt(renewed, more);
     const before = lease();
     const { code, stderr } = await reconcile('03:00:10');
     expect(code).toBe(1);
-    expect(stderr).toContain(told + DELETE);
+    expect(stderr).toContain(reported + DELETE);
     expect(lease()).toEqual(before);
     server.remove({ group: LEASE.group, kind: LEASE.kind, namespace: 'ops', name: 'tick' });
     expect((await reconcile('03:00:10')).code).toBe(0);
   });
 
-  test('names the Lease of its shard where that is to be freed', async () => {
+  test("names the shard's Lease in the release hint", async () => {
     await reconcile('02:58:10', [...LEASED, '--shard', '1/2']);
     const found = lease('tick-1');
     if (found === undefined) throw new Error('no Lease yet');
@@ -186,7 +186,7 @@ describe('a tick under a Lease', () => {
     expect(stderr).toContain('kubectl delete lease tick-1 -n ops\n');
   });
 
-  test('says nothing of a clock that is ahead by as much as a Lease lasts', async () => {
+  test('gives no clock warning if the holder is ahead by only one Lease duration', async () => {
     await reconcile('02:58:10');
     holdIt('03:00:25');
     const { stderr } = await reconcile('03:00:10');
@@ -197,14 +197,14 @@ describe('a tick under a Lease', () => {
     [41, 42],
     [2_147_483_646, 2_147_483_647],
     [2_147_483_647, 2_147_483_647],
-  ])('counts its %i transitions on to %i', async (before, after) => {
+  ])('updates leaseTransitions from %i to %i on takeover', async (before, after) => {
     await reconcile('02:58:10');
     holdIt('02:58:20', { leaseTransitions: before });
     expect((await reconcile('03:00:10')).code).toBe(0);
     expect(lease()?.spec).toMatchObject({ leaseTransitions: after });
   });
 
-  test('is no whole tick with -n, -l or a plan: the watermark stays, and no lag is told', async () => {
+  test('with -n or -l reports no lag and does not record a completed tick', async () => {
     await reconcile('03:00:10');
     for (const narrow of [
       ['-n', 'vault-a'],
@@ -217,13 +217,13 @@ describe('a tick under a Lease', () => {
     expect(lease()?.spec).not.toHaveProperty('holderIdentity');
   });
 
-  test('asks for no Lease in a dry run', async () => {
+  test('creates no Lease in a dry run', async () => {
     await reconcile('03:00:10', [...LEASED, '--dry-run=server']);
     await reconcile('03:00:10', [...LEASED, '--dry-run=client']);
     expect(lease()).toBeUndefined();
   });
 
-  test('leaves the watermark where it was stopped before it was done, and gives the Lease back', async () => {
+  test('releases the Lease without recording a completed tick if it is stopped early', async () => {
     await reconcile('02:59:10');
     let asked = 0;
     const isStopped = (): boolean => {
@@ -235,7 +235,7 @@ describe('a tick under a Lease', () => {
     expect(lease()?.spec).not.toHaveProperty('holderIdentity');
   });
 
-  test('stops writing once somebody else has it', async () => {
+  test('exits 3 without recording completion if another process takes over the Lease', async () => {
     server.configure({
       admit: ({ object }) => {
         if (object.kind === 'EtcdDefrag') holdIt('03:00:30');
@@ -253,7 +253,7 @@ describe('a tick under a Lease', () => {
     expect(lease()?.spec).toMatchObject({ holderIdentity: OTHER });
   });
 
-  test('has one for each shard', async () => {
+  test('uses a separate Lease for each shard', async () => {
     const shards = await Promise.all(
       ['0/2', '1/2'].map((shard) => reconcile('03:00:10', [...LEASED, '--shard', shard])),
     );
@@ -265,7 +265,7 @@ describe('a tick under a Lease', () => {
     expect(lease()).toBeUndefined();
   });
 
-  test('does not know its lag where the watermark is no time, and goes on', async () => {
+  test('continues with an unknown lag if the last-completed annotation is invalid', async () => {
     await reconcile('03:00:10');
     const found = lease();
     if (found === undefined) throw new Error('no Lease');
@@ -277,7 +277,7 @@ describe('a tick under a Lease', () => {
     expect(completed()).toBe('2026-06-10T03:05:10Z');
   });
 
-  test('comes to nothing without the rights, and says which role has them', async () => {
+  test('exits 1 and names the Role to bind if Leases are forbidden', async () => {
     server.configure({ isForbidden: ({ resource }) => resource === 'leases' });
     const { code, stdout, stderr } = await reconcile('03:00:10');
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
@@ -287,7 +287,7 @@ describe('a tick under a Lease', () => {
     expect(writes().filter((write) => !write.startsWith('POST'))).toEqual([]);
   });
 
-  test('is named by the configuration, and by the flag before it', async () => {
+  test('takes the Lease name from the configuration, and --lease overrides it', async () => {
     await reconcile('03:00:10', [], { config: 'lease: ops/other\n' });
     expect(completed('other')).toBe('2026-06-10T03:00:10Z');
     await reconcile('03:00:10', LEASED, { config: 'lease: ops/other\n' });
@@ -297,7 +297,7 @@ describe('a tick under a Lease', () => {
 
 describe('--lease', () => {
   test.each(['tick', 'a/b/c', 'A/tick', 'ops/', '/tick', `ops/${'x'.repeat(61)}`])(
-    '%s is no Lease',
+    'rejects the invalid name %s',
     async (name) => {
       const { code, stderr } = await reconcile('03:00:10', ['--lease', name]);
       expect(code).toBe(64);
@@ -305,7 +305,7 @@ describe('--lease', () => {
     },
   );
 
-  test('does not go with a state folder', async () => {
+  test('cannot be used with -f', async () => {
     const { code, stderr } = await runMinutehand(['reconcile', '-f', 'x.yaml', ...LEASED]);
     expect([code, stderr]).toEqual([
       64,

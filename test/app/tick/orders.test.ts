@@ -21,7 +21,7 @@ const PLAN = object(
   { applicationRef: REDIS, backupClassName: 'silver', schedule: { cron: '0 3 * * *' } },
   { lastScheduleTime: '2026-11-29T03:00:00Z' },
 );
-/** Binds no Redis: a BackupJob of it fails at once. */
+/** Has no strategy for Redis, so a BackupJob of this class fails immediately. */
 const OTHERS = {
   apiVersion: `${GROUP}/v1alpha1`,
   kind: 'BackupClass',
@@ -43,7 +43,7 @@ function tick(cwd: string, minute: string, ...argv: readonly string[]): Promise<
 
 const NEXT = 'The next slot is for Plan shop/daily: Mon 2026-11-30 03:00 UTC, in 23 h 54 min.\n';
 
-describe('the quiet line of a tick', () => {
+describe('the summary line of an idle tick', () => {
   async function quiet(...objects: readonly object[]): Promise<string> {
     const cwd = await directoryOf(...objects);
     await tick(cwd, '04');
@@ -52,7 +52,7 @@ describe('the quiet line of a tick', () => {
     return stdout;
   }
 
-  test('counts the orders that wait and those that failed, in this tick or long ago', async () => {
+  test('counts pending BackupJobs and all failed ones, including earlier failures', async () => {
     const jobs = [
       backupJob('waits', 'missing'),
       backupJob('unbound', 'others'),
@@ -64,24 +64,24 @@ describe('the quiet line of a tick', () => {
     );
   });
 
-  test('keeps quiet of orders that went well', async () => {
+  test('omits successful BackupJobs', async () => {
     expect(await quiet(PLAN, backupJob('good', 'silver', SUCCEEDED))).toBe(
       `Nothing to do for 1 schedule: 1 waiting. ${NEXT}`,
     );
   });
 
-  test('is about the orders alone where there is no schedule', async () => {
+  test('mentions only BackupJobs if there is no schedule', async () => {
     expect(await quiet(backupJob('waits', 'missing'))).toBe('Nothing to do for 1 job: 1 pending.\n');
   });
 
-  test('leaves out what is not selected', async () => {
+  test('omits BackupJobs that the selector excludes', async () => {
     const cwd = await directoryOf(PLAN, backupJob('old', 'silver', FAILED));
     const { stdout } = await tick(cwd, '05', '-l', 'tier=gold');
     expect(stdout).not.toContain('order');
   });
 });
 
-describe('the orders of a tick that has something to write', () => {
+describe('BackupJob counts in a tick with changes', () => {
   const ALL = [
     OTHERS,
     backupJob('waits', 'missing'),
@@ -90,34 +90,34 @@ describe('the orders of a tick that has something to write', () => {
     backupJob('good', 'silver', SUCCEEDED),
   ];
   const STATES = { failed: 2, pending: 1 };
-  const TOLD = '3 jobs: 2 failed, 1 pending';
+  const REPORTED = '3 jobs: 2 failed, 1 pending';
 
   test.each([
     ['reconcile', ['--state', 'state']],
     ['plan', []],
-  ])('are those of a quiet one, in the text of %s', async (verb, argv) => {
+  ])('match those of an idle tick in the text output of %s', async (verb, argv) => {
     const cwd = await directoryOf(...ALL);
     const now = ['--now', '2026-11-29T03:04:10Z'];
     const { stdout } = await runMinutehand([verb, '-f', 'in', ...now, ...argv], { cwd });
-    expect(stdout).toContain(`0 schedules. ${TOLD}.\n`);
-    if (verb === 'reconcile') expect((await tick(cwd, '05')).stdout).toBe(`Nothing to do for ${TOLD}.\n`);
+    expect(stdout).toContain(`0 schedules. ${REPORTED}.\n`);
+    if (verb === 'reconcile') expect((await tick(cwd, '05')).stdout).toBe(`Nothing to do for ${REPORTED}.\n`);
   });
 
-  test('are the same in the log and in its last line', async () => {
+  test('appear in the fields and message of the last JSON log line', async () => {
     const { stdout } = await tick(await directoryOf(...ALL), '04', '--log-format', 'json');
     const last = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
     expect(last.orders).toEqual({ total: 3, states: STATES });
-    expect(last.msg).toContain(`; ${TOLD}; `);
+    expect(last.msg).toContain(`; ${REPORTED}; `);
   });
 
-  test('add up in the data to those that are listed, and those that failed before', async () => {
+  test('separate the listed BackupJobs from earlier failures in the JSON output', async () => {
     const { stdout } = await tick(await directoryOf(...ALL), '04', '-o', 'json');
     const { works, counts } = JSON.parse(stdout).changeSet;
     expect(works.map(({ name }: { name: string }) => name)).toEqual(['unbound', 'waits']);
     expect(counts.works).toMatchObject({ orders: 2, states: { failed: 1, pending: 1 }, failedEarlier: 1 });
   });
 
-  test('are told of a plan where nothing else is there', async () => {
+  test('appear in a plan that has only an earlier failure', async () => {
     const cwd = await directoryOf(backupJob('old', 'silver', FAILED));
     const argv = ['plan', '-f', 'in', '--now', '2026-11-29T03:04:10Z'];
     const { stdout } = await runMinutehand(argv, { cwd });
@@ -128,7 +128,7 @@ describe('the orders of a tick that has something to write', () => {
 describe('--fail-on failed', () => {
   const ALL = [PLAN, OTHERS, backupJob('unbound', 'others')];
 
-  test('ends the tick in which an order fails with 3, and none after it', async () => {
+  test('exits 3 in the tick in which a BackupJob fails, and 0 afterwards', async () => {
     const cwd = await directoryOf(...ALL);
     const failing = await tick(cwd, '04', '--fail-on', 'failed');
     expect(failing.code).toBe(3);
@@ -143,18 +143,18 @@ describe('--fail-on failed', () => {
     [[], 0],
     [['--fail-on', 'invalid,failed'], 3],
     [['--fail-on', 'invalid', '--fail-on', 'failed'], 3],
-  ])('with %j the code is %i', async (argv, code) => {
+  ])('a failing BackupJob with flags %j exits %i', async (argv, code) => {
     expect((await tick(await directoryOf(...ALL), '04', ...argv)).code).toBe(code);
   });
 
-  test('holds for a plan, too', async () => {
+  test('also applies to plan', async () => {
     const cwd = await directoryOf(...ALL);
     const argv = ['plan', '-f', 'in', '--now', '2026-11-29T03:04:10Z'];
     expect((await runMinutehand([...argv, '--fail-on', 'failed'], { cwd })).code).toBe(3);
     expect((await runMinutehand(argv, { cwd })).code).toBe(0);
   });
 
-  test('is not tripped by an order that waits, nor by an invalid object', async () => {
+  test('ignores pending BackupJobs and invalid objects', async () => {
     const broken = object('Plan', 'broken', {
       applicationRef: REDIS,
       backupClassName: 'silver',

@@ -16,7 +16,7 @@ const CONDITION = { type: 'Error', status: 'False', reason: 'ScheduleValid' };
 const OTHERS = [...new Map([...typesOf(KINDS, DRIVERS), EVENT].map((type) => [typeId(type), type])).values()];
 const KINDS_SERVED = [
   ...OTHERS.filter((type) => typeId(type) !== typeId(PLAN)),
-  // As the platform brings it.
+  // The platform's Plan CRD declares only conditions.
   { type: PLAN, statusFields: ['conditions'] },
 ];
 
@@ -37,7 +37,7 @@ const LEDGER: KubeObject = {
   spec: SPEC,
 };
 
-/** Left to a driver that is not ours. */
+/** Uses a strategy that another driver handles. */
 const CLASS: KubeObject = {
   apiVersion: 'backups.cozystack.io/v1alpha1',
   kind: 'BackupClass',
@@ -60,7 +60,7 @@ async function run(argv: readonly string[], now?: string): Promise<CliResult> {
   return runMinutehand([...argv, '--kubeconfig', `${cwd}/kubeconfig`, ...clock], { cwd });
 }
 
-/** The writes of one tick, events aside, as `METHOD last-segment code`. */
+/** The writes of one tick, excluding events, as `METHOD last-segment code`. */
 async function writesAt(now: string): Promise<readonly string[]> {
   const before = server.requests().length;
   await run(['reconcile'], now);
@@ -74,14 +74,14 @@ function plan(): KubeObject | undefined {
   return server.objects().find(({ kind }) => kind === PLAN.kind);
 }
 
-describe('a Plan whose definition declares no anchor', () => {
+describe('a Plan whose CRD lacks status.lastScheduleTime', () => {
   beforeAll(async () => {
     server = await fakeApiServer({ kinds: KINDS_SERVED, namespaces: ['tenant-elm'] });
   });
   beforeEach(() => server.reset([LEDGER, CLASS]));
   afterAll(() => server.close());
 
-  test('keeps it in an annotation; no tick until the next slot writes anything', async () => {
+  test('records the slot in an annotation, and is not written again until the next slot', async () => {
     const first = await writesAt('2026-06-10T03:00:10Z');
     expect(first[0]).toBe('POST backupjobs 201');
     expect(first.at(-1)).toBe('PATCH ledger 200');
@@ -93,14 +93,14 @@ describe('a Plan whose definition declares no anchor', () => {
     expect(await writesAt('2026-06-11T03:01:10Z')).toEqual([]);
   });
 
-  test('never gets a BackupJob back that somebody deleted', async () => {
+  test('does not recreate a deleted BackupJob', async () => {
     await writesAt('2026-06-10T03:00:10Z');
     const key = { group: PLAN.group, kind: 'BackupJob', namespace: 'tenant-elm' };
     server.remove({ ...key, name: 'ledger-29684340' });
     expect(await writesAt('2026-06-10T03:03:10Z')).toEqual([]);
   });
 
-  test('still has its condition written beside it', async () => {
+  test('still gets its condition written to the status', async () => {
     server.reset([{ ...LEDGER, spec: { ...SPEC, schedule: { cron: '61 * * * *' } } }, CLASS]);
     expect(await writesAt('2026-06-10T03:00:10Z')).toEqual(['PATCH status 200']);
     expect(await writesAt('2026-06-10T03:01:10Z')).toEqual([]);
@@ -112,7 +112,7 @@ describe('a Plan whose definition declares no anchor', () => {
     expect(await writesAt('2026-06-10T03:03:10Z')).toEqual([]);
   });
 
-  test('is explained and adopted with the anchor of the annotation', async () => {
+  test('has its anchor read from the annotation by explain and adopt', async () => {
     await writesAt('2026-06-10T03:00:10Z');
     const argv = ['plan/ledger', '-n', 'tenant-elm', '-o', 'json'];
     const explained = await run(['explain', ...argv], '2026-06-10T04:00:00Z');

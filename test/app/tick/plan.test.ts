@@ -11,7 +11,7 @@ const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 
 describe('plan', () => {
-  test('writes nothing, neither with a state folder nor without', async () => {
+  test('writes nothing, with or without --state', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     const { stdout } = await runMinutehand(['plan', '-f', 'in', '--state', 'state', ...NOW], { cwd });
     expect(stdout).toContain('1 to create');
@@ -19,7 +19,7 @@ describe('plan', () => {
     expect([existsSync(join(cwd, 'state')), existsSync(join(cwd, '.minutehand'))]).toEqual([false, false]);
   });
 
-  test('shows exactly what reconcile then does', async () => {
+  test('shows exactly the changes that reconcile then makes', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE), cronJob('c', DUE)) });
     const argv = ['-f', 'in', '--state', 'state', ...NOW, '-o', 'json'];
     const planned = JSON.parse((await runMinutehand(['plan', ...argv], { cwd })).stdout);
@@ -33,7 +33,7 @@ describe('plan', () => {
     expect(shape(planned.schedules)).toEqual(shape(done.changeSet.schedules));
   });
 
-  test('ends by saying that nothing was written, which reconcile does not', async () => {
+  test('ends with "nothing was written", unlike reconcile', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     const run = async (verb: string): Promise<string> =>
       (await runMinutehand([verb, '-f', 'in', '--state', 'state', ...NOW], { cwd })).stdout;
@@ -44,24 +44,28 @@ describe('plan', () => {
   const INVALID: readonly (readonly [string, ReturnType<typeof cronJob>, string])[] = [
     ['a field of the wrong type', cronJob('x', { spec: { schedule: 5 } }), 'spec.schedule is a number, 5'],
     [
-      'a bad field of the rule',
+      'an out-of-range rule field',
       policy('x', { spec: { rule: { quotaUsageAbove: '150%' } } }),
       'spec.rule.quotaUsageAbove is "150%"',
     ],
     [
-      'fields of the rule that exclude each other',
+      'mutually exclusive rule fields',
       policy('x', { spec: { rule: { all: true, freeSpaceAbove: '1Gi' } } }),
       'spec.rule.all excludes freeSpaceAbove, quotaUsageAbove and minReclaim',
     ],
     [
-      'several faults',
+      'several errors',
       policy('x', { spec: { historyLimit: -1, schedule: 5 } }),
       'spec.schedule is a number, 5; and 1 more',
     ],
     ['a name that is too long', policy('x'.repeat(60)), 'metadata.name has 60 characters, at most 52 are'],
-    ['a bad schedule', policy('x', { spec: { schedule: '61 * * * *' } }), 'minute `61` is invalid'],
     [
-      'a date that never comes',
+      'an invalid cron expression',
+      policy('x', { spec: { schedule: '61 * * * *' } }),
+      'minute `61` is invalid',
+    ],
+    [
+      'a schedule for 30 February',
       policy('x', { spec: { schedule: '0 0 30 2 *' } }),
       'the schedule never fires',
     ],
@@ -76,7 +80,7 @@ describe('plan', () => {
     }
   });
 
-  test('gives the reason of an invalid object in the document, too', async () => {
+  test('gives the reason for an invalid verdict in the JSON output', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(cronJob('x', { spec: { schedule: 5 } })) });
     const { stdout } = await runMinutehand(['plan', '-f', 'in', ...NOW, '-o', 'json'], { cwd });
     expect(JSON.parse(stdout).schedules[0].verdict).toMatchObject({
@@ -85,7 +89,7 @@ describe('plan', () => {
     });
   });
 
-  test('foretells CronJobs by the raw rule of the built-in controller, and notes where that may differ', async () => {
+  test('forecasts an observed CronJob, and notes that Kubernetes may differ', async () => {
     const weekdays = { spec: { schedule: '0 9 * * 1-5', startingDeadlineSeconds: 86_400 * 7 } };
     const object = cronJob('weekdays', { ...weekdays, status: { lastScheduleTime: '2026-06-03T09:00:00Z' } });
     const cwd = await temporaryFolder({ 'in/a.json': list(object) });
@@ -103,7 +107,7 @@ describe('plan', () => {
     expect(managed.diagnostics).toEqual([]);
   });
 
-  test('forgives the lateness of a tick unless --grace says otherwise', async () => {
+  test('fires a slot just past its deadline, unless --grace is 0s', async () => {
     const object = policy('p', { ...DUE, spec: { startingDeadlineSeconds: 5 } });
     const cwd = await temporaryFolder({ 'a.json': list(object) });
     const code = async (...more: readonly string[]): Promise<string> => {
@@ -114,7 +118,7 @@ describe('plan', () => {
     expect(await code('--grace', '0s')).toBe('expired');
   });
 
-  test('reads sub-folders with -R only', async () => {
+  test('reads subdirectories only with -R', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(policy('p')), 'sub/b.json': list(policy('q')) });
     const names = async (...more: readonly string[]): Promise<readonly string[]> => {
       const { stdout } = await runMinutehand(['plan', '-f', '.', ...NOW, '-o', 'json', ...more], { cwd });
@@ -126,12 +130,12 @@ describe('plan', () => {
   });
 });
 
-describe('the parser of extended days', () => {
+describe('the parser for L and # in cron expressions', () => {
   const object = (spec: { readonly schedule: string | { readonly cron: string } }) => ({
     object: { apiVersion: 'x/v1', kind: 'X', metadata: { name: 'x' }, spec },
   });
 
-  test('is loaded only where an expression may need it', async () => {
+  test('is loaded only if an expression may need it', async () => {
     expect(
       await loadCronExtension([object({ schedule: '0 3 * * *' }), object({ schedule: '@daily' })]),
     ).toBeUndefined();

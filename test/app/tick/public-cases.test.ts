@@ -38,12 +38,12 @@ async function validated(files: Readonly<Record<string, string>>): Promise<CliRe
   return runMinutehand(['validate', '-f', '.', '--now', NOW], { cwd });
 }
 
-/** The head lines of diagnostics. */
+/** The first line of each diagnostic. */
 function heads(text: string): readonly string[] {
   return text.split('\n').filter((line) => /: (error|warning|note) [A-Z]/.test(line));
 }
 
-describe('pub-001: words that YAML 1.1 reads as booleans', () => {
+describe('words that YAML 1.1 reads as booleans', () => {
   const files = {
     's.yaml':
       'kind: CronJob\napiVersion: batch/v1\nmetadata: {name: s, namespace: harbor}\nspec:\n  schedule: "0 3 * * *"\n  suspend: no\n',
@@ -55,7 +55,7 @@ describe('pub-001: words that YAML 1.1 reads as booleans', () => {
       'kind: CronJob\napiVersion: batch/v1\nmetadata: {name: v, namespace: harbor}\nspec: {schedule: "0 3 * * *", suspend: "false"}\n',
   };
 
-  test('are never a suspension, and a quoted boolean is a type error', async () => {
+  test('suspend: no and suspend: off do not suspend, and a quoted "false" is invalid', async () => {
     const { schedules } = await planned(files);
     expect(Object.entries(schedules).map(([name, { verdict }]) => [name, verdict.code])).toEqual([
       ['s', 'waiting'],
@@ -64,7 +64,7 @@ describe('pub-001: words that YAML 1.1 reads as booleans', () => {
     ]);
   });
 
-  test('are told with their place, and so are labels that would become booleans', async () => {
+  test('validate reports their positions, including in labels', async () => {
     const { code, stdout } = await validated(files);
     expect(code).toBe(3);
     expect(heads(stdout)).toEqual(
@@ -78,13 +78,13 @@ describe('pub-001: words that YAML 1.1 reads as booleans', () => {
   });
 });
 
-describe('pub-002: a date that never comes', () => {
+describe('a schedule for 30 February', () => {
   const cron = '0 0 30 2 *';
   const files = {
     'a.json': list(cronJob('feb30', { spec: { schedule: cron } }), backupPlan('feb30-plan', { cron })),
   };
 
-  test('starts nothing and is told as that', async () => {
+  test('starts nothing and is reported as NeverFires', async () => {
     const plan = await planned(files);
     expect(creates(plan)).toEqual([]);
     expect(plan.schedules['feb30']?.verdict).toMatchObject({
@@ -102,7 +102,7 @@ describe('pub-002: a date that never comes', () => {
     ).toHaveLength(2);
   });
 
-  test('has no next slot, in words', async () => {
+  test('makes next say that the schedule never fires', async () => {
     const cwd = await temporaryFolder(files);
     const { stdout } = await runMinutehand(['next', '-f', '.', '--now', NOW], { cwd });
     expect(stdout).toBe(
@@ -112,7 +112,7 @@ describe('pub-002: a date that never comes', () => {
   });
 });
 
-describe('pub-003: a local time that exists twice', () => {
+describe('a local time that occurs twice at a DST change', () => {
   const berlin = cronJob('berlin-two', {
     spec: { schedule: '0 2 * * *', timeZone: 'Europe/Berlin', concurrencyPolicy: 'Forbid' },
     status: { lastScheduleTime: '2026-10-24T00:00:00Z' },
@@ -158,17 +158,17 @@ describe('pub-003: a local time that exists twice', () => {
   });
 });
 
-describe('pub-005: schedules that were paused and go on', () => {
+describe('resuming after missed slots', () => {
   const paused = { status: { lastScheduleTime: '2026-06-07T03:00:00Z' } };
   const suspended = { ...paused, spec: { suspend: true } };
 
-  test('run what each kind documents: the latest slot of a CronJob, nothing of a policy', async () => {
+  test('runs the latest missed slot of a CronJob, but none of an EtcdDefragPolicy', async () => {
     const cwd = await temporaryFolder({
       'off/a.json': list(cronJob('pause-cj', suspended), policy('pause-ep', suspended)),
       'on/a.json': list(cronJob('pause-cj', paused), policy('pause-ep', paused)),
     });
-    const tick = async (folder: string, now: string): Promise<readonly ScheduleDocument[]> => {
-      const argv = ['reconcile', '-f', folder, '--state', 'state', '--now', now, '-o', 'json'];
+    const tick = async (directory: string, now: string): Promise<readonly ScheduleDocument[]> => {
+      const argv = ['reconcile', '-f', directory, '--state', 'state', '--now', now, '-o', 'json'];
       return JSON.parse((await runMinutehand(argv, { cwd })).stdout).changeSet.schedules;
     };
     const first = await tick('off', '2026-06-10T08:59:10Z');
@@ -180,8 +180,8 @@ describe('pub-005: schedules that were paused and go on', () => {
   });
 });
 
-describe('pub-009: a BackupJob that is deleted by hand', () => {
-  test('is not made again, since its slot is on record', async () => {
+describe('a manually deleted BackupJob', () => {
+  test('is not recreated, because its slot is recorded', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(backupPlan('ledger-nightly')) });
     const tick = async (now: string, ...argv: readonly string[]): Promise<CliResult> =>
       runMinutehand(['reconcile', '-f', 'in', '--state', 'state', '--now', now, '-o', 'json', ...argv], {
@@ -199,8 +199,8 @@ describe('pub-009: a BackupJob that is deleted by hand', () => {
   });
 });
 
-describe('pub-012: the name of a run that belongs to somebody else', () => {
-  test('is a conflict; strangers are neither adopted nor deleted', async () => {
+describe('a run name taken by a Job with another owner', () => {
+  test('is a conflict, and the Job is neither adopted nor deleted', async () => {
     const plan = await planned({
       'a.json': list(
         cronJob('reborn', { ...DUE, metadata: { uid: 'uid-new' }, spec: { successfulJobsHistoryLimit: 0 } }),
@@ -214,7 +214,7 @@ describe('pub-012: the name of a run that belongs to somebody else', () => {
   });
 });
 
-describe('pub-023: a phase that this build does not know', () => {
+describe('a run in an unknown phase', () => {
   test('holds a policy under Forbid and is never pruned', async () => {
     const group = 'etcd-operator.cozystack.io';
     const run = {
@@ -249,8 +249,8 @@ describe('pub-023: a phase that this build does not know', () => {
   });
 });
 
-describe('pub-025: a status that another manager owns', () => {
-  test('makes the object observed, and its owner is named', async () => {
+describe('a status that another field manager owns', () => {
+  test('makes the schedule observed, and the verdict names the manager', async () => {
     const managedFields = [
       {
         manager: 'kube-controller-manager',
@@ -270,7 +270,7 @@ describe('pub-025: a status that another manager owns', () => {
   });
 });
 
-describe('pub-028: kinds of other groups, and versions of yesterday', () => {
+describe('kinds from other API groups and unsupported API versions', () => {
   const files = {
     'a.json': list(
       {
@@ -292,7 +292,7 @@ describe('pub-028: kinds of other groups, and versions of yesterday', () => {
     ),
   };
 
-  test('start nothing; the versions are told, the other groups are no error', async () => {
+  test('start nothing, and only the unsupported versions are reported', async () => {
     const plan = await planned(files);
     expect({ code: plan.code, creates: creates(plan) }).toEqual({
       code: 0,
@@ -315,7 +315,7 @@ describe('pub-028: kinds of other groups, and versions of yesterday', () => {
   });
 });
 
-describe('pub-036: Plans whose cron does not parse', () => {
+describe('Plans with an invalid cron expression', () => {
   const files = {
     'a.json': list(
       backupPlan('typo', { cron: '61 * * * *' }),
@@ -325,7 +325,7 @@ describe('pub-036: Plans whose cron does not parse', () => {
     ),
   };
 
-  test('start nothing and are told by their names; the one beside them is served', async () => {
+  test('are reported by name and start nothing, while a valid Plan still fires', async () => {
     const plan = await planned(files);
     expect(creates(plan)).toEqual(['create fine-29684340']);
     const invalid = ['blank', 'six', 'typo'];
@@ -337,14 +337,14 @@ describe('pub-036: Plans whose cron does not parse', () => {
     expect(plan.stdout).toContain('the schedule \\"61 * * * *\\" is invalid:');
   });
 
-  test('make a tick that failed in part, where that is asked for', async () => {
+  test('make reconcile exit 3 with --fail-on invalid', async () => {
     const cwd = await temporaryFolder(files);
     const argv = ['reconcile', '-f', '.', '--state', 'state', '--now', NOW, '--fail-on', 'invalid'];
     expect((await runMinutehand(argv, { cwd })).code).toBe(3);
   });
 });
 
-describe('pub-042: zone names', () => {
+describe('CronJob time zones', () => {
   const ROWS: readonly (readonly [string, string | undefined])[] = [
     ['europe/berlin', 'did you mean Europe/Berlin'],
     ['Europe/Berln', 'did you mean Europe/Berlin'],
@@ -357,7 +357,7 @@ describe('pub-042: zone names', () => {
     ['Asia/Calcutta', undefined],
   ];
 
-  test.each(ROWS)('%j', async (timeZone, fix) => {
+  test.each(ROWS)('%j is accepted, or rejected with a suggested fix', async (timeZone, fix) => {
     const files = { 'a.json': list(cronJob('tz', { spec: { timeZone, suspend: true } })) };
     const { code, stdout } = await validated(files);
     if (fix === undefined)
@@ -375,8 +375,8 @@ describe('pub-042: zone names', () => {
   });
 });
 
-describe('pub-046 and pub-097: names that leave no room', () => {
-  test('a CronJob of 53 characters is an error, one of 52 is none and gets its Job of 61', async () => {
+describe('schedule names near the length limit', () => {
+  test('a CronJob name of 53 characters is rejected, and one of 52 gets its Job', async () => {
     const { code, stdout } = await validated({
       'a.json': list(cronJob('c'.repeat(53)), cronJob('d'.repeat(52), { spec: { timeZone: 'UTC' } })),
     });
@@ -390,7 +390,7 @@ describe('pub-046 and pub-097: names that leave no room', () => {
     expect(creates(plan)).toEqual([`create ${'d'.repeat(52)}-29684340`]);
   });
 
-  test('a policy of more than 52 characters is told and not acted on', async () => {
+  test('a policy name over 52 characters is reported and starts nothing', async () => {
     const name = `defrag-${'q'.repeat(70)}`;
     const plan = await planned({ 'a.json': list(policy(name, DUE), policy('fine', DUE)) });
     expect(creates(plan)).toEqual(['create fine-1781060400']);
@@ -401,7 +401,7 @@ describe('pub-046 and pub-097: names that leave no room', () => {
   });
 });
 
-test('pub-046: a Plan of 250 characters is told and nothing is tried', async () => {
+test('a Plan name of 250 characters is reported and causes no writes', async () => {
   const name = 'p'.repeat(250);
   const plan = await planned({ 'a.json': list(backupPlan(name), backupPlan('q'.repeat(47))) });
   expect(plan.changes.filter((change) => change.includes(name))).toEqual([]);
@@ -412,8 +412,8 @@ test('pub-046: a Plan of 250 characters is told and nothing is tried', async () 
   );
 });
 
-describe('pub-061: one poisoned object costs exactly one object', () => {
-  test('the others are planned, and each broken one is told by name', async () => {
+describe('invalid CronJobs among valid ones', () => {
+  test('are each reported by name, and the valid ones are still planned', async () => {
     const plan = await planned({
       'a.json': list(
         cronJob('ok-1', DUE),
@@ -442,7 +442,7 @@ describe('pub-061: one poisoned object costs exactly one object', () => {
   });
 });
 
-describe('pub-063: expressions without quotes that begin with a star', () => {
+describe('unquoted cron expressions that start with *', () => {
   const files = {
     'a.yaml':
       'apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: a, namespace: harbor}\nspec:\n  schedule: */5 * * * *\n',
@@ -452,7 +452,7 @@ describe('pub-063: expressions without quotes that begin with a star', () => {
       'spec: {x: &nightly "0 0 1 1 *"}\n---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {name: c, namespace: harbor}\nspec:\n  schedule: *nightly\n',
   };
 
-  test('are errors with place and hint; the file beside them is evaluated', async () => {
+  test('are errors with a position and a hint, and other files are still evaluated', async () => {
     const plan = await planned(files);
     expect(plan.code).toBe(3);
     expect(Object.keys(plan.schedules)).toEqual(['b']);
@@ -466,7 +466,7 @@ describe('pub-063: expressions without quotes that begin with a star', () => {
     expect(plan.stderr).toContain('  5 |   schedule: */5 * * * *\n    |             ^\n');
   });
 
-  test('do not count as deleted', async () => {
+  test('do not make --prune treat their schedules as deleted', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(cronJob('a', DUE), cronJob('b', DUE)) });
     const argv = ['reconcile', '--state', 'state', '--now', NOW, '--prune', '-o', 'json'];
     await runMinutehand([...argv, '-f', 'in'], { cwd });
@@ -477,8 +477,8 @@ describe('pub-063: expressions without quotes that begin with a star', () => {
   });
 });
 
-describe('pub-064: a key that stands twice', () => {
-  test('is an error that names the object, both lines and the document; the others are evaluated', async () => {
+describe('duplicate keys and objects', () => {
+  test('a duplicate key is reported with its object, lines and document, and the rest is evaluated', async () => {
     const good = Array.from({ length: 38 }, (_, index) => JSON.stringify(cronJob(`good-${index}`, DUE)));
     const dup =
       'kind: CronJob\napiVersion: batch/v1\nmetadata: {name: dup, namespace: harbor}\nspec:\n  schedule: "0 3 * * *"\n  suspend: true\n  schedule: "* * * * *"';
@@ -498,7 +498,7 @@ describe('pub-064: a key that stands twice', () => {
     );
   });
 
-  test('neither of two objects of one name is used', async () => {
+  test('two objects with the same name are both ignored', async () => {
     const plan = await planned({
       'a.json': list(cronJob('twice', DUE)),
       'b.json': list(cronJob('twice', DUE), policy('p', DUE)),
@@ -510,7 +510,7 @@ describe('pub-064: a key that stands twice', () => {
   });
 });
 
-test('an object without a namespace and one of default are the same object, and neither is used', async () => {
+test('an object without a namespace duplicates one in default, and both are ignored', async () => {
   const plan = await planned({
     'a.json': list(
       policy('x', { metadata: { namespace: '' } }),
@@ -521,8 +521,8 @@ test('an object without a namespace and one of default are the same object, and 
   expect(plan.stderr).toContain('error DuplicateObject: ');
 });
 
-describe('pub-092: history limits of zero', () => {
-  test('keep nothing that is finished and never touch what runs; absent limits are three and one', async () => {
+describe('CronJob history limits', () => {
+  test('of 0 delete all finished Jobs but no active one, and the defaults are 3 and 1', async () => {
     const failed = { conditions: [{ type: 'Failed', status: 'True' }] };
     const now = ['--now', '2026-06-10T10:00:30Z'];
     const done = { status: { lastScheduleTime: '2026-06-10T10:00:00Z' } };
@@ -551,8 +551,8 @@ describe('pub-092: history limits of zero', () => {
   });
 });
 
-describe('pub-101 and pub-102: where the dialects end', () => {
-  const REFUSED: readonly (readonly [string, RegExp])[] = [
+describe('cron syntax limits', () => {
+  const REJECTED: readonly (readonly [string, RegExp])[] = [
     ['0 6 * * 7', /use `0` or `sun`/],
     ['0 6 * * 6,7', /fix: +use /],
     ['0 0 6 * * *', /expected exactly 5 fields, found 6/],
@@ -562,7 +562,7 @@ describe('pub-101 and pub-102: where the dialects end', () => {
     ['*/0 * * * *', /\*\/0|step/],
   ];
 
-  test.each(REFUSED)('%s is refused with a reason, for a CronJob', async (schedule, wanted) => {
+  test.each(REJECTED)('validate rejects the CronJob schedule %s with a reason', async (schedule, wanted) => {
     const { code, stdout } = await validated({ 'a.json': list(cronJob('c', { spec: { schedule } })) });
     expect(code).toBe(3);
     expect(stdout).toContain('error InvalidSchedule: ');
@@ -572,7 +572,7 @@ describe('pub-101 and pub-102: where the dialects end', () => {
   test.each([
     ['a policy', policy('p', { spec: { schedule: '0 6 * * 7' } })],
     ['a Plan', backupPlan('p', { cron: '0 6 * * 7' })],
-  ])('7 as a weekday is refused for %s, too', async (_kind, object) => {
+  ])('validate also rejects 7 as a weekday for %s', async (_kind, object) => {
     const { code, stdout } = await validated({ 'a.json': list(object) });
     expect(code).toBe(3);
     expect(stdout).toMatch(/use `0` or `sun`/);
@@ -587,7 +587,7 @@ describe('pub-101 and pub-102: where the dialects end', () => {
     ['0  2  *  *  *', '2026-05-01T02:00:00Z'],
   ];
 
-  test.each(NEXT)('%s comes next at %s', async (schedule, slot) => {
+  test.each(NEXT)('the next slot of %s is %s', async (schedule, slot) => {
     const cwd = await temporaryFolder({ 'a.json': list(cronJob('c', { spec: { schedule } })) });
     const argv = ['next', 'cj/c', '-f', '.', '--count', '1', '--now', '2026-05-01T00:00:00Z', '-o', 'json'];
     expect(JSON.parse((await runMinutehand(argv, { cwd })).stdout).schedules[0].slots[0].slot).toBe(slot);

@@ -24,7 +24,7 @@ async function sweep(site: Site, namespace: string): Promise<void> {
   await site.settle();
 }
 
-test('backups and restores need no sweep, and sweeps apply retention and history limits', async () => {
+test('with a large history, restores finish without a sweep, and sweeps apply retention and history limits', async () => {
   const site = await largeSite({ retention: 'latest=2', 'successful-history-limit': '1' }).days(4);
   site.restore('undo');
   await site.settle();
@@ -43,7 +43,7 @@ test('the cluster-wide scan finishes a deletion whose Plan is gone', async () =>
   expect(site.dates()).toEqual(['01-03']);
 });
 
-test('an unrecorded success between two failures ends the series', async () => {
+test('a success between two failed BackupJobs resets consecutiveFailures', async () => {
   const objects = schedules.slice(0, 1).flatMap((plan) => [
     plan,
     ...['Failed', 'Succeeded', 'Failed'].map((phase, age) => {
@@ -58,7 +58,7 @@ test('an unrecorded success between two failures ends the series', async () => {
   });
 });
 
-test('a failed lookup stops only its namespace', async () => {
+test('a failed lookup blocks only the schedules in its namespace', async () => {
   const inner = largeStore(memoryStore({ objects: schedules.slice(0, 2), now: NOW }));
   const store: Store = {
     ...inner,

@@ -13,12 +13,12 @@ function reconcile(cwd: string, ...argv: readonly string[]): Promise<CliResult> 
   return runMinutehand(['reconcile', ...argv], { cwd });
 }
 
-describe('a state folder among the manifests', () => {
+describe('a state directory among the manifests', () => {
   test.each([
-    ['the default one', []],
-    ['one that is named', ['--state', './state']],
-    ['one deep below', ['--state', 'in/deep/state']],
-  ])('is no manifest in the second tick: %s', async (_case, state) => {
+    ['the default directory', []],
+    ['a directory set with --state', ['--state', './state']],
+    ['a nested directory', ['--state', 'in/deep/state']],
+  ])('is not read as manifests by the second tick: %s', async (_case, state) => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE), cronJob('c', DUE)) });
     const argv = ['-f', '.', '-R', ...state];
     await reconcile(cwd, ...argv, ...FIRST);
@@ -29,7 +29,7 @@ describe('a state folder among the manifests', () => {
     expect(codes).toEqual(['fired', 'held']);
   });
 
-  test('is none for verbs that do not use it', async () => {
+  test('is not read as manifests by plan, next or validate', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     await reconcile(cwd, '-f', '.', '-R', ...FIRST);
     for (const verb of ['plan', 'next', 'validate']) {
@@ -38,7 +38,7 @@ describe('a state folder among the manifests', () => {
     }
   });
 
-  test('that is the folder of the manifests is refused, and nothing is written into it', async () => {
+  test('is rejected and left unchanged if it contains the manifests', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     for (const argv of [
       ['-f', 'in', '--state', 'in'],
@@ -52,7 +52,7 @@ describe('a state folder among the manifests', () => {
     expect(await readdir(cwd, { recursive: true })).toEqual(['in', 'in/a.json']);
   });
 
-  test('with the files of somebody else is refused by plan and reconcile alike', async () => {
+  test('is rejected by plan and reconcile if it contains unrelated files', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)), 'home/notes.txt': 'mine' });
     for (const verb of ['reconcile', 'plan']) {
       const argv = [verb, '-f', 'in', '--state', 'home', ...FIRST];
@@ -64,7 +64,7 @@ describe('a state folder among the manifests', () => {
   });
 });
 
-describe('a manifest that is gone', () => {
+describe('a removed manifest', () => {
   async function left(): Promise<string> {
     const cwd = await temporaryFolder({
       'in/a.json': list(policy('a', DUE)),
@@ -75,7 +75,7 @@ describe('a manifest that is gone', () => {
     return cwd;
   }
 
-  test.each(['reconcile', 'plan', 'next'])('is told by %s', async (verb) => {
+  test.each(['reconcile', 'plan', 'next'])('gets a ManifestGone note from %s', async (verb) => {
     const cwd = await left();
     const argv = [verb, '-f', 'in', '--state', '.minutehand', ...FIRST];
     const { code, stderr } = await runMinutehand(argv, { cwd });
@@ -86,7 +86,7 @@ describe('a manifest that is gone', () => {
     expect(stderr).toContain('reconcile --prune');
   });
 
-  test('is pruned with a word on what went, in text and in data', async () => {
+  test('is pruned by --prune, with a note in text and JSON', async () => {
     const cwd = await left();
     const { code, stdout, stderr } = await reconcile(cwd, '-f', 'in', '--prune', ...FIRST, '-o', 'json');
     expect(code).toBe(0);
@@ -97,7 +97,7 @@ describe('a manifest that is gone', () => {
     expect(JSON.parse(stdout).changeSet.diagnostics).toMatchObject([{ code: 'Pruned', what }]);
   });
 
-  test('is shown by a dry run with all that a prune takes along, and nothing goes', async () => {
+  test('is listed with its runs by a --prune dry run, which deletes nothing', async () => {
     const cwd = await left();
     const files = (): Promise<readonly string[]> => readdir(join(cwd, '.minutehand'), { recursive: true });
     const before = await files();
@@ -118,7 +118,7 @@ describe('a manifest that is gone', () => {
     expect(off.code).toBe(64);
   });
 
-  test('wipes nothing when all of them are', async () => {
+  test('is not pruned if no manifests remain at all', async () => {
     const cwd = await left();
     await rm(join(cwd, 'in/a.json'));
     const before = await readdir(join(cwd, '.minutehand'), { recursive: true });
@@ -128,8 +128,8 @@ describe('a manifest that is gone', () => {
   });
 });
 
-describe('a fault of the recorded status', () => {
-  test('is shown in the state file, not in the manifest', async () => {
+describe('an invalid stored status', () => {
+  test('is reported at its position in the state file, not in the manifest', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     await reconcile(cwd, '-f', 'in', '--state', './state', ...FIRST);
     const file = 'state/etcd-operator.cozystack.io/etcddefragpolicy/vault-a/p.json';
@@ -143,11 +143,11 @@ describe('a fault of the recorded status', () => {
   });
 });
 
-describe('what is asked of a state folder', () => {
+describe('--state', () => {
   test.each([
     ['-n', 'vault-a'],
     ['-l', 'app=x'],
-  ])('is not a prune of a part of it (%s)', async (...selection) => {
+  ])('rejects --prune with the filter %s', async (...selection) => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p')) });
     const argv = ['reconcile', '-f', 'in', '--state', 's', '--prune', ...selection];
     const { code, stdout, stderr } = await runMinutehand(argv, { cwd });
@@ -155,14 +155,14 @@ describe('what is asked of a state folder', () => {
     expect(stderr).toContain('--prune cannot be used with -n or -l: it needs the whole state directory');
   });
 
-  test.each(['plan', 'next'])('is told by %s to be for nothing where there is none', async (verb) => {
+  test.each(['plan', 'next'])('makes %s print a note if the directory does not exist', async (verb) => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p')) });
     const { code, stderr } = await runMinutehand([verb, '-f', 'in', '--state', 'typo'], { cwd });
     expect(code).toBe(0);
     expect(stderr).toBe('note: state directory typo does not exist; using only the manifests\n');
   });
 
-  test('is why the slot before did not run, which explain tells by the events', async () => {
+  test('lets explain show the stored Event of a missed slot', async () => {
     const due = {
       status: { lastScheduleTime: '2026-06-09T03:00:00Z' },
       spec: { startingDeadlineSeconds: 600 },
@@ -180,8 +180,8 @@ describe('what is asked of a state folder', () => {
   });
 });
 
-describe('a prune', () => {
-  test('is told on stdout, beside the line of a tick with nothing else to do', async () => {
+describe('reconcile --prune', () => {
+  test('reports what it pruned after the summary line of an idle tick', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p')), 'in/b.json': list(policy('q')) });
     const argv = ['reconcile', '-f', 'in', '--state', 's', '--now', '2026-06-10T12:00:10Z'];
     await runMinutehand(argv, { cwd });
@@ -195,8 +195,8 @@ describe('a prune', () => {
   });
 });
 
-describe('a tick that only waits', () => {
-  test('for a run to end says one line, after it was told once', async () => {
+describe('a tick whose slot is held by an active run', () => {
+  test('prints only a summary line once the hold has been reported', async () => {
     const held = cronJob('c', { spec: { schedule: '* * * * *', concurrencyPolicy: 'Forbid' } });
     const cwd = await temporaryFolder({ 'in/a.json': list(held) });
     const tick = async (now: string): Promise<string> =>

@@ -20,7 +20,7 @@ async function reconcile(
   });
 }
 
-/** Every file of the state folder with its bytes. */
+/** The contents of every file in the state directory, by path. */
 async function stateOf(cwd: string, state = 'state'): Promise<Readonly<Record<string, string>>> {
   const entries = await readdir(join(cwd, state), { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
@@ -31,7 +31,7 @@ async function stateOf(cwd: string, state = 'state'): Promise<Readonly<Record<st
 }
 
 describe('reconcile', () => {
-  test('writes run, status and event into the state folder and tells what it did', async () => {
+  test('writes the run, status and Event to the state directory and reports them', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('nightly', DUE)) });
     const { code, stdout, stderr } = await reconcile(cwd);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
@@ -47,7 +47,7 @@ describe('reconcile', () => {
     ]);
   });
 
-  test('has nothing to do the second time, and changes no byte', async () => {
+  test('leaves the state unchanged on a second run', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE), cronJob('c', DUE)) });
     await reconcile(cwd);
     const before = await stateOf(cwd);
@@ -56,7 +56,7 @@ describe('reconcile', () => {
     expect(await stateOf(cwd)).toEqual(before);
   });
 
-  test('empties a list of active runs that the manifests spell out, and stays the one who writes it', async () => {
+  test('clears a stale status.active from the manifest, and keeps managing the schedule', async () => {
     const left = { status: { ...DUE.status, active: [{ name: 'of-long-ago' }] } };
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', left), cronJob('c', left)) });
     await reconcile(cwd);
@@ -74,7 +74,7 @@ describe('reconcile', () => {
     expect(JSON.parse(after?.[1] ?? '{}').status.lastScheduleTime).toBe('2026-06-11T03:00:00Z');
   });
 
-  test('manages CronJobs, since nobody else acts in a state folder', async () => {
+  test('manages CronJobs by default in a state directory', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(cronJob('c', DUE)) });
     const { stdout } = await reconcile(cwd, ['-o', 'json']);
     expect(JSON.parse(stdout).changeSet.schedules[0].verdict).toMatchObject({
@@ -83,7 +83,7 @@ describe('reconcile', () => {
     });
   });
 
-  test('only observes CronJobs where the configuration says so', async () => {
+  test('only observes CronJobs with cronJob: observe', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(cronJob('c', DUE)),
       'c.yaml': 'cronJob: observe\n',
@@ -95,7 +95,7 @@ describe('reconcile', () => {
     });
   });
 
-  test('prints one document: the change set and what came of it', async () => {
+  test('prints the change set and the applied result as one JSON document', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('nightly', DUE)) });
     const { stdout } = await reconcile(cwd, ['-o', 'json']);
     const document = JSON.parse(stdout);
@@ -110,7 +110,7 @@ describe('reconcile', () => {
     expect(Object.keys(await stateOf(cwd, '.minutehand'))).toContain('.minutehand/meta.json');
   });
 
-  test('leaves runs alone that a selection does not show, and sees them all the same', async () => {
+  test('acts only on the schedules that -l selects, and still sees their runs', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(
         policy('kept', { ...DUE, metadata: { labels: { tier: 'a' } } }),
@@ -129,7 +129,7 @@ describe('reconcile', () => {
     ]);
   });
 
-  test('stops between two schedules when asked, tells what was left, and finishes it in the next tick', async () => {
+  test('stops between two schedules on a signal, reports the skipped changes and makes them next tick', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('a', DUE), policy('b', DUE)) });
     const first = join(cwd, 'state/etcd-operator.cozystack.io/etcddefrag/vault-a/a-1781060400.json');
     const stopped = await reconcile(cwd, [], { isStopped: () => existsSync(first) });
@@ -160,7 +160,7 @@ describe('reconcile', () => {
     expect(Object.keys(await stateOf(cwd))).not.toContain('state/lock');
   });
 
-  test('with --prune drops what is recorded of a schedule whose manifest is gone', async () => {
+  test('with --prune deletes the state of a schedule whose manifest was removed', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(policy('a', DUE)),
       'left/b.json': list(policy('b', DUE)),
@@ -175,7 +175,7 @@ describe('reconcile', () => {
     expect(await paths()).toContain('etcddefragpolicy/vault-a/a.json');
   });
 
-  test('with --prune drops nothing while a file cannot be read', async () => {
+  test('with --prune deletes nothing if a file cannot be read', async () => {
     const cwd = await temporaryFolder({
       'in/a.json': list(policy('a', DUE)),
       'left/b.json': list(policy('b', DUE)),
@@ -186,7 +186,7 @@ describe('reconcile', () => {
     expect(Object.keys(await stateOf(cwd)).join('\n')).toContain('etcddefragpolicy/vault-a/b.json');
   });
 
-  test('goes on beside a damaged state file, tells how to repair it, and exits 3', async () => {
+  test('reports a damaged state file, still fires other schedules and exits 3', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('a', DUE), policy('b', DUE)) });
     await reconcile(cwd, ['--max-creates', '0']);
     const damaged = join(cwd, 'state/etcd-operator.cozystack.io/etcddefragpolicy/vault-a/a.json');
@@ -200,7 +200,7 @@ describe('reconcile', () => {
     );
   });
 
-  test('starts nothing while a run in the state folder cannot be read', async () => {
+  test('does not fire a schedule whose stored run is unreadable', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('a', DUE), cronJob('c', DUE)) });
     await reconcile(cwd);
     const runs = join(cwd, 'state/etcd-operator.cozystack.io/etcddefrag/vault-a');

@@ -30,7 +30,7 @@ test.each([
   { size: 'large', secondsPerWrite: 30, backupJobs: 4, deleteJobs: 0 },
   { size: 'large', secondsPerWrite: 15, backupJobs: 3, deleteJobs: 0 },
 ])(
-  'with a $size history and $secondsPerWrite s per write, the slot starts and cleanup keeps its time',
+  'with a $size history and $secondsPerWrite s per write, the slot fires and cleanup respects cleanupTime',
   async (row) => {
     const site = await busySite();
     const notices = [];
@@ -69,7 +69,7 @@ test.each([false, true])(
   },
 );
 
-test('sweeps prune a long history in parts, down to the newest runs', async () => {
+test('sweeps prune a long history in batches, down to the newest runs', async () => {
   const { schedules, runOf } = planWorld(1, 1);
   const annotations = { 'minutehand.dev/successful-history-limit': '2' };
   const plans = schedules.map((one) => ({ ...one, metadata: { ...one.metadata, annotations } }));

@@ -30,16 +30,16 @@ spec:
 `;
 }
 
-interface Folder {
+interface Directory {
   readonly cwd: string;
   readonly at: (time: string, ...argv: readonly string[]) => Promise<CliResult>;
   readonly plan: (time: string) => Promise<void>;
   readonly jobs: () => Promise<readonly string[]>;
 }
 
-async function folderWith(schedule: string): Promise<Folder> {
+async function directoryWith(schedule: string): Promise<Directory> {
   const cwd = await temporaryFolder({ 'm/all.yaml': manifest(schedule) });
-  const at: Folder['at'] = (time, ...argv) =>
+  const at: Directory['at'] = (time, ...argv) =>
     runMinutehand([...argv, '-f', 'm', '--state', 'state', '--now', time], { cwd });
   return {
     cwd,
@@ -61,9 +61,9 @@ async function folderWith(schedule: string): Promise<Folder> {
 
 const APPLY = ['reconcile', '--plan', 'plan.json'] as const;
 
-describe('a saved plan on files', () => {
-  test('pub-031: Git moves the time between plan and apply: the old one does not fire once more', async () => {
-    const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
+describe('a saved plan with a state directory', () => {
+  test('is stale and creates nothing if the schedule changes between plan and apply', async () => {
+    const { cwd, at, plan, jobs } = await directoryWith('0 23 * * *');
     expect((await at('2026-06-09T23:00:05Z', 'reconcile')).code).toBe(0);
     const before = await jobs();
     await plan('2026-06-10T23:00:01Z');
@@ -77,8 +77,8 @@ describe('a saved plan on files', () => {
     expect(await jobs()).not.toContain('report-29685300.json');
   });
 
-  test('is applied as it stands, at its own time, and once', async () => {
-    const { at, plan, jobs, cwd } = await folderWith('0 23 * * *');
+  test('is applied unchanged, as of its own time, and only once', async () => {
+    const { at, plan, jobs, cwd } = await directoryWith('0 23 * * *');
     await at('2026-06-10T22:00:00Z', 'reconcile');
     const before = await jobs();
     await plan('2026-06-10T23:00:01Z');
@@ -94,13 +94,13 @@ describe('a saved plan on files', () => {
     expect(again.stderr).toBe(
       'error: stale plan plan.json, nothing was applied: it has already been applied\n',
     );
-    // What a later tick has done since is another matter.
+    // After a later tick, the error reports the changed verdict instead.
     await at('2026-06-11T23:00:01Z', 'reconcile');
     expect((await at('2026-06-10T23:07:00Z', ...APPLY)).stderr).toContain('verdict fired, now waiting');
   });
 
-  test('may be the first tick of all, and come with changed manifests', async () => {
-    const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
+  test('can be applied as the first tick, and again after the manifests change', async () => {
+    const { cwd, at, plan, jobs } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     expect((await at('2026-06-10T23:00:06Z', ...APPLY)).code).toBe(0);
     const first = await jobs();
@@ -111,8 +111,8 @@ describe('a saved plan on files', () => {
     expect(await jobs()).toHaveLength(3);
   });
 
-  test('may come from standard input', async () => {
-    const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
+  test('can be read from standard input', async () => {
+    const { cwd, at, plan, jobs } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     const stdin = await readFile(join(cwd, 'plan.json'), 'utf8');
     const argv = ['reconcile', '--plan', '-', '--state', 'state', '--now', '2026-06-10T23:00:06Z'];
@@ -128,8 +128,8 @@ describe('a saved plan on files', () => {
     expect((await at('2026-06-10T23:00:06Z', ...APPLY)).code).toBe(4);
   });
 
-  test('that was formatted anew is the same plan', async () => {
-    const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
+  test('is accepted after its JSON is reformatted', async () => {
+    const { cwd, at, plan, jobs } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     const text = await readFile(join(cwd, 'plan.json'), 'utf8');
     await writeFile(join(cwd, 'plan.json'), JSON.stringify(JSON.parse(text)));
@@ -139,16 +139,16 @@ describe('a saved plan on files', () => {
 
   test.each<[string, (document: Record<string, unknown>) => unknown]>([
     [
-      'another image',
+      'an edited image',
       (document) => JSON.parse(JSON.stringify(document).replace('"image":"report"', '"image":"evil"')),
     ],
     [
-      'one schedule less',
+      'a removed schedule',
       ({ schedules, ...rest }) => ({ ...rest, schedules: (schedules as unknown[]).slice(1) }),
     ],
-    ['another grace', (document) => ({ ...document, graceSeconds: 1 })],
-  ])('in which somebody wrote %s is refused', async (_what, edit) => {
-    const { cwd, at, plan, jobs } = await folderWith('0 23 * * *');
+    ['an edited grace period', (document) => ({ ...document, graceSeconds: 1 })],
+  ])('with %s is rejected', async (_what, edit) => {
+    const { cwd, at, plan, jobs } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     const text = await readFile(join(cwd, 'plan.json'), 'utf8');
     await writeFile(join(cwd, 'plan.json'), JSON.stringify(edit(JSON.parse(text))));
@@ -156,8 +156,8 @@ describe('a saved plan on files', () => {
     expect(await jobs()).toEqual([]);
   });
 
-  test('is checked in a dry run, which writes nothing', async () => {
-    const { at, plan, jobs } = await folderWith('0 23 * * *');
+  test('is validated without writes in a dry run', async () => {
+    const { at, plan, jobs } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     const dry = await at('2026-06-10T23:00:06Z', ...APPLY, '--dry-run=client');
     expect(dry.code).toBe(0);
@@ -175,8 +175,8 @@ describe('a saved plan on files', () => {
     ['2026-06-10T23:00:06Z', ['--grace', '10m'], 4, 'graceSeconds 90, now 600'],
     ['2026-06-10T23:00:06Z', ['-n', 'harbor'], 4, 'CronJob shop/other: it no longer exists'],
     ['2026-06-10T23:00:06Z', ['--prune'], 64, '--prune cannot be used with --plan'],
-  ])('at %s with %j: exit %i', async (time, flags, code, message) => {
-    const { at, plan } = await folderWith('0 23 * * *');
+  ])('applied at %s with flags %j exits %i', async (time, flags, code, message) => {
+    const { at, plan } = await directoryWith('0 23 * * *');
     await plan('2026-06-10T23:00:01Z');
     const result = await at(time, ...APPLY, ...flags);
     expect(result.code).toBe(code);
@@ -189,16 +189,16 @@ describe('a saved plan on files', () => {
     ['{"formatVersion":1,"changeSet":{}}', 64, 'it is not the output of plan -o json'],
     ['{"formatVersion":1,"now":"soon","schedules":[]}', 64, 'it is not the output of plan -o json'],
     ['{"formatVersion":2,"now":"2026-06-10T23:00:01Z","schedules":[]}', 4, 'its format is 2'],
-  ])('%s is none: exit %i', async (text, code, message) => {
-    const { cwd, at } = await folderWith('0 23 * * *');
+  ])('containing %s is rejected with exit %i', async (text, code, message) => {
+    const { cwd, at } = await directoryWith('0 23 * * *');
     await writeFile(join(cwd, 'plan.json'), text);
     const result = await at('2026-06-10T23:00:06Z', ...APPLY);
     expect([result.code, result.stdout]).toEqual([code, '']);
     expect(result.stderr).toContain(message);
   });
 
-  test('that is missing, and an age without one, are errors of the command line', async () => {
-    const { at } = await folderWith('0 23 * * *');
+  test('that is missing exits 64, as does --plan-max-age without --plan', async () => {
+    const { at } = await directoryWith('0 23 * * *');
     const missing = await at('2026-06-10T23:00:06Z', ...APPLY);
     expect([missing.code, missing.stderr.includes('plan.json')]).toEqual([64, true]);
     const age = await at('2026-06-10T23:00:06Z', 'reconcile', '--plan-max-age', '1h');
@@ -238,7 +238,7 @@ describe('a saved plan on a cluster', () => {
   }
   const runs = (): number => server.objects().filter(({ kind }) => kind === 'EtcdDefrag').length;
 
-  test('is applied, and what it was made from is read once', async () => {
+  test('is applied once, and the schedules are listed only once', async () => {
     const apply = await planned();
     const before = server.requests().length;
     const { code, stderr } = await apply();
@@ -254,14 +254,14 @@ describe('a saved plan on a cluster', () => {
     expect(again.stderr).toContain('it has already been applied\n');
   });
 
-  test('is checked in dry runs, and nothing is stored', async () => {
+  test('is validated without writes in client and server dry runs', async () => {
     const apply = await planned();
     expect((await apply('--dry-run=client')).stdout).toContain('The plan is still valid.');
     expect((await apply('--dry-run=server')).code).toBe(0);
     expect(runs()).toBe(0);
   });
 
-  test('is stale once a schedule has another version, whatever is decided', async () => {
+  test("is stale if a schedule's resourceVersion changed", async () => {
     const apply = await planned();
     server.edit(keyOf(policy), (object) => ({
       ...object,
@@ -273,7 +273,7 @@ describe('a saved plan on a cluster', () => {
     expect(runs()).toBe(0);
   });
 
-  test('is stale once a schedule is another of the name', async () => {
+  test('is stale if a schedule was recreated with a new UID', async () => {
     const apply = await planned();
     server.remove(keyOf(policy));
     server.put({ ...policy, metadata: { ...policy.metadata, uid: 'another' } });

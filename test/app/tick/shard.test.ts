@@ -22,18 +22,18 @@ async function planned(argv: readonly string[], env: Env = {}): Promise<readonly
 }
 
 describe('--shard', () => {
-  test('divides what a tick looks at, whatever its kind', async () => {
+  test('puts every schedule in exactly one shard', async () => {
     const shards = await Promise.all(['0/3', '1/3', '2/3'].map((shard) => planned(['--shard', shard])));
     expect(shards.every((one) => one.length > 0 && one.length < 12)).toBe(true);
     expect(shards.flat().sort()).toEqual([...(await planned([]))].sort());
   });
 
-  test('is the number of the pod where nothing is said, and one of one is all', async () => {
+  test('defaults to JOB_COMPLETION_INDEX and MINUTEHAND_SHARDS, and 0/1 selects everything', async () => {
     const env = { JOB_COMPLETION_INDEX: '1', MINUTEHAND_SHARDS: '3' };
     expect(await planned([], env)).toEqual(await planned(['--shard', '1/3']));
     expect(await planned(['--shard', '2/3'], env)).toEqual(await planned(['--shard', '2/3']));
     expect(await planned(['--shard', '0/1'])).toEqual(await planned([]));
-    // The pod of any Indexed Job has a number.
+    // Every pod of an Indexed Job has this variable, so it does not enable sharding alone.
     expect(await planned([], { JOB_COMPLETION_INDEX: '1' })).toEqual(await planned([]));
   });
 
@@ -41,11 +41,11 @@ describe('--shard', () => {
     { MINUTEHAND_SHARDS: '' },
     { MINUTEHAND_SHARDS: '', JOB_COMPLETION_INDEX: '' },
     { MINUTEHAND_SHARDS: '', JOB_COMPLETION_INDEX: '1' },
-  ])('is not asked for by an empty variable: %j', async (env) => {
+  ])('is not enabled by an empty MINUTEHAND_SHARDS: %j', async (env) => {
     expect(await planned([], env)).toEqual(await planned([]));
   });
 
-  test('is told to whoever reads the text, and acts on its part alone', async () => {
+  test('is named in the text output, and each shard creates only its own runs', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': MANIFESTS });
     const argv = ['reconcile', '-f', 'in', '--now', '2026-06-10T03:00:10Z', '-o', 'text'];
     const first = await runMinutehand([...argv, '--shard', '0/2'], { cwd });
@@ -57,7 +57,7 @@ describe('--shard', () => {
     expect(rest.stdout).not.toContain('created ');
   });
 
-  const UNUSABLE: readonly (readonly [argv: readonly string[], env: Env, told: string])[] = [
+  const UNUSABLE: readonly (readonly [argv: readonly string[], env: Env, reported: string])[] = [
     [['--shard', '3/3'], {}, '"3/3" is not a valid shard: indexes start at 0, so the last one is 2/3'],
     [['--shard', '0/0'], {}, '"0/0" is not a valid shard: there can be 1 to 100 shards'],
     [['--shard', '0/101'], {}, '"0/101" is not a valid shard: there can be 1 to 100 shards'],
@@ -73,15 +73,18 @@ describe('--shard', () => {
     ],
   ];
 
-  test.each(UNUSABLE)('%s with %s is a usage error', async (argv, env, told) => {
-    for (const verb of ['plan', 'reconcile']) {
-      const { code, stdout, stderr } = await run([verb, ...argv], { env });
-      expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
-      expect(stderr).toContain(told);
-    }
-  });
+  test.each(UNUSABLE)(
+    'the flags %s with the environment %s are a usage error',
+    async (argv, env, reported) => {
+      for (const verb of ['plan', 'reconcile']) {
+        const { code, stdout, stderr } = await run([verb, ...argv], { env });
+        expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
+        expect(stderr).toContain(reported);
+      }
+    },
+  );
 
-  test('does not go with --prune', async () => {
+  test('cannot be used with --prune', async () => {
     const { code, stderr } = await run(['reconcile', '--prune', '--shard', '0/2']);
     expect({ code, stderr }).toMatchObject({
       code: 64,

@@ -14,7 +14,7 @@ import { effort, PATIENCE } from '#test/system/properties/support/effort.ts';
 import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
 const VERSION = 'backups.cozystack.io/v1alpha1';
-/** The namespaces of these tests are not swept then. */
+/** A time at which no namespace in these tests is swept. */
 const NOW = parseInstant('2026-06-10T03:00:10Z') as Instant;
 const SLOT = instant(NOW - 10);
 const DAY = 86_400;
@@ -72,7 +72,7 @@ const BACKUP_CLASS: KubeObject = {
   spec: { strategies: [] },
 };
 
-/** A store that notes how BackupJobs and Jobs are listed, and that others may change before BackupJobs are read again. */
+/** Wraps a store to record its BackupJob and Job lists. `between` runs before a namespaced BackupJob list. */
 function watched(
   inner: MemoryStore,
   between: (store: MemoryStore) => void = () => {},
@@ -98,31 +98,31 @@ const ended = backupJob('gold', runName('nightly', instant(SLOT - DAY)), {
   owner: 'plan',
 });
 
-describe('BackupJobs of a tick that reads what it needs', () => {
+describe('BackupJobs in a staged read', () => {
   test.each<[what: string, objects: readonly KubeObject[], further: readonly string[]]>([
-    ['where no Plan owes anything', [plan('gold', TODAY), ended], []],
+    ['need no second list if no slot is due', [plan('gold', TODAY), ended], []],
     [
-      'where one owes a slot: all of its namespace, as runs and as orders',
+      'are listed again in the namespace of a Plan with a due slot',
       [plan('gold', YESTERDAY), plan('silver', TODAY), ended],
       ['backupjobs of gold, with status'],
     ],
     [
-      'where an order is open: what carries it out, and no more of them',
+      'cause only a list of Jobs if one is unfinished',
       [plan('gold', TODAY), ended, backupJob('gold', 'by-hand', { phase: 'Running' })],
       ['jobs of gold, with none'],
     ],
     [
-      'where both come together: the order before what carries it out',
+      'are listed before Jobs if both lists are needed',
       [plan('gold', YESTERDAY), backupJob('silver', 'by-hand', { phase: 'Running' })],
       ['backupjobs of gold, with status', 'jobs of silver, with none'],
     ],
-  ])('are read %s', async (_what, objects, further) => {
+  ])('%s', async (_what, objects, further) => {
     const { store, asked } = watched(memoryStore({ objects, now: NOW }));
     await foresee(store, NOW, SETTINGS, 'needed');
     expect(asked).toEqual([FIRST, ...further]);
   });
 
-  test('are all read of a namespace of a Plan in its minute', async () => {
+  test("are listed in full when a Plan's namespace is due for its sweep", async () => {
     const objects = [plan('gold', TODAY), ended, plan('silver', TODAY)];
     for (let minute = 1; minute <= 60; minute++) {
       const now = instant(NOW + 60 * minute);
@@ -135,17 +135,17 @@ describe('BackupJobs of a tick that reads what it needs', () => {
 
   test.each<[what: string, run: KubeObject, made: number]>([
     [
-      'made by the Plan keeps its slot',
+      "is the Plan's run for the due slot prevents a second run",
       backupJob('gold', runName('nightly', SLOT), { phase: 'Succeeded', owner: 'plan' }),
       0,
     ],
     [
-      'of somebody else keeps its name',
+      "has the due slot's name but no owner prevents the create",
       backupJob('gold', runName('nightly', SLOT), { phase: 'Succeeded' }),
       0,
     ],
-    ['of another slot keeps nothing', ended, 1],
-  ])('of which one that is over and was %s', async (_what, run, made) => {
+    ['belongs to another slot does not prevent the create', ended, 1],
+  ])('a finished one that %s', async (_what, run, made) => {
     const store = memoryStore({ objects: [plan('gold', YESTERDAY), run], now: NOW });
     const { report } = await runTick(store, NOW, SETTINGS, 'needed');
     expect(store.objects().filter(({ kind }) => kind === 'BackupJob')).toHaveLength(1 + made);
@@ -154,7 +154,7 @@ describe('BackupJobs of a tick that reads what it needs', () => {
     );
   });
 
-  test('that appear between two lists are decided with all that they need', async () => {
+  test('are evaluated with their Jobs and class if they appear between two lists', async () => {
     const inner = memoryStore({ objects: [plan('gold', YESTERDAY), BACKUP_CLASS], now: NOW });
     const { store, asked } = watched(inner, (one) => one.put(backupJob('gold', 'sudden')));
     const { changeSet } = await foresee(store, NOW, SETTINGS, 'needed');
@@ -163,7 +163,7 @@ describe('BackupJobs of a tick that reads what it needs', () => {
     expect(changeSet.works).toMatchObject([{ key: { name: 'sudden' }, state: 'failed', detail: wanted }]);
   });
 
-  test('that end between two lists are no longer carried out', async () => {
+  test('are not processed if they finish between two lists', async () => {
     const open = backupJob('gold', 'by-hand', { phase: 'Pending' });
     const over = backupJob('gold', 'by-hand', { phase: 'Succeeded' });
     const inner = memoryStore({ objects: [plan('gold', YESTERDAY), open, BACKUP_CLASS], now: NOW });
@@ -173,7 +173,7 @@ describe('BackupJobs of a tick that reads what it needs', () => {
   });
 });
 
-test('BackupJobs are counted alike whether those that succeeded were read or not', async () => {
+test('BackupJob counts are the same in a staged read and a full read', async () => {
   const objects = [
     plan('gold', YESTERDAY),
     ended,
@@ -241,7 +241,7 @@ const someWorld = fc
     ...(hasClass ? [BACKUP_CLASS] : []),
   ]);
 
-/** One that cannot tell objects apart. */
+/** Wraps a store to ignore the `without` filter, like a server without field selectors. */
 function plain(inner: Store): Store {
   return {
     ...inner,
@@ -249,9 +249,9 @@ function plain(inner: Store): Store {
   };
 }
 
-describe('any world of Plans and BackupJobs', () => {
+describe('generated Plans and BackupJobs', () => {
   test(
-    'is decided as when everything is read, whether the server can leave out what is over or not',
+    'get the same decisions from staged and full reads, with or without server-side filtering',
     async () => {
       const minutes = fc.integer({ min: 0, max: 60 });
       await fc.assert(
@@ -268,7 +268,7 @@ describe('any world of Plans and BackupJobs', () => {
   );
 
   test(
-    'comes to the same BackupJobs by either way of reading',
+    'end with the same BackupJobs after three ticks with staged or full reads',
     async () => {
       await fc.assert(
         fc.asyncProperty(someWorld, async (objects) => {

@@ -6,7 +6,7 @@ import type { Store } from '#store/port.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
-/** The namespaces of these tests are not swept then. */
+/** A time at which no namespace in these tests is swept. */
 const NOW = parseInstant('2026-06-10T03:00:10Z') as Instant;
 const MINUTE = 60;
 
@@ -57,7 +57,7 @@ function backupJob(namespace: string, phase: string): KubeObject {
   });
 }
 
-/** A store that notes the lists of single namespaces, and those of runs and events over all of them. */
+/** Wraps a store to record namespaced lists, and cluster-wide lists of runs and events. */
 function watched(inner: Store): { readonly store: Store; readonly asked: string[] } {
   const asked: string[] = [];
   const later = new Set(['EtcdDefrag', 'Job', 'Snapshot', 'Event']);
@@ -83,7 +83,7 @@ async function askedFor(
   return asked.sort();
 }
 
-/** After a whole tick, and with what was started in it ended. */
+/** The objects after a tick, once the runs that it started have finished and are recorded. */
 async function settled(objects: readonly KubeObject[]): Promise<readonly KubeObject[]> {
   const store = memoryStore({ objects, now: NOW });
   await runTick(store, NOW);
@@ -104,8 +104,8 @@ async function settled(objects: readonly KubeObject[]): Promise<readonly KubeObj
   return store.objects();
 }
 
-describe('a tick that reads what it needs', () => {
-  test('asks for no run where nothing is due, and for no event', async () => {
+describe('a staged read', () => {
+  test('lists no runs or events if no slot is due', async () => {
     const objects = await settled([policy('blue'), cronJob('green')]);
     expect(objects.filter(({ kind }) => kind === 'Job')).toHaveLength(1);
     expect(await askedFor(objects, instant(NOW + MINUTE))).toEqual([]);
@@ -113,7 +113,7 @@ describe('a tick that reads what it needs', () => {
 
   test.each<[what: string, objects: readonly KubeObject[], asked: readonly string[]]>([
     [
-      'a slot that is due',
+      'a due slot',
       [policy('blue'), cronJob('green', {}, { lastScheduleTime: '2026-06-10T03:00:00Z' })],
       ['etcddefrags of blue'],
     ],
@@ -148,28 +148,28 @@ describe('a tick that reads what it needs', () => {
       ],
       ['events of green', 'jobs of green'],
     ],
-    ['a slot that passed in a pause', [cronJob('green', { suspend: true })], ['jobs of green']],
+    ['a slot missed while suspended', [cronJob('green', { suspend: true })], ['jobs of green']],
     [
-      'a Snapshot that may have to be replaced, with its Job',
+      'a due SnapshotSchedule',
       [snapshotSchedule('red')],
       ['events of red', 'jobs of red', 'snapshots of red'],
     ],
     [
-      'an order that is not over',
+      'an unfinished BackupJob',
       [backupJob('gold', 'Running'), backupJob('silver', 'Failed')],
       ['events of gold', 'jobs of gold'],
     ],
-  ])('asks for the runs beside %s', async (_what, objects, asked) => {
+  ])('lists runs only in the namespace of %s', async (_what, objects, asked) => {
     expect(await askedFor(objects, NOW)).toEqual(asked);
   });
 
-  test('doubts a slot that passed in a pause as long as it is owed: its run may be the only proof', async () => {
+  test('keeps listing Jobs while a suspended CronJob has an unrecorded slot', async () => {
     const paused = cronJob('green', { suspend: true });
     expect(await askedFor([paused], instant(NOW + 3590))).toEqual(['jobs of green']);
     expect(await askedFor([paused], instant(NOW + 20 * 3600))).toEqual(['jobs of green']);
   });
 
-  test('asks for all runs of a namespace in its minute', async () => {
+  test('lists all runs of a namespace in the minute of its hourly sweep', async () => {
     const objects = await settled([policy('blue'), policy('pink')]);
     const minutes = Array.from({ length: 60 }, (_, minute) => instant(NOW + MINUTE * (minute + 1)));
     const asked = await Promise.all(minutes.map((now) => askedFor(objects, now)));
@@ -179,12 +179,12 @@ describe('a tick that reads what it needs', () => {
     }
   });
 
-  test('asks once for all namespaces where it needs most of many', async () => {
+  test('uses one cluster-wide list if 40 namespaces have due slots', async () => {
     const many = Array.from({ length: 40 }, (_, index) => policy(`team-${index}`));
     expect(await askedFor(many, NOW)).toEqual(['all etcddefrags']);
   });
 
-  test('tells what a held slot is held by once, and asks for events only then', async () => {
+  test('lists events for a held slot, unless events are off', async () => {
     const run = object('EtcdDefrag', 'etcd-operator.cozystack.io/v1alpha2', 'blue', {
       metadata: { name: 'by-hand', ownerReferences: [] },
       status: { phase: 'Running' },
@@ -212,8 +212,8 @@ describe('a tick that reads what it needs', () => {
   });
 });
 
-describe('what waits for a sweep', () => {
-  test('is made good within an hour: surplus runs go, and the last success is told', async () => {
+describe('the hourly sweep', () => {
+  test('deletes surplus runs and records the last success within an hour', async () => {
     const store = memoryStore({ objects: [policy('blue', { historyLimit: 1 })], now: NOW });
     await runTick(store, NOW);
     const [owner] = store.objects().filter(({ kind }) => kind === 'EtcdDefragPolicy');

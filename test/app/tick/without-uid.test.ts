@@ -20,17 +20,17 @@ async function shown(text: string, argv: readonly string[]): Promise<string> {
   return stdout;
 }
 
-describe('a schedule that no API has seen yet (pub-076)', () => {
+describe('a SnapshotSchedule without a UID', () => {
   const RANGE = 'between Thu 2026-06-11 02:00 UTC and Thu 2026-06-11 03:28:59 UTC';
 
-  test('has a range in the plan, and no minute is written down', async () => {
+  test('gets a time range in the plan, and no slot is recorded', async () => {
     const plan = await shown(manifest(''), ['plan']);
     expect(plan).toContain(`next ${RANGE}, determined once the object has a uid`);
     expect(plan).toContain('No changes.');
     expect(await shown(manifest(''), ['plan'])).toBe(plan);
   });
 
-  test('has ranges in the list of next slots and in the explanation', async () => {
+  test('gets time ranges in next and explain', async () => {
     const next = await shown(manifest(''), ['next', '--count', '1']);
     expect(next).toContain('Thu 2026-06-11 02:00 to 03:28:59');
     expect(next).toContain('determined once the object has a uid');
@@ -39,7 +39,7 @@ describe('a schedule that no API has seen yet (pub-076)', () => {
     expect(explained.replaceAll(/\s+/g, ' ')).toContain(RANGE);
   });
 
-  test('has the exact slot once the uid is known', async () => {
+  test('gets an exact slot once it has a UID', async () => {
     const next = await shown(manifest(', uid: 7d9c1b52-0c1e-4f7a-9a55-2f6f0e4b8c11'), [
       'next',
       '--count',
@@ -50,7 +50,7 @@ describe('a schedule that no API has seen yet (pub-076)', () => {
     expect(next).not.toContain('fixed once');
   });
 
-  test('has the exact slot where neither H nor jitter follows from the uid', async () => {
+  test('gets an exact slot if it uses neither H nor jitter', async () => {
     const plain = manifest('', '0 2 * * *').replace(', jitter: 30m', '');
     const plan = await shown(plain, ['plan']);
     expect(plan).toContain('nextSchedule: (none) → 2026-06-11T02:00:00Z');

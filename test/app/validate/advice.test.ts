@@ -39,12 +39,12 @@ const volSync = (schedule: string): object =>
 const BERLIN = { timeZone: 'Europe/Berlin' };
 const FORBID = { ...BERLIN, concurrencyPolicy: 'Forbid' };
 
-describe('advice', () => {
+describe('advice from validate', () => {
   test.each<[string, object, readonly string[]]>([
     ['no time zone', job({}), ['MissingTimeZone']],
     ['a suspended CronJob', job({ suspend: true }), []],
-    ['a skipped time', job({ ...BERLIN, schedule: '30 2 * 3 *' }), ['ClockChange']],
-    ['a doubled time', job({ ...BERLIN, schedule: '30 2 * 10 *' }), ['ClockChange']],
+    ['a time that DST skips', job({ ...BERLIN, schedule: '30 2 * 3 *' }), ['ClockChange']],
+    ['a time that DST repeats', job({ ...BERLIN, schedule: '30 2 * 10 *' }), ['ClockChange']],
     ['02:30 on weekdays', job({ ...BERLIN, schedule: '30 2 * * 1-5' }), []],
     ['an hourly schedule', job({ ...BERLIN, schedule: '30 * * * *' }), []],
     ['02:30 in UTC', job({ timeZone: 'Etc/UTC', schedule: '30 2 * * *' }), []],
@@ -52,7 +52,7 @@ describe('advice', () => {
     ['Forbid', job(FORBID), ['ForbidWithoutDeadline']],
     ['Forbid with a starting deadline', job({ ...FORBID, startingDeadlineSeconds: 600 }), []],
     ['Forbid with an active deadline', job(FORBID, 'dump', { activeDeadlineSeconds: 600 }), []],
-  ])('on %s', async (_name, object, codes) => {
+  ])('gives the expected codes for %s', async (_name, object, codes) => {
     expect(await validate([object])).toMatchObject({ code: 0, codes });
   });
 

@@ -33,7 +33,7 @@ test.each([
   ['shallow-continuation.yaml', 0, 1, []],
   ['yaml-kubectl-accepts', 0, 4, []],
   ['yaml-kubectl-refuses', 3, 0, ['error InvalidYaml', 'error InvalidYaml']],
-])('validate -f %s exits %i', async (args, code, schedules, found) => {
+])('validate -f %s exits %i with the expected diagnostics', async (args, code, schedules, found) => {
   const result = await validate(...args.split(' '));
   expect(result.diagnostics.map((one) => `${one.severity} ${one.code}`).sort()).toEqual(found);
   expect(result).toMatchObject({ code, schedules });

@@ -125,7 +125,7 @@ describe('on a Plan whose default retention would delete a Backup', () => {
     ['labels', 'minutehand.dev/retention', 'warning UnknownKey'],
     ['annotations', 'minutehand.dev/retension', 'error InvalidField'],
     ['annotations', 'minutehand.dev/keep', 'error InvalidField'],
-  ])('%s %s stops deletions, but not backups', async (field, key, finding) => {
+  ])('the mistaken key in %s %s stops deletions, but not backups', async (field, key, finding) => {
     expect(await plan(field, key)).toEqual({ findings: [finding], deletes: false, verdict: 'waiting' });
   });
 
@@ -134,11 +134,11 @@ describe('on a Plan whose default retention would delete a Backup', () => {
     ['minutehand.dev/verify-check', 'select true'],
     ['minutehand.dev/consecutive-failures', '0'],
     ['meta.helm.sh/release-name', 'shop'],
-  ])('%s stops nothing', async (key, value) => {
+  ])('the annotation %s does not stop deletions', async (key, value) => {
     expect(await plan('annotations', key, value)).toMatchObject({ findings: [], deletes: true });
   });
 
-  test('a deletion that has no Job yet waits too', async () => {
+  test('a mistaken key also pauses a deletion that has no Job yet', async () => {
     const [oldest, ...rest] = objects;
     const given = [withKey(oldest, 'annotations', 'minutehand.dev/deleting', now), ...rest];
     expect(await plan('annotations', 'example.com/retain', 'all', given)).toMatchObject({ deletes: true });

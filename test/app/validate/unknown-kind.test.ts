@@ -8,12 +8,12 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const TYPES = KINDS.flatMap(({ resource, run }) => [resource, run]);
 const ETCD = 'etcd-operator.cozystack.io';
 
-/** The remedy for an object of this type; undefined where nothing is told. */
+/** The suggested fix for this type, or undefined if it gets no diagnostic. */
 function fixFor(apiVersion: string, kind: string): string | undefined {
   return unknownKind({ object: { apiVersion, kind, metadata: { name: 'nightly' } } }, TYPES)?.fix;
 }
 
-describe('a type that nearly is a known one is told with what to write', () => {
+describe('a misspelled known type', () => {
   test.each([
     ['batch/v1', 'Cronjob', 'use kind: CronJob'],
     ['batch/v1', 'cronjob', 'use kind: CronJob'],
@@ -36,12 +36,12 @@ describe('a type that nearly is a known one is told with what to write', () => {
     ['apps/v1', 'Job', 'use apiVersion: batch/v1'],
     ['etcd-operator.cosystack.io/v1alpha2', 'EtcdDefragPolicy', `use apiVersion: ${ETCD}/v1alpha2`],
     ['bacth/v1', 'Cronjob', 'use apiVersion: batch/v1 and kind: CronJob'],
-  ])('%s %s', (apiVersion, kind, fix) => {
+  ])('%s %s gets a suggested fix', (apiVersion, kind, fix) => {
     expect(fixFor(apiVersion, kind)).toBe(fix);
   });
 });
 
-describe('a type that is right, or really another, is none of ours', () => {
+describe('a correct or unrelated type', () => {
   const OTHERS: readonly (readonly [apiVersion: string, kind: string])[] = [
     ...TYPES.map(({ group, version, kind }) => [`${group}/${version}`, kind] as const),
     ['upgrade.cattle.io/v1', 'Plan'],
@@ -58,14 +58,14 @@ describe('a type that is right, or really another, is none of ours', () => {
     ['constructor/v1', '__proto__'],
   ];
 
-  test.each(OTHERS)('%s %s', (apiVersion, kind) => {
+  test.each(OTHERS)('%s %s is not reported as misspelled', (apiVersion, kind) => {
     expect(fixFor(apiVersion, kind)).toBeUndefined();
   });
 });
 
-describe('a misnamed schedule', () => {
+describe('a schedule with a misspelled type', () => {
   const manifest = 'apiVersion: batch/v1\nkind: Cronjob\nmetadata: {name: nightly, namespace: harbor}\n';
-  const told = `a.yaml:2:7: error UnknownKind: Cronjob of batch/v1 is not a known type
+  const reported = `a.yaml:2:7: error UnknownKind: Cronjob of batch/v1 is not a known type
   2 | kind: Cronjob
     |       ^
   why:    the object is ignored
@@ -79,23 +79,23 @@ describe('a misnamed schedule', () => {
     ['reconcile', 0],
     ['validate', 3],
     ['explain', 1],
-  ])('is an error of %s', async (verb, code) => {
+  ])('is reported as UnknownKind by %s', async (verb, code) => {
     const cwd = await temporaryFolder({ 'a.yaml': manifest });
     const named = verb === 'explain' ? ['cj/nightly'] : [];
     const result = await runMinutehand([verb, ...named, '-f', 'a.yaml'], { cwd });
     expect(result.code).toBe(code);
-    expect(verb === 'validate' ? result.stdout : result.stderr).toContain(told);
+    expect(verb === 'validate' ? result.stdout : result.stderr).toContain(reported);
   });
 
   test.each([
-    ['a version from before the release', { ...cronJob('c'), apiVersion: 'batch/v1beta1' }, 3],
-    ['a version that Kubernetes lacks', { ...cronJob('c'), apiVersion: 'batch/v3' }, 3],
-    ['another letter case', { ...cronJob('c'), kind: 'Cronjob' }, 3],
-    ['a slip in the kind', { ...policy('p'), kind: 'EtcdDefragPolcy' }, 3],
-    ['a slip in the group', { ...policy('p'), apiVersion: 'etcd-operator.cosystack.io/v1alpha2' }, 3],
+    ['a beta API version', { ...cronJob('c'), apiVersion: 'batch/v1beta1' }, 3],
+    ['an unknown API version', { ...cronJob('c'), apiVersion: 'batch/v3' }, 3],
+    ['a kind in the wrong case', { ...cronJob('c'), kind: 'Cronjob' }, 3],
+    ['a misspelled kind', { ...policy('p'), kind: 'EtcdDefragPolcy' }, 3],
+    ['a misspelled group', { ...policy('p'), apiVersion: 'etcd-operator.cosystack.io/v1alpha2' }, 3],
     ['a version that an operator may serve', { ...policy('p'), apiVersion: `${ETCD}/v1alpha1` }, 0],
-    ['a kind that is none of ours', { ...policy('p'), kind: 'EtcdCluster' }, 0],
-  ])('%s: all verbs agree on what it is', async (_name, misnamed, code) => {
+    ['an unrelated kind', { ...policy('p'), kind: 'EtcdCluster' }, 0],
+  ])('validate, plan, reconcile and diff exit with the same code for %s', async (_name, misnamed, code) => {
     const cwd = await temporaryFolder({
       'base/a.json': list(cronJob('other')),
       'head/a.json': list(cronJob('other'), misnamed),
@@ -114,7 +114,7 @@ describe('a misnamed schedule', () => {
     ['in its kind', { ...cronJob('c'), kind: 'Cronjob' }],
     ['in its group', { ...cronJob('c'), apiVersion: 'batchs/v1' }],
     ['in its version', { ...cronJob('c'), apiVersion: 'batch/v3' }],
-  ])('%s is not taken for one that is gone: --prune keeps its state', async (_where, misnamed) => {
+  ])('keeps its state under --prune if the mistake is %s', async (_where, misnamed) => {
     const cwd = await temporaryFolder({
       'good/a.json': list(cronJob('c'), policy('p')),
       'bad/a.json': list(misnamed, policy('p')),

@@ -5,7 +5,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const BACKUPS = 'backups.cozystack.io/v1alpha1';
 const DRIVER = 'jobdriver.backups.cozystack.io';
 
-interface Told {
+interface Reported {
   readonly severity: string;
   readonly code: string;
   readonly path: readonly (string | number)[];
@@ -13,14 +13,14 @@ interface Told {
   readonly fix?: string;
 }
 
-/** What is told of references and templates. */
-async function told(...documents: readonly string[]): Promise<readonly string[]> {
+/** The reference and template diagnostics that `validate` reports. */
+async function reported(...documents: readonly string[]): Promise<readonly string[]> {
   const cwd = await temporaryFolder({ 'a.yaml': documents.join('---\n') });
   const { stdout } = await runMinutehand(
     ['validate', '-f', '.', '-o', 'json', '--now', '2026-06-10T03:00:10Z'],
     { cwd },
   );
-  const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly Told[] };
+  const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly Reported[] };
   return diagnostics
     .filter(({ code }) => code === 'ReferentUnusable' || code === 'TemplateFails')
     .map(
@@ -65,62 +65,64 @@ const REDIS =
   'apiVersion: apps.cozystack.io/v1alpha1\nkind: Redis\nmetadata: {name: sessions, namespace: t}\nspec: {replicas: 2}\n';
 const ARGUMENT = 'spec.template.spec.containers.0.args.0';
 
-describe('what a Plan leads to', () => {
-  test('is all there', async () => {
-    expect(await told(plan(), backupClass(), strategy(), REDIS)).toEqual([]);
+describe('validate: references of a Plan', () => {
+  test('reports nothing if all referenced objects exist', async () => {
+    expect(await reported(plan(), backupClass(), strategy(), REDIS)).toEqual([]);
   });
 
-  test('may stand elsewhere', async () => {
-    expect(await told(plan())).toEqual([
+  test('gives only a note if the manifests have no object of the referenced kind', async () => {
+    expect(await reported(plan())).toEqual([
       'note spec.applicationRef.name: Redis "sessions" was not found in the manifests',
       'note spec.backupClassName: BackupClass "silver" was not found in the manifests',
     ]);
   });
 
-  test('is a warning with the name that was meant, where others of its kind are here', async () => {
+  test('warns and suggests a close name if other objects of the kind exist', async () => {
     expect(
-      await told(plan('silvr', '{kind: Redis, name: sesions}'), backupClass(), strategy(), REDIS),
+      await reported(plan('silvr', '{kind: Redis, name: sesions}'), backupClass(), strategy(), REDIS),
     ).toEqual([
       'warning spec.applicationRef.name: Redis "sesions" was not found in the manifests (did you mean sessions?)',
       'warning spec.backupClassName: BackupClass "silvr" was not found in the manifests (did you mean silver?)',
     ]);
   });
 
-  test('has a strategy for its kind', async () => {
-    expect(await told(plan('silver', '{kind: Redi, name: sessions}'), backupClass(), strategy())).toEqual([
-      'warning spec.applicationRef.kind: BackupClass "silver" has no strategy for Redi of apps.cozystack.io (did you mean Redis?)',
-      'note spec.applicationRef.name: Redi "sessions" was not found in the manifests',
-    ]);
+  test("warns if the BackupClass has no strategy for the application's kind", async () => {
+    expect(await reported(plan('silver', '{kind: Redi, name: sessions}'), backupClass(), strategy())).toEqual(
+      [
+        'warning spec.applicationRef.kind: BackupClass "silver" has no strategy for Redi of apps.cozystack.io (did you mean Redis?)',
+        'note spec.applicationRef.name: Redi "sessions" was not found in the manifests',
+      ],
+    );
   });
 });
 
-describe('what orders and classes lead to', () => {
-  test('the strategy of a class', async () => {
-    expect(await told(backupClass('rdbb'), strategy())).toEqual([
+describe('validate: references of other backup kinds', () => {
+  test('warns about a misspelled strategy name or kind in a BackupClass', async () => {
+    expect(await reported(backupClass('rdbb'), strategy())).toEqual([
       'warning spec.strategies.0.strategyRef.name: JobBackupStrategy "rdbb" was not found in the manifests (did you mean rdb?)',
     ]);
-    expect(await told(backupClass('rdb', '{}', 'JobBackupStrateg'), strategy())).toEqual([
+    expect(await reported(backupClass('rdb', '{}', 'JobBackupStrateg'), strategy())).toEqual([
       `warning spec.strategies.0.strategyRef.kind: JobBackupStrateg is not a strategy kind in ${DRIVER} (did you mean JobBackupStrategy?)`,
     ]);
   });
 
-  test('the strategy of somebody else is theirs to find', async () => {
-    expect(await told(backupClass('rdb').replace(DRIVER, 'velero.io'))).toEqual([]);
+  test('ignores a strategy of another driver', async () => {
+    expect(await reported(backupClass('rdb').replace(DRIVER, 'velero.io'))).toEqual([]);
   });
 
-  test('the class and the application of a BackupJob', async () => {
+  test('warns about a misspelled class and application in a BackupJob', async () => {
     const job = `apiVersion: ${BACKUPS}
 kind: BackupJob
 metadata: {name: now, namespace: t}
 spec: {applicationRef: {kind: Redis, name: session}, backupClassName: silve}
 `;
-    expect(await told(job, backupClass(), strategy(), REDIS)).toEqual([
+    expect(await reported(job, backupClass(), strategy(), REDIS)).toEqual([
       'warning spec.applicationRef.name: Redis "session" was not found in the manifests (did you mean sessions?)',
       'warning spec.backupClassName: BackupClass "silve" was not found in the manifests (did you mean silver?)',
     ]);
   });
 
-  test('the Backup and the target of a RestoreJob, and the strategy of a Backup', async () => {
+  test("warns about a RestoreJob's misspelled Backup and target, and a Backup's misspelled strategy", async () => {
     const backup = `apiVersion: ${BACKUPS}
 kind: Backup
 metadata: {name: nightly-1, namespace: t}
@@ -134,7 +136,7 @@ kind: RestoreJob
 metadata: {name: back, namespace: t}
 spec: {backupRef: {name: nightly-2}, targetApplicationRef: {kind: Redis, name: session}}
 `;
-    expect(await told(backup, restore, strategy(), REDIS)).toEqual([
+    expect(await reported(backup, restore, strategy(), REDIS)).toEqual([
       'warning spec.strategyRef.name: JobBackupStrategy "rdbx" was not found in the manifests (did you mean rdb?)',
       'warning spec.backupRef.name: Backup "nightly-2" was not found in the manifests (did you mean nightly-1?)',
       'warning spec.targetApplicationRef.name: Redis "session" was not found in the manifests (did you mean sessions?)',
@@ -142,20 +144,20 @@ spec: {backupRef: {name: nightly-2}, targetApplicationRef: {kind: Redis, name: s
   });
 });
 
-describe('the templates of a strategy', () => {
-  test('are read, whoever uses them', async () => {
-    expect(await told(strategy('{% if a %}'))).toEqual([
+describe('validate: strategy templates', () => {
+  test('are checked for syntax even if no Plan uses them', async () => {
+    expect(await reported(strategy('{% if a %}'))).toEqual([
       expect.stringMatching(/^error spec\.template.*: invalid template syntax: tag \{% if a %\} not closed/),
     ]);
-    expect(await told(strategy('{{ Release.Name | nope }}'))).toEqual([
+    expect(await reported(strategy('{{ Release.Name | nope }}'))).toEqual([
       expect.stringContaining('invalid template syntax: undefined filter: nope'),
     ]);
-    // Whether there is such a parameter is known with a class.
-    expect(await told(strategy('{{ Parameters.nope }}'))).toEqual([]);
+    // Parameters can only be checked against a BackupClass.
+    expect(await reported(strategy('{{ Parameters.nope }}'))).toEqual([]);
   });
 
-  test('are rendered with the application of each Plan, as strictly as by a tick', async () => {
-    const all = (argument: string) => told(plan(), backupClass(), strategy(argument), REDIS);
+  test("are rendered with each Plan's application, and undefined variables are reported", async () => {
+    const all = (argument: string) => reported(plan(), backupClass(), strategy(argument), REDIS);
     expect(await all('{{ Parameters.buckt }}')).toEqual([
       `error ${ARGUMENT}: the template uses Parameters.buckt, which is undefined for Plan t/nightly (did you mean Parameters.bucket?)`,
     ]);
@@ -170,19 +172,19 @@ describe('the templates of a strategy', () => {
     ).toEqual([]);
   });
 
-  test('are not rendered for an application that is not there', async () => {
-    expect(await told(plan(), backupClass(), strategy('{{ Parameters.nope }}'))).toEqual([
+  test('are not rendered if the application is missing', async () => {
+    expect(await reported(plan(), backupClass(), strategy('{{ Parameters.nope }}'))).toEqual([
       'note spec.applicationRef.name: Redis "sessions" was not found in the manifests',
     ]);
   });
 
-  test('of a restore are tried as a restore', async () => {
+  test('for restores are rendered with the restore variables', async () => {
     const restore =
       '  restoreTemplate: {spec: {containers: [{name: main, image: "{{ BackupJob.Name }}"}]}}\n';
-    expect(await told(plan(), backupClass(), strategy('{{ BackupJob.Name }}', restore), REDIS)).toEqual([
+    expect(await reported(plan(), backupClass(), strategy('{{ BackupJob.Name }}', restore), REDIS)).toEqual([
       'error spec.restoreTemplate.spec.containers.0.image: the template uses BackupJob, which is undefined for Plan t/nightly (did you mean Backup?)',
     ]);
     const good = restore.replace('BackupJob.Name', 'Backup.ApplicationRef.Kind');
-    expect(await told(plan(), backupClass(), strategy('{{ BackupJob.Name }}', good), REDIS)).toEqual([]);
+    expect(await reported(plan(), backupClass(), strategy('{{ BackupJob.Name }}', good), REDIS)).toEqual([]);
   });
 });

@@ -53,8 +53,8 @@ spec:
 
 const ACCOUNTS = '  policy minutehand-plan-account, validation 1: the requesting user is unknown offline\n';
 
-describe('the rules of a server', () => {
-  test('are evaluated where no kind has the rule itself, and told at the field with the way out', async () => {
+describe('validate: CRD and admission rules', () => {
+  test('report a broken CRD rule with its field position and a fix', async () => {
     const { code, stdout, stderr } = await validate({ 'in/a.yaml': DEFRAG });
     expect(stdout).toBe(`in/a.yaml:10:17: error RuleBroken: minReclaim needs quotaUsageAbove
   10 |     minReclaim: 32Mi
@@ -72,7 +72,7 @@ Checked 0 schedules in 1 object.
     expect(stderr).toContain(ACCOUNTS);
   });
 
-  test('are not told a second time where the kind tells them', async () => {
+  test("do not repeat errors that the kind's own checks report", async () => {
     const schedule = `apiVersion: kopiur.home-operations.com/v1alpha1
 kind: SnapshotSchedule
 metadata: {name: nightly, namespace: a}
@@ -87,12 +87,12 @@ spec:
     expect(stderr).toMatch(/^\d+ rules evaluated\.\n$/);
   });
 
-  test('leave objects in peace that none of them is about', async () => {
+  test('print nothing for an object that no rule matches', async () => {
     const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: b}\n';
     expect(await validate({ 'in/a.yaml': map })).toMatchObject({ code: 0, stderr: '' });
   });
 
-  test('are not asked of an object that does not fit its schema, whose kind says so', async () => {
+  test('are not evaluated on an object that does not match its schema', async () => {
     const policy = DEFRAG.replace('kind: EtcdDefrag', 'kind: EtcdDefragPolicy').replace(
       'spec:',
       'spec:\n  schedule: 5',
@@ -108,14 +108,14 @@ spec:
 });
 
 describe('--policies', () => {
-  test('is read from files alone, which is what a way out says', async () => {
+  test('suggests building a kustomization into a file, not standard input', async () => {
     const files = { 'in/a.yaml': DEFRAG, 'rules/kustomization.yaml': 'resources: [p.yaml]\n' };
     const { stdout } = await validate(files, ['--policies', 'rules', '-o', 'json']);
     expect(stdout).toContain('`kustomize build DIR > policies.yaml`, and pass that file to --policies');
     expect(stdout).not.toContain('-f -');
   });
 
-  test('adds the policies of a folder, with what they cannot tell here by name', async () => {
+  test('evaluates the policies in a directory, and lists the rules that need a cluster', async () => {
     const files = {
       'in/a.yaml': DEFRAG.replace('  rule:\n    minReclaim: 32Mi\n', ''),
       'rules/below/p.yaml': POLICY,
@@ -140,7 +140,7 @@ Checked 0 schedules in 1 object.
     expect(stderr).toContain('  policy teams, validation 4: authorization checks need an API server\n');
   });
 
-  test('may be repeated, and warns where the binding warns', async () => {
+  test('can be repeated, and gives warnings for a Warn binding', async () => {
     const files = {
       'in/a.yaml': DEFRAG.replace('  rule:\n    minReclaim: 32Mi\n', ''),
       'p.yaml': POLICY,
@@ -151,7 +151,7 @@ Checked 0 schedules in 1 object.
     expect(stdout).toContain('warning RuleBroken: by-hand belongs to no team');
   });
 
-  test('tells a policy that nothing puts in force', async () => {
+  test('notes a policy that has no binding', async () => {
     const { code, stdout } = await validate({ 'in/a.yaml': DEFRAG, 'rules/p.yaml': POLICY }, [
       '--policies',
       'rules',
@@ -161,7 +161,7 @@ Checked 0 schedules in 1 object.
     expect(code).toBe(3);
   });
 
-  test('takes the place of a policy of ours, whose binding puts it in force, and speaks in its own words', async () => {
+  test('replaces a built-in policy of the same name and reuses its binding', async () => {
     const files = {
       'in/a.yaml': DEFRAG,
       'rules/p.yaml': POLICY.replace('name: teams', 'name: minutehand-etcd-defrag-policies'),
@@ -172,7 +172,7 @@ Checked 0 schedules in 1 object.
     expect(code).toBe(3);
   });
 
-  test('adds definitions, whose rules are asked of their objects', async () => {
+  test('evaluates the CEL rules of a supplied CRD', async () => {
     const definition = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: things.example.net}
@@ -204,7 +204,7 @@ spec:
     expect(stderr).toBe('1 rule evaluated.\n');
   });
 
-  test('tells files that cannot be read', async () => {
+  test('reports a policy file that cannot be parsed', async () => {
     const { code, stdout } = await validate(
       { 'in/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n', 'rules/p.yaml': 'a: [' },
       ['--policies', 'rules'],
@@ -212,7 +212,7 @@ spec:
     expect({ code, told: stdout.includes('rules/p.yaml') }).toEqual({ code: 3, told: true });
   });
 
-  test('shows nothing of hostile names and messages as it is', async () => {
+  test('escapes control characters in policy names and messages', async () => {
     const hostile = POLICY.replace('name: teams', String.raw`name: "te\u001b[31mams\u202e"`).replace(
       'the cluster kv is closed; use another',
       String.raw`"\u001b]0;owned\u0007\u202e"`,
@@ -226,7 +226,7 @@ spec:
     expect(stdout + stderr).not.toMatch(/[\u001b\u0007\u202e]/);
   });
 
-  test('are the same in every form of output', async () => {
+  test('includes broken and unevaluated rules in the JSON output', async () => {
     const files = { 'in/a.yaml': DEFRAG, 'p.yaml': POLICY, 'b.yaml': BINDING };
     const { stdout } = await validate(files, ['--policies', 'p.yaml', '--policies', 'b.yaml', '-o', 'json']);
     const { diagnostics, rules } = JSON.parse(stdout) as {

@@ -12,9 +12,9 @@ async function validated(
   const argv = ['validate', '-f', 'in.yaml', '-o', 'json', '--now', '2026-06-10T03:00:10Z'];
   const { code, stdout } = await runMinutehand(argv, { cwd });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly JsonObject[] };
-  // That a policy stands elsewhere is no fault.
-  const told = diagnostics.filter(({ severity }) => severity !== 'note');
-  const lines = told.map(({ severity, place, what }) => {
+  // Notes only say that the policy is not in these manifests.
+  const reported = diagnostics.filter(({ severity }) => severity !== 'note');
+  const lines = reported.map(({ severity, place, what }) => {
     const { line, column } = place as { line: number; column: number };
     return `${line}:${column} ${severity} ${what}`;
   });
@@ -29,15 +29,19 @@ function schedule(spec: string): string {
 const REF = '  policyRef: {name: pg}\n';
 const CRON = '  schedule: {cron: H 2 * * *}\n';
 
-const REFUSED: readonly (readonly [name: string, text: string, line: string])[] = [
+const REJECTED: readonly (readonly [name: string, text: string, line: string])[] = [
   [
-    'both ways to name policies',
+    'both policyRef and policySelector',
     schedule(`${REF}  policySelector: {}\n${CRON}`),
     '6:19 error spec.policySelector cannot be combined with spec.policyRef',
   ],
-  ['neither of them', schedule(CRON), '5:3 error spec.policyRef and spec.policySelector are both missing'],
   [
-    'a policy elsewhere',
+    'neither policyRef nor policySelector',
+    schedule(CRON),
+    '5:3 error spec.policyRef and spec.policySelector are both missing',
+  ],
+  [
+    'a policy in another namespace',
     schedule(`  policyRef: {name: pg, namespace: other}\n${CRON}`),
     '5:36 error spec.policyRef.namespace is "other", which differs from the schedule\'s namespace',
   ],
@@ -51,13 +55,9 @@ const REFUSED: readonly (readonly [name: string, text: string, line: string])[] 
     schedule(`${REF}  schedule: {cron: H/15 * * * *}\n`),
     '6:20 error minute `H/15` is invalid',
   ],
+  ['a lower-case h', schedule(`${REF}  schedule: {cron: h 2 * * *}\n`), '6:20 error minute `h` is invalid'],
   [
-    'H in small letters',
-    schedule(`${REF}  schedule: {cron: h 2 * * *}\n`),
-    '6:20 error minute `h` is invalid',
-  ],
-  [
-    'a fraction of an hour',
+    'a fractional jitter',
     schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1.5h}\n`),
     '6:39 error spec.schedule.jitter is "1.5h", which is not a duration',
   ],
@@ -77,12 +77,12 @@ const REFUSED: readonly (readonly [name: string, text: string, line: string])[] 
     '6:56 error spec.schedule.startingDeadlineSeconds is -5: misconfigured, a negative deadline skips every run',
   ],
   [
-    'another concurrency policy',
+    'an unknown concurrency policy',
     schedule(`${REF}  schedule: {cron: H 2 * * *, concurrencyPolicy: Queue}\n`),
     '6:50 error spec.schedule.concurrencyPolicy is "Queue"',
   ],
   [
-    'a text for a switch',
+    'a string for suspend',
     schedule(`${REF}  schedule: {cron: H 2 * * *, suspend: "false"}\n`),
     '6:40 error spec.schedule.suspend is a string, "false"',
   ],
@@ -92,22 +92,22 @@ const REFUSED: readonly (readonly [name: string, text: string, line: string])[] 
     '7:27 error spec.failedJobsHistoryLimit is -1',
   ],
   [
-    'a schedule as a text',
+    'a string for spec.schedule',
     schedule(`${REF}  schedule: "0 3 * * *"\n`),
     '6:13 error spec.schedule is a string, "0 3 * * *"',
   ],
   [
-    'six fields',
+    'a cron expression with six fields',
     schedule(`${REF}  schedule: {cron: 0 0 6 * * *}\n`),
     '6:20 error expected exactly 5 fields, found 6',
   ],
   [
-    'a date that never comes',
+    'a schedule for 31 February',
     schedule(`${REF}  schedule: {cron: 0 2 31 2 *}\n`),
     '6:20 error the schedule "0 2 31 2 *" does not match any future time',
   ],
   [
-    'an unknown operator',
+    'an unknown selector operator',
     schedule(`  policySelector: {matchExpressions: [{key: tier, operator: Near, values: [a]}]}\n${CRON}`),
     '5:61 error spec.policySelector.matchExpressions[0].operator: Invalid value: "Near": not a valid selector operator',
   ],
@@ -122,7 +122,7 @@ const REFUSED: readonly (readonly [name: string, text: string, line: string])[] 
     '4:1 error spec.repository and spec.repositories are both missing',
   ],
   [
-    'a source of two shapes',
+    'a source with both pvc and pvcSelector',
     `${HEAD}kind: SnapshotPolicy\nmetadata: {name: pg, namespace: billing}\nspec: {repository: {name: nas}, sources: [{pvc: {name: a}, pvcSelector: {}}]}\n`,
     '4:43 error spec.sources[0] combines pvc and pvcSelector',
   ],
@@ -138,13 +138,13 @@ const REFUSED: readonly (readonly [name: string, text: string, line: string])[] 
   ],
 ];
 
-describe('validate refuses, with line and column,', () => {
-  test.each(REFUSED)('%s', async (_name, text, line) => {
+describe('validate of kopiur manifests', () => {
+  test.each(REJECTED)('rejects %s, with line and column', async (_name, text, line) => {
     expect(await validated(text)).toEqual({ code: 3, lines: [line] });
   });
 });
 
-test('a jitter without its unit is told with an example of one', async () => {
+test('the error for a jitter without a unit suggests "30m"', async () => {
   const cwd = await temporaryFolder({
     'a.yaml': schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 30}\n`),
   });
@@ -152,15 +152,15 @@ test('a jitter without its unit is told with an example of one', async () => {
   expect(stdout).toContain('fix:    use a string such as "30m"\n');
 });
 
-describe('validate warns of', () => {
+describe('validate of a SnapshotSchedule', () => {
   test.each([
     [
-      'a deadline below the grace',
+      'a deadline below the grace period',
       schedule(`${REF}  schedule: {cron: H 2 * * *, startingDeadlineSeconds: 30}\n`),
       '6:56 warning spec.schedule.startingDeadlineSeconds is 30, below the grace period of 90 s',
     ],
     [
-      'a field of the operator alone',
+      'a field that only the operator uses',
       schedule(`${REF}${CRON}  deletion: {onScheduleDelete: Delete}\n`),
       '7:13 warning spec.deletion has no effect',
     ],
@@ -170,30 +170,30 @@ describe('validate warns of', () => {
       '6:20 warning the schedule "*/15 * * * *" fires 4 times an hour',
     ],
     [
-      'a field that nobody knows',
+      'an unknown field',
       schedule(`${REF}  schedule: {cron: H 2 * * *, timeZone: UTC}\n`),
       '6:31 warning spec.schedule.timeZone is not a field of SnapshotSchedule',
     ],
-  ])('%s', async (_name, text, line) => {
+  ])('warns about %s', async (_name, text, line) => {
     expect(await validated(text)).toEqual({ code: 0, lines: [line] });
   });
 });
 
-describe('validate accepts', () => {
+describe('validate of valid kopiur manifests', () => {
   test.each([
     ['a whole day of jitter', schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 24h}\n`)],
-    ['a deadline of zero beside a grace of zero', schedule(`${REF}  schedule: {cron: "@daily"}\n`)],
-    ['L, nL and n#k', schedule(`${REF}  schedule: {cron: 0 6 L * 5#2}\n`)],
+    ['@daily', schedule(`${REF}  schedule: {cron: "@daily"}\n`)],
+    ['L and # in a cron expression', schedule(`${REF}  schedule: {cron: 0 6 L * 5#2}\n`)],
     ['an empty selector', schedule(`  policySelector: {}\n${CRON}`)],
     [
       'nulls',
       schedule(`${REF}  policySelector: null\n  schedule: {cron: H 2 * * *, jitter: null, timezone: null}\n`),
     ],
     [
-      'a policy with fields that are not ours',
+      'a policy with fields that Minutehand does not read',
       `${HEAD}kind: SnapshotPolicy\nmetadata: {name: pg, namespace: billing}\nspec: {repositories: [{name: nas}], hooks: {x: 1}}\n`,
     ],
-  ])('%s', async (_name, text) => {
+  ])('accepts %s', async (_name, text) => {
     const { code, lines } = await validated(text);
     expect(code).toBe(0);
     expect(lines.filter((line) => !line.includes(' note '))).toEqual([]);

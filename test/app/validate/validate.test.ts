@@ -15,7 +15,7 @@ async function validate(
 }
 
 describe('validate', () => {
-  test('shows each finding with its place, the line, the reason and the remedy', async () => {
+  test('prints each finding with its position, source line, reason and fix', async () => {
     const { code, stdout, stderr } = await validate({
       'nightly.yaml': `apiVersion: etcd-operator.cozystack.io/v1alpha2
 kind: EtcdDefragPolicy
@@ -85,7 +85,7 @@ Checked 1 schedule in 1 object.
     expect(stdout).toMatch(new RegExp(`fix: .* ${meant}`));
   });
 
-  test('warns of a word for clock changes that it does not know', async () => {
+  test('warns about an unknown value of the minutehand.dev/dst annotation', async () => {
     const annotations = { 'minutehand.dev/dst': 'save' };
     const { stdout } = await validate({ 'a.json': list(cronJob('c', { metadata: { annotations } })) });
     expect(stdout).toContain('the annotation minutehand.dev/dst is "save", which has no effect');
@@ -94,7 +94,7 @@ Checked 1 schedule in 1 object.
   test.each([
     [[], 0],
     [['--strict'], 3],
-  ])('lets warnings pass, but with --strict: %j', async (argv, want) => {
+  ])('fails on a warning only with --strict (flags %j)', async (argv, want) => {
     const files = {
       'a.json': list(cronJob('a', { metadata: { annotations: { 'minutehand.dev/dst': 'sfe' } } })),
     };
@@ -105,7 +105,7 @@ Checked 1 schedule in 1 object.
     expect(code).toBe(want);
   });
 
-  test('knows every field that the documents name', () => {
+  test('knows every spec field of EtcdDefragPolicy', () => {
     const fields = Object.fromEntries(
       KINDS.map(({ id, knownFields }) => [id, [...(knownFields.spec ?? [])].sort()]),
     );
@@ -124,7 +124,7 @@ Checked 1 schedule in 1 object.
   test.each([
     ['a CronJob', cronJob('s', { spec: { schedule: '0 6 * * 7', suspend: true } })],
     ['a policy', policy('s', { spec: { schedule: '@reboot', suspend: true } })],
-  ])('finds the bad timing of %s while it is suspended', async (_name, object) => {
+  ])('reports the invalid cron expression of %s while it is suspended', async (_name, object) => {
     const { code, stdout } = await validate({ 'a.json': list(object) });
     expect(code).toBe(3);
     expect(stdout).toContain('error InvalidSchedule: ');
@@ -133,15 +133,15 @@ Checked 1 schedule in 1 object.
   test.each([
     ['a CronJob', cronJob('s', { spec: { schedule: '0 6 * * 7', jobTemplate: { spec: {} } } })],
     ['a policy', policy('s', { spec: { schedule: '0 6 * * 7', rule: { minReclaim: '1Gi' } } })],
-    ['a policy of wrong types', policy('s', { spec: { schedule: '0 6 * * 7', suspend: 'false' } })],
-    ['a CronJob of wrong types', cronJob('s', { spec: { schedule: '0 6 * * 7', suspend: 'false' } })],
-  ])('finds the bad timing of %s beside its other faults', async (_name, object) => {
+    ['a policy with a mistyped field', policy('s', { spec: { schedule: '0 6 * * 7', suspend: 'false' } })],
+    ['a CronJob with a mistyped field', cronJob('s', { spec: { schedule: '0 6 * * 7', suspend: 'false' } })],
+  ])('reports the invalid cron expression of %s along with its other errors', async (_name, object) => {
     const { stdout } = await validate({ 'a.json': list(object) });
     expect(stdout).toContain('error InvalidSchedule: ');
     expect(stdout).toContain('error InvalidField: ');
   });
 
-  test('tells of a CronJob whose Jobs would be refused for their name', async () => {
+  test('rejects an Indexed CronJob whose name would give invalid pod names', async () => {
     const spec = { ...(TEMPLATE['spec'] as JsonObject), completionMode: 'Indexed', completions: 3 };
     const { code, stdout } = await validate({
       'a.json': list(cronJob('a.b', { spec: { jobTemplate: { spec } } })),
@@ -154,7 +154,7 @@ Checked 1 schedule in 1 object.
     expect(stdout).toContain('fix:    use a shorter name without dots, or fewer completions\n');
   });
 
-  test('finds a date that never comes while the schedule is suspended', async () => {
+  test('warns about a suspended schedule that never fires', async () => {
     const { code, stdout } = await validate({
       'a.json': list(policy('never', { spec: { schedule: '0 0 30 2 *', suspend: true } })),
     });
@@ -162,7 +162,7 @@ Checked 1 schedule in 1 object.
     expect(stdout).toContain('warning NeverFires: ');
   });
 
-  test('holds the metadata of all objects against the rules of the API', async () => {
+  test("checks the metadata of every kind against the API server's rules", async () => {
     const deployment = {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -185,7 +185,7 @@ Checked 1 schedule in 1 object.
     );
   });
 
-  test('never shows a line that may hold a secret', async () => {
+  test('omits a source line that may contain a secret', async () => {
     const container = '{name: main, env: [{name: PASSWORD, value: hunter2, valueFrom: 5}]}';
     const pod = `{restartPolicy: Never, containers: [${container}]}`;
     const { code, stdout } = await validate({
@@ -203,7 +203,7 @@ Checked 1 schedule in 1 object.
     expect(stdout).toContain('\n  5 |   schedule: 5 * * *\n    |             ^\n');
   });
 
-  test('warns of a deadline below the grace where CronJobs are managed', async () => {
+  test('warns about a deadline below the grace period if CronJobs are managed', async () => {
     const files = {
       'a.json': list(cronJob('c', { spec: { startingDeadlineSeconds: 30 } })),
       'config/c.yaml': 'cronJob: manage\n',
@@ -217,7 +217,7 @@ Checked 1 schedule in 1 object.
     expect(patient.stdout).not.toContain('DeadlineBelowGrace');
   });
 
-  test('gives one JSON document, and nothing on stderr', async () => {
+  test('prints one JSON document and nothing on stderr with -o json', async () => {
     const other = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's', namespace: 'harbor' } };
     const files = {
       'a.json': list(
@@ -251,7 +251,7 @@ Checked 1 schedule in 1 object.
     });
   });
 
-  test('accepts what it should', async () => {
+  test('accepts a valid CronJob and EtcdDefragPolicy', async () => {
     const { code, stdout } = await validate({
       'a.json': list(
         cronJob('c', { spec: { jobTemplate: TEMPLATE, timeZone: 'UTC' } }),
