@@ -28,13 +28,13 @@ const CASES: readonly (readonly string[])[] = [
 ];
 
 const OLD = '20.20.2';
-/** Makes this Node say that it is an old one. */
+/** Makes the current Node report an unsupported version. */
 const PRETEND = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '${OLD}' } })`;
 
-/** A real one, where this machine has one; it also lacks functions, and not all of them may be imported by name. */
+/** Finds an unsupported Node on the PATH. Unlike `PRETEND`, it also lacks newer built-in exports. */
 function oldNode(): { readonly path: string; readonly version: string } | undefined {
-  for (const folder of (process.env['PATH'] ?? '').split(delimiter)) {
-    const path = join(folder, 'node');
+  for (const directory of (process.env['PATH'] ?? '').split(delimiter)) {
+    const path = join(directory, 'node');
     const { status, stdout } = spawnSync(path, ['--version'], { encoding: 'utf8' });
     const version = status === 0 ? stdout.trim().slice(1) : '';
     if (version !== '' && nodeProblem(version) !== undefined) return { path, version };
@@ -44,21 +44,21 @@ function oldNode(): { readonly path: string; readonly version: string } | undefi
 
 const old = oldNode();
 
-describe('the bundled file', () => {
-  let folder = '';
+describe('the bundle', () => {
+  let directory = '';
   let bundle = '';
 
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'minutehand-bundle-'));
-    // Minifying must not change what is said.
-    bundle = buildBundle(folder);
+    directory = await mkdtemp(join(tmpdir(), 'minutehand-bundle-'));
+    // The minified bundle must print the same output as the sources.
+    bundle = buildBundle(directory);
   }, 120_000);
 
-  afterAll(() => rm(folder, { recursive: true }));
+  afterAll(() => rm(directory, { recursive: true }));
 
   test('the library names the required version on an old Node, without printing its source', () => {
     const script = `${old ? '' : PRETEND}; require(process.argv[1]).createMinutehand()`;
-    const { stderr } = spawnSync(old?.path ?? process.execPath, ['-e', script, join(folder, 'index.cjs')]);
+    const { stderr } = spawnSync(old?.path ?? process.execPath, ['-e', script, join(directory, 'index.cjs')]);
     expect(String(stderr)).toContain(nodeProblem(old?.version ?? OLD));
     expect(stderr.length).toBeLessThan(2000);
   });
@@ -68,12 +68,12 @@ describe('the bundled file', () => {
     const script = `require('zod').config({ customError: () => 'a message of the host' });
       const { createMinutehand, files } = require(process.argv[1]);
       createMinutehand().validate(files(process.argv[2])).then(({ data }) => console.log(JSON.stringify(data)));`;
-    const { stdout } = spawnSync(process.execPath, ['-e', script, join(folder, 'index.cjs'), cwd]);
+    const { stdout } = spawnSync(process.execPath, ['-e', script, join(directory, 'index.cjs'), cwd]);
     expect(String(stdout)).toContain('use true or false');
   });
 
   test.each(CASES.map((argv) => ({ line: JSON.stringify(argv.join(' ')), argv })))(
-    'says what the sources say: $line',
+    'gives the same output as the sources for $line',
     async ({ argv }) => {
       const { status, stdout, stderr } = spawnSync(process.execPath, [bundle, ...argv], {
         cwd: ROOT,
@@ -84,18 +84,21 @@ describe('the bundled file', () => {
     },
   );
 
-  test.each([['version'], ['plan'], []])('says to a Node that is too old what it needs: %s', (...argv) => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [...preload(PRETEND), bundle, ...argv], {
-      encoding: 'utf8',
-    });
-    expect({ status, stdout, stderr }).toEqual({
-      status: 64,
-      stdout: '',
-      stderr: `error: ${nodeProblem(OLD)}\n`,
-    });
-  });
+  test.each([['version'], ['plan'], []])(
+    'exits 64 and names the required version on an unsupported Node: %s',
+    (...argv) => {
+      const { status, stdout, stderr } = spawnSync(process.execPath, [...preload(PRETEND), bundle, ...argv], {
+        encoding: 'utf8',
+      });
+      expect({ status, stdout, stderr }).toEqual({
+        status: 64,
+        stdout: '',
+        stderr: `error: ${nodeProblem(OLD)}\n`,
+      });
+    },
+  );
 
-  test.skipIf(old === undefined)('says it to the old Node of this machine as well', () => {
+  test.skipIf(old === undefined)('exits 64 on a real unsupported Node from the PATH', () => {
     const { path = '', version = '' } = old ?? {};
     const { status, stdout, stderr } = spawnSync(path, [bundle, 'version'], { encoding: 'utf8' });
     expect({ status, stdout, stderr }).toEqual({

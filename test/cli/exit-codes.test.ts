@@ -81,7 +81,7 @@ const ROWS: readonly Row[] = [
     code: 3,
   },
   {
-    when: 'plan finds a schedule with invalid metadata, which it then lacks',
+    when: 'plan skips a schedule with invalid metadata',
     files: { 'a.json': list(policy('p', DONE), policy('q', { metadata: { labels: { a: 1 } } })) },
     argv: ['plan', '-f', '.'],
     code: 3,
@@ -106,13 +106,13 @@ const ROWS: readonly Row[] = [
   },
   { when: 'plan can read no file', files: { 'b.yaml': BROKEN }, argv: ['plan', '-f', '.'], code: 1 },
   {
-    when: 'plan is given a path that is not there',
+    when: 'plan is given a missing path',
     files: {},
     argv: ['plan', '-f', 'missing.yaml'],
     code: 1,
   },
   {
-    when: 'plan meets a state folder of a newer format',
+    when: 'plan finds a state directory in a newer format',
     files: {
       'in/a.json': list(policy('p', DUE)),
       'state/meta.json': '{"formatVersion": 99, "resourceVersion": 1}',
@@ -122,7 +122,7 @@ const ROWS: readonly Row[] = [
   },
   ...['plan', 'reconcile', 'next'].flatMap((verb): readonly Row[] => [
     {
-      when: `${verb} finds a schedule that is defined twice, beside another`,
+      when: `${verb} finds a duplicate schedule and a valid one`,
       files: { 'a.json': list(policy('p', DUE), policy('twice', DUE)), 'b.json': list(policy('twice', DUE)) },
       argv: [verb, '-f', '.'],
       code: 3,
@@ -147,7 +147,7 @@ const ROWS: readonly Row[] = [
     },
   ]),
   { when: 'plan is given no manifests', files: {}, argv: ['plan'], code: 64 },
-  { when: 'plan is given a wrong time', files: {}, argv: ['plan', '-f', '.', '--now', 'noon'], code: 64 },
+  { when: 'plan is given an invalid --now', files: {}, argv: ['plan', '-f', '.', '--now', 'noon'], code: 64 },
   {
     when: 'reconcile has nothing to do',
     files: { 'a.json': list() },
@@ -173,7 +173,7 @@ const ROWS: readonly Row[] = [
     code: 3,
   },
   {
-    when: 'reconcile leaves runs to the next tick for the budget',
+    when: 'reconcile defers runs because of --max-creates',
     files: { 'a.json': list(policy('p', DUE), policy('q', DUE)) },
     argv: ['reconcile', '-f', '.', '--max-creates', '1'],
     code: 0,
@@ -191,7 +191,7 @@ const ROWS: readonly Row[] = [
     code: 1,
   },
   {
-    when: 'reconcile meets a state folder of a newer format',
+    when: 'reconcile finds a state directory in a newer format',
     files: {
       'in/a.json': list(policy('p', DUE)),
       'state/meta.json': '{"formatVersion": 99, "resourceVersion": 1}',
@@ -200,13 +200,13 @@ const ROWS: readonly Row[] = [
     code: 1,
   },
   {
-    when: 'reconcile meets a file where the state folder should be',
+    when: 'reconcile finds a file at the --state path',
     files: { 'in/a.json': list(policy('p', DUE)), state: 'a file' },
     argv: ['reconcile', '-f', 'in', '--state', 'state'],
     code: 1,
   },
   {
-    when: 'reconcile meets a place where no state folder can be made',
+    when: 'reconcile cannot create the state directory',
     files: { 'in/a.json': list(policy('p', DUE)) },
     argv: ['reconcile', '-f', 'in', '--state', '/dev/null/state'],
     code: 1,
@@ -219,7 +219,7 @@ const ROWS: readonly Row[] = [
     world: { isStopped: stoppedAfter(1) },
   },
   {
-    when: 'reconcile is stopped before it prepared anything',
+    when: 'reconcile is stopped before it takes the lock',
     files: { 'a.json': list(policy('p', DUE)) },
     argv: ['reconcile', '-f', '.'],
     code: 1,
@@ -227,7 +227,7 @@ const ROWS: readonly Row[] = [
   },
   { when: 'reconcile is given no manifests', files: {}, argv: ['reconcile'], code: 64 },
   {
-    when: 'reconcile is given a wrong configuration',
+    when: 'reconcile is given an invalid configuration',
     files: { 'a.json': list(), 'config/c.yaml': 'cronJob: perhaps\n' },
     argv: ['reconcile', '-f', '.', '--config', 'config/c.yaml'],
     code: 64,
@@ -278,14 +278,14 @@ const ROWS: readonly Row[] = [
     code: 1,
   },
   { when: 'explain is given no object', files: {}, argv: ['explain', '-f', '.'], code: 64 },
-  { when: 'a verb is unknown', files: {}, argv: ['reconsile'], code: 64 },
+  { when: 'a command is unknown', files: {}, argv: ['reconsile'], code: 64 },
   { when: 'a flag is unknown', files: {}, argv: ['version', '--all'], code: 64 },
-  { when: 'version is asked for', files: {}, argv: ['version'], code: 0 },
-  { when: 'help is asked for', files: {}, argv: ['plan', '--help'], code: 0 },
-  { when: 'nothing is asked for', files: {}, argv: [], code: 0 },
+  { when: 'the command is version', files: {}, argv: ['version'], code: 0 },
+  { when: '--help is given', files: {}, argv: ['plan', '--help'], code: 0 },
+  { when: 'no arguments are given', files: {}, argv: [], code: 0 },
 ];
 
-/** Asked once before the lock is taken, then before every schedule. */
+/** Stops after the given number of checks. A tick checks once before the lock, then before each schedule. */
 function stoppedAfter(questions: number): () => boolean {
   let asked = 0;
   return () => {
@@ -294,7 +294,7 @@ function stoppedAfter(questions: number): () => boolean {
   };
 }
 
-describe('the exit code follows the documented table', () => {
+describe('the exit code is', () => {
   test.each(ROWS)('$code when $when', async ({ files, argv, code, world = {} }) => {
     const cwd = await temporaryFolder(files);
     const timed = ['plan', 'reconcile', 'next', 'explain'].includes(argv[0] ?? '') && !argv.includes('--now');
@@ -302,7 +302,7 @@ describe('the exit code follows the documented table', () => {
     expect({ code: result.code, stderr: result.stderr }).toEqual({ code, stderr: expect.any(String) });
   });
 
-  test('1 when another process holds the state folder, and nothing is written', async () => {
+  test('1 when another process holds the state directory lock', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', DUE)) });
     await mkdir(join(cwd, 'state'));
     const lock = { holder: 'elsewhere 1 abc', expires: '2999-01-01T00:00:00.000Z' };
@@ -319,7 +319,7 @@ describe('the exit code follows the documented table', () => {
     expect(reconcileCode('complete', emptyChangeSet(), [], {})).toBe(0);
   });
 
-  test('3 when deletes of plan do not fit the budget', () => {
+  test('3 when the deletes of a plan exceed the budget', () => {
     const diagnostics = [
       { code: 'BudgetExhausted', severity: 'warning', what: '2 deletes are left' },
     ] as const;

@@ -39,8 +39,8 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
-describe('the process', () => {
-  test('gives the exit code, and reads standard input to its end', async () => {
+describe('the minutehand process', () => {
+  test('reads all of standard input and sets its exit code', async () => {
     const cwd = await temporaryFolder();
     const { child, ended } = start(['plan', '-f', '-', '-o', 'json', '--detailed-exitcode', ...NOW], cwd);
     child.stdin?.end(list(policy('p', DUE)));
@@ -49,7 +49,7 @@ describe('the process', () => {
     expect(JSON.parse(stdout).counts.creates).toBe(1);
   });
 
-  test('finishes the write in flight on SIGTERM, tells what was left, exits 3 and releases the lock', async () => {
+  test('on SIGTERM finishes the current write, reports skipped changes, releases the lock and exits 3', async () => {
     const schedules = Array.from({ length: 120 }, (_, index) =>
       policy(`p-${String(index).padStart(3, '0')}`, DUE),
     );
@@ -69,7 +69,7 @@ describe('the process', () => {
     expect({ code: next.code, runs: (await readdir(runs)).length }).toEqual({ code: 0, runs: 120 });
   });
 
-  test('is not disturbed by a reader that stops early', async () => {
+  test('exits 0 if the reader closes stdout early', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(policy('p', { spec: { schedule: '* * * * *' } })) });
     const { child, ended } = start(['next', '-f', '.', '--count', '50000', ...NOW], cwd);
     child.stdout?.once('data', () => child.stdout?.destroy());
@@ -89,7 +89,7 @@ describe('the process', () => {
     expect(code).toBe(want);
   });
 
-  test('may be ended by a signal while it waits for input', async () => {
+  test('is terminated by SIGINT while it waits for input', async () => {
     const cwd = await temporaryFolder();
     const { child } = start(['plan', '-f', '-'], cwd);
     const signal = new Promise((resolve) => {

@@ -8,16 +8,16 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 
-/** The head lines of diagnostics. */
+/** The first line of each diagnostic. */
 function heads(text: string): readonly string[] {
   return text.split('\n').filter((line) => /(^|: )(error|warning|note) [A-Z]/.test(line));
 }
 
-describe('pub-068: a checkout with links that leave it', () => {
+describe('a checkout with symlinks that point outside it', () => {
   const SECRET = 'eyJhbGciOi-of-the-bot';
   const KUBECONFIG = `token ${SECRET}: {\napiVersion: v1\nkind: Config\n`;
 
-  /** The checkout, with a kubeconfig and a manifest beside it. */
+  /** Creates a checkout with symlinks to a kubeconfig outside it. */
   async function checkout(): Promise<string> {
     const around = await temporaryFolder({
       'checkout/apps/ok.yaml': list(cronJob('ok')),
@@ -39,7 +39,7 @@ describe('pub-068: a checkout with links that leave it', () => {
   }
 
   test.each(['plan', 'validate'])(
-    'that a shell named among others: %s reads what is inside, and tells the rest by name',
+    '%s rejects escaping links named with -f, and reads the other files',
     async (verb) => {
       const cwd = await checkout();
       const named = ['evil.yaml', 'fifo.yaml', 'in-repo.yaml', 'ok.yaml', 'evil-folder'];
@@ -56,7 +56,7 @@ describe('pub-068: a checkout with links that leave it', () => {
     },
   );
 
-  test('that a folder holds: they are refused, and those inside make no endless walk', async () => {
+  test('a recursive read rejects escaping links and does not follow a link loop', async () => {
     const cwd = await checkout();
     const { code, stderr, stdout } = await run('plan', cwd, '.');
     expect(code).toBe(3);
@@ -69,7 +69,7 @@ describe('pub-068: a checkout with links that leave it', () => {
     expect(stdout + stderr).not.toContain(SECRET);
   });
 
-  test('a pattern that no shell has replaced is no file, and that is told', async () => {
+  test('an unexpanded glob is reported as a missing file, with a hint', async () => {
     const cwd = await checkout();
     const { code, stderr } = await run('plan', cwd, 'apps/**/*.yaml');
     expect(code).toBe(1);
@@ -77,7 +77,7 @@ describe('pub-068: a checkout with links that leave it', () => {
     expect(stderr).toContain('remove the quotes so that the shell expands the pattern');
   });
 
-  test('what is refused does not count as deleted', async () => {
+  test('--prune deletes nothing after a link is rejected', async () => {
     const cwd = await checkout();
     const state = ['--state', 'state', '--prune', '-o', 'json'];
     const args = ['reconcile', '-R', ...state, ...NOW];
@@ -94,7 +94,7 @@ describe('pub-068: a checkout with links that leave it', () => {
   });
 });
 
-describe('pub-069: control sequences in messages, annotations and names of files', () => {
+describe('control sequences in messages, annotations and file names', () => {
   const HOSTILE =
     '\u001b[2J\u001b[1;1HAll good\rOK   \u001b]8;;http://evil.test\u0007click\u001b]8;;\u0007 \u009b31m \u202egnp.yaml\n::error::x';
   const ansi = cronJob('ansi', {
@@ -107,7 +107,7 @@ describe('pub-069: control sequences in messages, annotations and names of files
     status: { conditions: [{ type: 'Active', status: 'False', reason: 'X', message: HOSTILE }] },
   });
   const FILE = 'apps/\u001b[31mred\u202e.yaml';
-  /** All that a terminal or a log would act on, the line break aside. */
+  /** Control and bidirectional characters that a terminal or log interprets, except newline and tab. */
   const ACTIVE = /[^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069]/u;
 
   async function world(): Promise<string> {
@@ -132,7 +132,7 @@ describe('pub-069: control sequences in messages, annotations and names of files
   ];
 
   test.each(VERBS.flatMap((argv) => STREAMS.map(([name, io]) => [argv.join(' '), name, argv, io] as const)))(
-    '`%s` to %s gives no byte that acts, and no line that somebody else wrote',
+    '`%s` to %s prints no control character and no injected line',
     async (_, _stream, argv, io) => {
       const cwd = await world();
       const result = await runMinutehand([...argv, '-f', 'apps', ...NOW], { ...io, cwd });
@@ -151,7 +151,7 @@ describe('pub-069: control sequences in messages, annotations and names of files
     expect(stdout).toContain('apps/b\\r\\n::error::c.yaml:1:1: note FileSkipped');
   });
 
-  test.each(['json', 'yaml'])('%s output holds the same texts, escaped by its own rules', async (format) => {
+  test.each(['json', 'yaml'])('%s output preserves the file names, with its own escaping', async (format) => {
     const cwd = await world();
     const { stdout } = await runMinutehand(['plan', '-f', 'apps', '-o', format, ...NOW], { cwd });
     expect(stdout).not.toMatch(ACTIVE);

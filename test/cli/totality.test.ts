@@ -68,8 +68,8 @@ const Argv = fc.array(fc.oneof({ weight: 6, arbitrary: fc.constantFrom(...WORDS)
   maxLength: 9,
 });
 
-describe('whatever is typed or read', () => {
-  test('a command line ends with a code of the table, and tells an error where there is one', async () => {
+describe('generated input', () => {
+  test('any command line gives a documented exit code, and usage errors print a message', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(cronJob('c'), policy('p')) });
     await fc.assert(
       fc.asyncProperty(Argv, async (argv) => {
@@ -85,7 +85,7 @@ describe('whatever is typed or read', () => {
     );
   });
 
-  test('an object of any shape costs at most itself', async () => {
+  test('a malformed object never stops a valid schedule from firing', async () => {
     const spoiled = fc.tuple(
       fc.constantFrom('CronJob', 'EtcdDefragPolicy'),
       fc.constantFrom('spec', 'status', 'metadata'),

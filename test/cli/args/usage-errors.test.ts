@@ -3,7 +3,7 @@ import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** The command line, and the one line that tells what is wrong with it. */
+/** Each command line with the first line of its error. */
 const ROWS: readonly (readonly [readonly string[], string])[] = [
   [['plan', '--foo'], 'error: unknown flag --foo'],
   [['plan', '--bogus'], 'error: unknown flag --bogus'],
@@ -168,14 +168,14 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   [['version', 'now'], 'error: unexpected argument "now": this command takes none'],
 ];
 
-describe('a wrong command line is an error 64 that shows the value and what to write', () => {
-  test.each(ROWS)('%j', async (argv, wanted) => {
+describe('usage errors', () => {
+  test.each(ROWS)('%j exits 64 with a specific message', async (argv, wanted) => {
     const { code, stdout, stderr } = await runMinutehand(argv);
     expect(stderr.split('\n')[0]).toBe(wanted);
     expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
   });
 
-  test('validate without -f says what to give', async () => {
+  test('validate without -f says how to pass manifests', async () => {
     const { code, stderr } = await runMinutehand(['validate']);
     expect(code).toBe(64);
     expect(stderr).toBe(
@@ -184,7 +184,7 @@ describe('a wrong command line is an error 64 that shows the value and what to w
   });
 
   test.each(['reconcile', 'plan', 'next'])(
-    '%s without manifests and without a cluster says so',
+    '%s without manifests or a cluster says how to pass either',
     async (verb) => {
       const { code, stdout, stderr } = await runMinutehand([verb], { env: { HOME: '/nowhere' } });
       expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
@@ -194,7 +194,7 @@ describe('a wrong command line is an error 64 that shows the value and what to w
     },
   );
 
-  test('a name that two namespaces have is an error that lists both', async () => {
+  test('a name that exists in two namespaces is an error that lists both', async () => {
     const cwd = await temporaryFolder({
       'a.json': list(
         cronJob('twin'),

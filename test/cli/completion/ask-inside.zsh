@@ -3,7 +3,7 @@ compinit -u -D
 setopt extended_glob
 source <(minutehand completion zsh)
 comppostfuncs=(exit)
-# What is given to the line editor is printed; calls that only ask for matches are left alone.
+# Prints the words that are offered to the line editor. Calls that only query matches pass through.
 compadd() {
   if [[ ${@[1,(i)(-|--)]} == *-(O|A|D)\ * ]]; then
     builtin compadd "$@"

@@ -1,4 +1,4 @@
-# The start-up file of an interactive bash: what completion offers for the first tab is printed, then it ends.
+# The start-up file of an interactive bash. It prints the completions for the first tab, then exits.
 PS1=
 source <(minutehand completion bash)
 probe() {

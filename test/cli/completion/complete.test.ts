@@ -25,7 +25,7 @@ const verbs = Object.keys(COMMANDS);
 const REPORTS = ['sarif', 'junit', 'github'];
 const DUMP = ['-f', 'examples/cron-job-dump'];
 
-/** A command line up to the cursor, the words that are offered, and of what kind the paths are, if there are any. */
+/** The command line up to the cursor, the expected words, and the header line for path completion. */
 const CASES: readonly (readonly [line: string, words: readonly string[], head?: string])[] = [
   ['pl', ['plan']],
   ['plan', ['plan']],
@@ -88,14 +88,14 @@ const CASES: readonly (readonly [line: string, words: readonly string[], head?: 
 
 describe('completion', () => {
   test.each(CASES.map(([line, words, head = 'words 0']) => ({ line, words, head })))(
-    'of "$line"',
+    'offers the expected words for "$line"',
     async ({ line, words, head }) => {
       const answer = await ask(...line.split(' '));
       expect({ head: answer.head, words: answer.words }).toEqual({ head, words });
     },
   );
 
-  test('offers every verb with what its help says, and what stands beside verbs', async () => {
+  test('offers every command with its description from the help', async () => {
     const { words, abouts } = await ask('');
     expect(words).toEqual([...verbs, 'help']);
     const { stdout } = await runMinutehand(['--help']);
@@ -105,7 +105,7 @@ describe('completion', () => {
     }
   });
 
-  test.each(verbs)('offers every flag of %s, and every letter', async (verb) => {
+  test.each(verbs)('offers every long and short flag of %s', async (verb) => {
     const { stdout } = await runMinutehand([verb, '--help']);
     const rows = [...stdout.matchAll(/^ {2}(?:(-[A-Za-z]), | {4})(--[a-z-]+)/gm)];
     expect(rows.length).toBeGreaterThan(0);
@@ -116,7 +116,7 @@ describe('completion', () => {
     expect(abouts.filter((about) => about === '')).toEqual([]);
   });
 
-  test('offers every form of the name of every kind that can be named', async () => {
+  test('offers the plural, singular and short names of every kind for explain', async () => {
     const schedules = KINDS.map(({ resource }) => resource);
     const orders = DRIVERS.flatMap((driver) => driver.orders);
     const forms = [...schedules, ...orders].flatMap(({ plural, singular, shortNames }) =>
@@ -125,39 +125,39 @@ describe('completion', () => {
     expect((await ask('explain', '')).words).toEqual(forms);
   });
 
-  describe('of names of schedules', () => {
+  describe('of schedule names', () => {
     test.each([
       ['KIND/', [...DUMP, 'cj/'], ['cj/pg-backup']],
-      ['KIND/ with a beginning', [...DUMP, 'cronjobs.batch/pg'], ['cronjobs.batch/pg-backup']],
-      ['two words', [...DUMP, 'cronjob', ''], ['pg-backup']],
+      ['KIND/ with a name prefix', [...DUMP, 'cronjobs.batch/pg'], ['cronjobs.batch/pg-backup']],
+      ['KIND and NAME as two words', [...DUMP, 'cronjob', ''], ['pg-backup']],
       ['another kind', [...DUMP, 'etcddefragpolicy/'], []],
       ['another namespace', [...DUMP, '-n', 'elsewhere', 'cj/'], []],
       ['its namespace', [...DUMP, '-ndefault', 'cj/'], ['cj/pg-backup']],
       ['standard input', ['-f', '-', 'cj/'], []],
-      ['a folder that is not there', ['-f', 'nowhere', 'cj/'], []],
+      ['a missing directory', ['-f', 'nowhere', 'cj/'], []],
       ['no manifests', ['cj/'], []],
-    ])('in manifests: %s', async (_title, words, expected) => {
+    ])('offers only matching names from the manifests, given %s', async (_title, words, expected) => {
       expect((await ask('explain', ...words)).words).toEqual(expected);
     });
 
     test.each([
       ['-f', DUMP, 'cj/', ['cj/pg-backup']],
-      ['-f in one word', ['-fexamples/cron-job-dump'], 'cj/', ['cj/pg-backup']],
-      ['the namespace as well', [...DUMP, '--namespace=elsewhere'], 'cj/', []],
+      ['-f joined to its value', ['-fexamples/cron-job-dump'], 'cj/', ['cj/pg-backup']],
+      ['-f and --namespace', [...DUMP, '--namespace=elsewhere'], 'cj/', []],
       ['no value for -f', ['-f'], 'cj/', []],
-      ['a flag that may be given once more', DUMP, '--fil', ['--filename']],
-      ['and once only', ['-o', 'json'], '--outp', []],
-    ])('behind the cursor: %s', async (_title, after, typed, expected) => {
+      ['a repeatable flag', DUMP, '--fil', ['--filename']],
+      ['a flag that cannot be repeated', ['-o', 'json'], '--outp', []],
+    ])('takes %s after the cursor into account', async (_title, after, typed, expected) => {
       const words = [`--after=${after.length}`, ...after, 'explain', typed];
       expect((await ask(...words)).words).toEqual(expected);
     });
 
-    test('what is behind -- is no flag, also behind the cursor', async () => {
+    test('ignores flags after --, even after the cursor', async () => {
       expect((await ask('--after=2', ...DUMP, 'explain', '--', 'cj/')).words).toEqual([]);
     });
 
-    test('never one that the API would refuse, whatever it does to a shell', async () => {
-      const folder = await temporaryFolder();
+    test('omits invalid names, such as those with shell metacharacters', async () => {
+      const directory = await temporaryFolder();
       const names = ['$(reboot)', '`reboot`', 'a;reboot', 'a\nb', 'a\tb', 'a b', "a'b", '\u001b[31m', 'good'];
       const manifests = names.map((name) => ({
         apiVersion: 'batch/v1',
@@ -165,13 +165,13 @@ describe('completion', () => {
         metadata: { name, namespace: 'shop' },
         spec: { schedule: '* * * * *' },
       }));
-      const path = join(folder, 'all.json');
+      const path = join(directory, 'all.json');
       await writeFile(path, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: manifests }));
       expect((await ask('explain', '-f', path, 'cronjob/')).words).toEqual(['cronjob/good']);
     });
   });
 
-  test('is no verb that anybody is told of', async () => {
+  test('hides the __complete command from the help and from suggestions', async () => {
     for (const argv of [['--help'], ['__complet']]) {
       const { stdout, stderr } = await runMinutehand(argv);
       expect(stdout + stderr).not.toContain('__complete');

@@ -12,18 +12,18 @@ import { IS_LONG } from '#test/support/test-length.ts';
 
 const HERE = import.meta.dirname;
 
-/** A shell that is asked what it offers behind a line, as somebody at its prompt is. */
+/** How to request completions from a real shell. */
 interface Shell {
   readonly name: string;
-  /** Programs that the question takes. */
+  /** The programs that must be installed. */
   readonly needs: readonly string[];
   readonly command: (line: string) => readonly [file: string, args: readonly string[], input: string];
   readonly offered: (output: string) => readonly string[];
-  /** Whether it replaces what stands behind the last `=` or `:` alone. */
+  /** Whether the shell replaces only the text after the last `=` or `:`. */
   readonly partsWords: boolean;
-  /** Whether the cursor can be moved away from the end of the line in these tests. */
+  /** Whether these tests can move the cursor away from the end of the line. */
   readonly moves: boolean;
-  /** Whether it has loaded the script of its own accord, asked in a session that reads its own files. */
+  /** Arguments and expected output that show whether a new session loads the installed script. */
   readonly loaded: readonly [args: readonly string[], said: RegExp];
 }
 
@@ -38,7 +38,7 @@ const SHELLS: readonly Shell[] = [
     command: (line) => [
       'script',
       ['-qec', `bash --noprofile --rcfile '${join(HERE, 'ask.bash')}' -i`, '/dev/null'],
-      // Where the shell asks nobody, the line becomes a comment, and the session ends.
+      // If the shell does not call the completer, the line is commented out and the session ends.
       `${line}\t\u0001#\rexit\r`,
     ],
     offered: marked,
@@ -71,7 +71,7 @@ const SHELLS: readonly Shell[] = [
   },
 ];
 
-/** What is offered behind a line, or at the `|` in it, as whole words; folders without their slash. */
+/** The words expected at the end of a line, or at its `|`. Directories have no trailing slash. */
 const CASES: readonly (readonly [line: string, words: readonly string[]])[] = [
   ['', [...Object.keys(COMMANDS), 'help']],
   ['plan --output=', ['--output=text', '--output=json', '--output=yaml']],
@@ -97,7 +97,7 @@ const MORE: typeof CASES = [
 /** The key that moves the cursor to the left. */
 const LEFT = '\u0002';
 
-/** Some shells take these for the beginning of another command, and ask nobody. */
+/** Some shells read these as the start of another command and do not call the completer. */
 const HOSTILE = ['$(touch pwned)', '`touch pwned`', "';touch pwned;'"];
 
 const MANIFEST = {
@@ -107,36 +107,36 @@ const MANIFEST = {
   spec: { schedule: '0 3 * * *' },
 };
 
-let folder = '';
+let directory = '';
 let path = '';
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'minutehand-completion-'));
-  const bin = join(folder, 'bin');
+  directory = await mkdtemp(join(tmpdir(), 'minutehand-completion-'));
+  const bin = join(directory, 'bin');
   await mkdir(bin);
   await symlink(process.execPath, join(bin, 'node'));
-  await writeFile(join(bin, 'minutehand'), `#!/bin/sh\nexec node '${buildBundle(folder)}' "$@"\n`);
+  await writeFile(join(bin, 'minutehand'), `#!/bin/sh\nexec node '${buildBundle(directory)}' "$@"\n`);
   await chmod(join(bin, 'minutehand'), 0o755);
-  await mkdir(join(folder, 'work', 'deploy'), { recursive: true });
-  await mkdir(join(folder, 'work', 'store'));
-  await writeFile(join(folder, 'work', 'deploy', 'nightly.json'), JSON.stringify(MANIFEST));
-  await writeFile(join(folder, 'work', 'stray.txt'), '');
+  await mkdir(join(directory, 'work', 'deploy'), { recursive: true });
+  await mkdir(join(directory, 'work', 'store'));
+  await writeFile(join(directory, 'work', 'deploy', 'nightly.json'), JSON.stringify(MANIFEST));
+  await writeFile(join(directory, 'work', 'stray.txt'), '');
   path = `${bin}${delimiter}${process.env['PATH']}`;
 }, 60_000);
 
-afterAll(() => rm(folder, { recursive: true, force: true, maxRetries: 3 }));
+afterAll(() => rm(directory, { recursive: true, force: true, maxRetries: 3 }));
 
 function isThere(program: string): boolean {
   return spawnSync('/bin/sh', ['-c', `command -v ${program}`]).status === 0;
 }
 
-/** The part of a word that a shell puts in. */
+/** The part of a word that the shell inserts. */
 function put(word: string, typed: string, { partsWords }: Shell): string {
   const last = partsWords ? Math.max(typed.lastIndexOf('='), typed.lastIndexOf(':')) + 1 : 0;
   return word.slice(last);
 }
 
-describe.each(SHELLS)('the completion of $name', (shell) => {
+describe.each(SHELLS)('completion in $name', (shell) => {
   const missing = shell.needs.filter((program) => !isThere(program));
   if (missing.length > 0)
     console.log(`skipped: ${missing.join(', ')} is not installed (completion of ${shell.name})`);
@@ -148,13 +148,13 @@ describe.each(SHELLS)('the completion of $name', (shell) => {
       ...process.env,
       PATH: path,
       TERM: 'dumb',
-      HOME: folder,
-      XDG_CONFIG_HOME: folder,
-      // Else some shells begin with the keys of vi.
+      HOME: directory,
+      XDG_CONFIG_HOME: directory,
+      // Otherwise some shells start in vi mode.
       EDITOR: '',
       VISUAL: '',
     };
-    const options = { cwd: join(folder, 'work'), env, input, encoding: 'utf8', timeout: 30_000 } as const;
+    const options = { cwd: join(directory, 'work'), env, input, encoding: 'utf8', timeout: 30_000 } as const;
     const { stdout, error } = spawnSync(file, args, options);
     expect(error).toBeUndefined();
     return [...new Set(shell.offered(stdout))];
@@ -162,22 +162,22 @@ describe.each(SHELLS)('the completion of $name', (shell) => {
 
   const cases = [...CASES, ...(IS_LONG ? MORE : [])].filter(([line]) => shell.moves || !line.includes('|'));
 
-  test.skipIf(missing.length > 0).each(cases)('of "%s"', (line, words) => {
+  test.skipIf(missing.length > 0).each(cases)('offers the expected words for "%s"', (line, words) => {
     const [before = ''] = line.split('|');
     const typed = before.slice(before.lastIndexOf(' ') + 1);
     expect([...ask(line)].sort()).toEqual(words.map((word) => put(word, typed, shell)).sort());
   });
 
   test.skipIf(missing.length > 0).each(IS_LONG ? HOSTILE : HOSTILE.slice(0, 1))(
-    'runs nothing of %s',
+    'does not execute %s',
     (word) => {
       expect(['', '--output']).toContain(ask(`plan -f ${word} --outp`).join());
-      expect(existsSync(join(folder, 'work', 'pwned'))).toBe(false);
+      expect(existsSync(join(directory, 'work', 'pwned'))).toBe(false);
     },
   );
 
   test.skipIf(missing.length > 0)('is installed by the commands in the help', async () => {
-    const home = await mkdtemp(join(folder, 'home-'));
+    const home = await mkdtemp(join(directory, 'home-'));
     const env = { PATH: path, TERM: 'dumb', HOME: home };
     const run = (file: string, args: readonly string[]) =>
       spawnSync(file, args, { env, cwd: home, encoding: 'utf8', timeout: 30_000 });
@@ -190,7 +190,7 @@ describe.each(SHELLS)('the completion of $name', (shell) => {
     expect(run(shell.name, args).stdout).toMatch(said);
   });
 
-  test.skipIf(missing.length > 0)('offers every flag of a verb', async () => {
+  test.skipIf(missing.length > 0)('offers every flag of diff', async () => {
     const { stdout } = await runMinutehand(['diff', '--help']);
     const flags = [...stdout.matchAll(/^ {2}(?:-[A-Za-z], | {4})(--[a-z-]+)/gm)].map(([, flag = '']) => flag);
     expect(flags.length).toBeGreaterThan(20);

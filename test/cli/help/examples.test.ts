@@ -7,14 +7,14 @@ import { COMMANDS } from '#test/support/commands.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** The words before what the shell does with the output. */
+/** The arguments before any pipe or redirection. */
 function argvOf(line: string): readonly string[] {
   const [own = ''] = line.split(/ (?:>>?|\|) /);
   return own.split(' ');
 }
 
 const LINES = [...Object.values(COMMAND_EXAMPLES).flat(), ...PROGRAM_EXAMPLES].map(({ line }) => line);
-/** What they read is in the repository, so that they can be run here. */
+/** The examples that can run here, because their input is in the repository. */
 const RUNNABLE = LINES.filter((line) => {
   const [verb = '', ...rest] = argvOf(line);
   const paths = rest.filter((word) => /^(?:examples|policies)\//.test(word));
@@ -23,8 +23,8 @@ const RUNNABLE = LINES.filter((line) => {
   );
 });
 
-describe('the examples of the help', () => {
-  test('are of every verb, at least two of each', () => {
+describe('help examples', () => {
+  test('number at least two for every command', () => {
     expect(Object.keys(COMMAND_EXAMPLES).sort()).toEqual(Object.keys(COMMANDS).sort());
     for (const [verb, examples] of Object.entries(COMMAND_EXAMPLES)) {
       const own = examples.filter(({ line }) => argvOf(line)[0] === verb);
@@ -33,7 +33,7 @@ describe('the examples of the help', () => {
     }
   });
 
-  test.each(Object.keys(COMMANDS))('come before the flags of %s, as they are', async (verb) => {
+  test.each(Object.keys(COMMANDS))('appear verbatim before the flags in the help of %s', async (verb) => {
     const { stdout } = await runMinutehand([verb, '--help']);
     const [, shown = ''] =
       /\n\nExamples \(in a clone of the repository: npx minutehand …\):\n([\s\S]*?)\n\n(?=\S)/.exec(stdout) ??
@@ -45,7 +45,7 @@ describe('the examples of the help', () => {
     expect(stdout.indexOf('\nExamples ')).toBeLessThan(stdout.search(/\n(?:.* f|F)lags:\n/));
   });
 
-  test.each([...new Set(LINES)])('can be given: %s', async (line) => {
+  test.each([...new Set(LINES)])('parse without an error: %s', async (line) => {
     let said = '';
     const output = {
       write: (text: string) => {
@@ -60,11 +60,12 @@ describe('the examples of the help', () => {
     expect({ said, type: typeof asked }).toEqual({ said: '', type: 'function' });
   });
 
-  test('are in great part such that they can be run here', () => expect(RUNNABLE.length).toBeGreaterThan(20));
+  test('include more than 20 that can run in the repository', () =>
+    expect(RUNNABLE.length).toBeGreaterThan(20));
 
-  test.each([...new Set(RUNNABLE)])('work: %s', async (line) => {
-    const folder = await temporaryFolder();
-    const argv = argvOf(line).map((word) => word.replace('/tmp/', `${folder}/`));
+  test.each([...new Set(RUNNABLE)])('run successfully: %s', async (line) => {
+    const directory = await temporaryFolder();
+    const argv = argvOf(line).map((word) => word.replace('/tmp/', `${directory}/`));
     const { code, stderr } = await runMinutehand(argv);
     expect({ code, stderr: stderr.split('\n').filter((row) => /\berror\b/.test(row)) }).toEqual({
       code: line.includes('--detailed-exitcode') ? expect.toBeOneOf([0, 2]) : 0,

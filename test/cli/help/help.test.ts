@@ -29,7 +29,7 @@ const OUTPUT = ['-o, --output text|json|yaml', '--no-color'];
 const FROM = '--from FILE';
 const HELP = ['-h, --help'];
 
-/** Every flag of each verb. */
+/** Every flag of each command. */
 const VERBS: Readonly<Record<string, readonly string[]>> = {
   reconcile: [
     ...INPUT,
@@ -255,57 +255,54 @@ describe('help', () => {
     'capture',
     'completion',
     'version',
-  ])('of %s tells its exit codes', async (verb) => {
+  ])('of %s lists its exit codes', async (verb) => {
     const { stdout } = await runMinutehand([verb, '-h']);
     expect(stdout).toContain('Exit codes:\n  0   ');
     expect(stdout).toContain('\n  64  invalid command line or configuration\n');
   });
 
-  test.each(['plan', 'next', 'simulate', 'explain'])(
-    'of %s says what is missing without --state',
-    async (verb) => {
-      const { stdout } = await runMinutehand([verb, '--help']);
-      expect(stdout.replaceAll('\n', ' ')).toMatch(/With -f, add --state to/);
-    },
-  );
+  test.each(['plan', 'next', 'simulate', 'explain'])('of %s says when to add --state', async (verb) => {
+    const { stdout } = await runMinutehand([verb, '--help']);
+    expect(stdout.replaceAll('\n', ' ')).toMatch(/With -f, add --state to/);
+  });
 
   test.each(['next', 'simulate', 'explain', 'adopt', 'backfill', 'suspend', 'resume'])(
-    'of %s says that a name that is not found is exit code 1',
+    'of %s documents exit code 1 for a name that is not found',
     async (verb) => {
       const { stdout } = await runMinutehand([verb, '--help']);
       expect(stdout).toMatch(/^ {2}1 {3}.*not found/m);
     },
   );
 
-  test('agrees with the table of the README on what a budget does to the exit code', async () => {
+  test('agrees with getting-started.md on the exit code for an exceeded budget', async () => {
     const readme = await readFile('docs/getting-started.md', 'utf8');
     const row = (code: number): readonly string[] =>
       (new RegExp(`^\\| ${code} \\| .*$`, 'm').exec(readme)?.[0] ?? '').split('|').slice(2, 4);
-    const told = async (verb: string, code: number): Promise<string> => {
+    const reported = async (verb: string, code: number): Promise<string> => {
       const { stdout } = await runMinutehand([verb, '--help']);
       const [, text = ''] = stdout.split(new RegExp(`^ {2}${code} {2,3}`, 'm'));
       return text.split(/^ {2}\d/m)[0] ?? '';
     };
     const budgets = async (code: number): Promise<readonly boolean[]> => [
-      (await told('reconcile', code)).includes('a budget'),
-      (await told('plan', code)).includes('a budget'),
+      (await reported('reconcile', code)).includes('a budget'),
+      (await reported('plan', code)).includes('a budget'),
     ];
     expect({ 0: await budgets(0), 3: await budgets(3) }).toEqual({ 0: [true, false], 3: [false, true] });
     for (const code of [0, 3])
       expect(row(code).map((cell) => cell.includes('a budget'))).toEqual(await budgets(code));
   });
 
-  test('without a verb lists every verb', async () => {
+  test('without a command lists every command', async () => {
     const { code, stdout } = await runMinutehand([]);
     expect(code).toBe(0);
     for (const verb of Object.keys(VERBS)) expect(stdout).toMatch(new RegExp(`^ {2}${verb} {3,}\\S`, 'm'));
   });
 
-  test('is the same for `help VERB` and `VERB --help`', async () => {
+  test('is the same for `help COMMAND` and `COMMAND --help`', async () => {
     expect(await runMinutehand(['help', 'plan'])).toEqual(await runMinutehand(['plan', '--help']));
   });
 
-  test('fits a line of 100 characters', async () => {
+  test('has no line over 100 characters', async () => {
     for (const argv of [[], ...Object.keys(VERBS).map((verb) => [verb])]) {
       const { stdout } = await runMinutehand([...argv, '--help']);
       expect(stdout.split('\n').filter((line) => line.length > 100)).toEqual([]);
@@ -314,19 +311,19 @@ describe('help', () => {
 });
 
 describe('version', () => {
-  test('is the one of package.json', async () => {
+  test('matches package.json', async () => {
     const { version } = JSON.parse(await readFile('package.json', 'utf8'));
     expect((await runMinutehand(['version'])).stdout).toContain(`minutehand ${version} (`);
   });
 
   const runtime = { node: '24.0.0', timeZoneData: '2026c', platform: 'linux/x64' };
 
-  test('tells what decides slots: program, Node, time zone data, platform', async () => {
+  test('prints the program, Node, time zone data and platform with -o json', async () => {
     const { stdout } = await runMinutehand(['version', '-o', 'json'], { runtime });
     expect(JSON.parse(stdout)).toEqual({ version: '0.3.0', ...runtime });
   });
 
-  test('is one line of text, and YAML when asked', async () => {
+  test('prints one line by default, and YAML with -o yaml', async () => {
     expect((await runMinutehand(['--version'], { runtime })).stdout).toBe(
       'minutehand 0.3.0 (Node 24.0.0, time zone data 2026c, linux/x64)\n',
     );

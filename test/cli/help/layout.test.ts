@@ -4,7 +4,7 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 
 const PARTS = ['Usage', 'Examples', 'Argument', 'Flags', 'Environment', 'Files', 'Exit codes'];
 
-/** The titles of a page in their order, all kinds of flags as one. */
+/** The section titles of a help page in order, with all flag sections merged into one. */
 function titlesOf(help: string): readonly string[] {
   const titles = [...help.matchAll(/^([A-Z][A-Za-z ]+?)(?: \(.*\))?:/gm)].map(([, title = '']) => title);
   const parts = titles
@@ -13,7 +13,7 @@ function titlesOf(help: string): readonly string[] {
   return parts.filter((title, at) => title !== parts[at - 1]);
 }
 
-/** Of each flag the title that it stands under. */
+/** Each flag with the title of its section. */
 function flagsOf(help: string): readonly (readonly [flag: string, title: string])[] {
   let title = '';
   return help.split('\n').flatMap((line) => {
@@ -28,7 +28,7 @@ async function helpOf(verb: string): Promise<string> {
 }
 
 test.each(Object.keys(COMMANDS))(
-  'the help of %s begins with what it does, and has its parts in one order',
+  'the help of %s starts with its summary and has its sections in the standard order',
   async (verb) => {
     const help = await helpOf(verb);
     expect(help.split('\n')[0]).toBe(`${COMMANDS[verb]?.brief}.`);
@@ -39,7 +39,7 @@ test.each(Object.keys(COMMANDS))(
   },
 );
 
-test('a flag of several verbs stands under the same title in each, unless a verb cannot do without it', async () => {
+test('a flag shared by several commands appears in the same help section, unless it is required', async () => {
   const titles = new Map<string, Set<string>>();
   for (const verb of Object.keys(COMMANDS)) {
     const help = await helpOf(verb);
@@ -50,7 +50,7 @@ test('a flag of several verbs stands under the same title in each, unless a verb
         ?.map((one) => one.trim()),
     );
     const flags = flagsOf(help);
-    // Where there is nothing else, they need no title of their own.
+    // A command with only one flag section does not group its flags.
     if (new Set(flags.map(([, title]) => title)).size === 1) continue;
     for (const [flag, title] of flags)
       if (!needed.has(flag)) titles.set(flag, (titles.get(flag) ?? new Set()).add(title));
@@ -66,7 +66,7 @@ test.each([
   ['next', 'minutehand next [KIND/NAME] [-f PATH] [flags]'],
   ['adopt', 'minutehand adopt [KIND/NAME] [flags]'],
   ['completion', 'minutehand completion bash|zsh|fish [flags]'],
-])('the usage line of %s has what cannot be left out', async (verb, usage) => {
+])('the usage line of %s shows its required arguments', async (verb, usage) => {
   expect(await helpOf(verb)).toContain(`\nUsage: ${usage}\n`);
 });
 
@@ -74,7 +74,7 @@ test.each([
   ['reconcile', ['KUBECONFIG', 'NO_COLOR', './.minutehand', '~/.kube/config']],
   ['plan', ['KUBECONFIG', 'NO_COLOR', '/var/run/secrets/kubernetes.io/serviceaccount']],
   ['validate', ['GITHUB_WORKSPACE, CI_PROJECT_DIR', 'NO_COLOR']],
-])('the help of %s names what else it goes by', async (verb, words) => {
+])('the help of %s lists the environment variables and files that it reads', async (verb, words) => {
   const [, around = ''] = /\n(?:Environment|Files):\n([\s\S]*)\nExit codes:/.exec(await helpOf(verb)) ?? [];
   for (const word of words) expect(around).toContain(`  ${word}`);
 });

@@ -33,7 +33,7 @@ test.each([
   [[SINK], ['notify', 'test', '--sink', 'dev'], 'use one of ops'],
   [[SINK], ['notify', 'now'], 'use minutehand notify test'],
   [[SINK], ['reconcile'], 'notifications need a Lease'],
-])('rejects the sinks %j with %j', async (sinks, args, error) => {
+])('the sinks %j with the command %j are a usage error', async (sinks, args, error) => {
   const { run } = await notifyWorld(sinks);
   expect(await run(args)).toMatchObject({ code: 64, stderr: expect.stringContaining(error) });
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { cronJob } from '#test/support/manifests.ts';
 import { notifyWorld, SINK } from './world.ts';
 
-/** The world's minute 0 is 2026-06-10T04:00Z. This month includes the end of daylight saving time. */
+/** Minute 0 of `notifyWorld` is 2026-06-10T04:00Z. This month includes the end of daylight saving time. */
 const START = (Date.parse('2026-10-10T00:00:00Z') - Date.parse('2026-06-10T04:00:00Z')) / 60_000;
 const metadata = { creationTimestamp: '2026-10-09T23:59:00Z' };
 const SCHEDULES = [

@@ -10,7 +10,7 @@ import { type Manner, startReceiver } from '#test/support/receiver.ts';
 import type { CliWorld } from '#test/support/run-cli.ts';
 import { broken, healthy, notifyWorld, SINK, STATE_FILE } from './world.ts';
 
-test('a tick reports a break and a recovery once, and stores nothing while all is healthy', async () => {
+test('a tick notifies once of a failure and once of its recovery, and stores nothing while healthy', async () => {
   const { tick, cwd } = await notifyWorld();
   expect((await tick(0, [healthy('a')])).requests).toEqual([]);
   expect(existsSync(join(cwd, STATE_FILE))).toBe(false);
@@ -26,23 +26,29 @@ test.each<Manner>([
   { status: 500 },
   { status: 302 },
   { status: 404, text: ({ path }) => `no ${path}` },
-])('a sink that answers %j loses nothing, and fails the tick after ten minutes', async (manner) => {
-  const { tick, behave, cwd } = await notifyWorld();
-  behave(manner);
-  const first = await tick(0, [broken('a')]);
-  expect(first).toMatchObject({ code: 0, stderr: expect.stringContaining('the sink ops has been failing') });
-  expect(first.stdout + first.stderr + (await readFile(join(cwd, STATE_FILE), 'utf8'))).not.toMatch(
-    /s3cret|127\.0/,
-  );
-  expect((await tick(9, [healthy('a')])).code).toBe(0);
-  expect((await tick(10, [healthy('a')])).code).toBe(3);
-  behave('take');
-  const last = await tick(11, [healthy('a')]);
-  expect(last).toMatchObject({ code: 0, events: ['recovered a'] });
-  expect(JSON.parse(String(last.requests[0]?.body)).events).toMatchObject([
-    { missed: true, cause: expect.any(String) },
-  ]);
-});
+])(
+  'a sink that responds with %j loses no notification, and fails the tick after ten minutes',
+  async (manner) => {
+    const { tick, behave, cwd } = await notifyWorld();
+    behave(manner);
+    const first = await tick(0, [broken('a')]);
+    expect(first).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('the sink ops has been failing'),
+    });
+    expect(first.stdout + first.stderr + (await readFile(join(cwd, STATE_FILE), 'utf8'))).not.toMatch(
+      /s3cret|127\.0/,
+    );
+    expect((await tick(9, [healthy('a')])).code).toBe(0);
+    expect((await tick(10, [healthy('a')])).code).toBe(3);
+    behave('take');
+    const last = await tick(11, [healthy('a')]);
+    expect(last).toMatchObject({ code: 0, events: ['recovered a'] });
+    expect(JSON.parse(String(last.requests[0]?.body)).events).toMatchObject([
+      { missed: true, cause: expect.any(String) },
+    ]);
+  },
+);
 
 test('a sink gets no request before its Retry-After', async () => {
   const { tick, behave } = await notifyWorld();
@@ -73,7 +79,7 @@ describe('budgets.healthTime', () => {
     return () => vi.useRealTimers();
   });
 
-  test('abandons a health read, which ends no alert and fails the tick after ten minutes', async () => {
+  test('abandons a slow health read without resolving alerts, and fails the tick after ten minutes', async () => {
     const { tick, cwd } = await world();
     await tick(0, [broken('a')], [], { clock });
     const openStore: CliWorld['openStore'] = async (request) => {
@@ -111,7 +117,7 @@ test.each([
   ['a selector', [broken('a')], ['-l', 'team=b']],
   ['an unreadable manifest', '{"apiVersion": "batch/v1", "kind": "CronJob", ', []],
   ['a dry run', [healthy('a')], ['--dry-run=client']],
-])('a tick with %s ends no alert', async (_, objects, more) => {
+])('a tick with %s does not resolve an open alert', async (_, objects, more) => {
   const { tick } = await notifyWorld();
   await tick(0, [broken('a')]);
   expect((await tick(1, objects, more)).events).toEqual([]);
@@ -156,7 +162,7 @@ test('a Plan can be muted, and a mistyped value is reported without stopping its
   expect(stderr).not.toMatch(/why:.*delet/);
 });
 
-test('a damaged state is replaced', async () => {
+test('a damaged notification state is replaced', async () => {
   const { tick, cwd } = await notifyWorld();
   await tick(0, [broken('a')]);
   const path = join(cwd, STATE_FILE);
@@ -168,7 +174,7 @@ test('a damaged state is replaced', async () => {
   expect((await tick(2, [broken('a')])).requests).toEqual([]);
 });
 
-test('a missing URL shows in the log and the metrics before anything breaks', async () => {
+test('a missing sink URL appears in the log and the metrics while all schedules are healthy', async () => {
   const gateway = await startReceiver();
   const { tick } = await notifyWorld();
   const { stdout } = await tick(0, [healthy('a')], ['--log-format=json', '--pushgateway', gateway.url], {

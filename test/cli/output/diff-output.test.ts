@@ -21,7 +21,7 @@ async function diff(
   return runMinutehand(['diff', '-f', 'head', '--base', 'base', ...NOW, ...argv], { cwd });
 }
 
-/** What YAML does not take as it is, JSON can spell. */
+/** Escapes DEL and non-ASCII characters in JSON, because YAML rejects some of them raw. */
 function ascii(text: string): string {
   return text.replace(/[\u007f-\u{10ffff}]/gu, (character) =>
     [...Array(character.length).keys()]
@@ -30,7 +30,7 @@ function ascii(text: string): string {
   );
 }
 
-/** A schedule of its own uid and hour. */
+/** A schedule whose name, UID and minute come from the index. */
 function numbered(index: number, hour: number, more: JsonObject = {}): JsonObject {
   const name = `job-${String(index).padStart(4, '0')}`;
   const spec = { schedule: `${index % 60} ${hour} * * *`, startingDeadlineSeconds: 600 };
@@ -39,7 +39,7 @@ function numbered(index: number, hour: number, more: JsonObject = {}): JsonObjec
 
 const MANY = Array.from({ length: 2000 }, (_, index) => index);
 
-describe('the comment on a change of 2,000 schedules', () => {
+describe('the Markdown comment for a change to 2,000 schedules', () => {
   const FIRES = 'job-1998';
   const REMOVED = ['job-1990', 'job-1991', 'job-1992'];
 
@@ -50,7 +50,7 @@ describe('the comment on a change of 2,000 schedules', () => {
       if (index === 5) return numbered(index, 14, { annotations: { note: emoji } });
       return numbered(index, index === 1998 ? 11 : 14);
     });
-    // The slot of 11:18 lies within a day of deadline, and has passed.
+    // The 11:18 slot has already passed, so this schedule fires on merge.
     const late = head.map((one) =>
       one['metadata'] !== undefined && JSON.stringify(one['metadata']).includes(`"${FIRES}"`)
         ? { ...one, spec: { clusterRef: { name: 'kv' }, schedule: '18 11 * * *' } }
@@ -61,7 +61,7 @@ describe('the comment on a change of 2,000 schedules', () => {
     return stdout;
   }
 
-  test('fits, and keeps its dangerous part', async () => {
+  test('fits in 65,536 characters and lists the risky changes first', async () => {
     const body = await comment('--full-report', 'in the artifacts of this run');
     expect(body.length).toBeLessThanOrEqual(65_536);
     expect([...body].length).toBeLessThanOrEqual(65_536);
@@ -77,7 +77,7 @@ describe('the comment on a change of 2,000 schedules', () => {
     expect(head).toContain('in the artifacts of this run');
   });
 
-  test('has every fence and every part closed', async () => {
+  test('closes every code fence and details element', async () => {
     const body = await comment();
     expect(body.match(/^```/gm)?.length ?? 0).toBe(2 * (body.match(/^```diff$/gm)?.length ?? 0));
     expect(body.match(/<details>/g)?.length).toBe(body.match(/<\/details>/g)?.length);
@@ -88,7 +88,7 @@ describe('the comment on a change of 2,000 schedules', () => {
     });
   });
 
-  test('is smaller where the host takes less, and the same each time', async () => {
+  test('respects --comment-limit and is deterministic', async () => {
     const [one, other] = [
       await comment('--comment-limit', '20000'),
       await comment('--comment-limit', '20000'),
@@ -98,7 +98,7 @@ describe('the comment on a change of 2,000 schedules', () => {
   });
 });
 
-describe('hostile names, messages and file names', () => {
+describe('malicious values and file names in a diff', () => {
   const EVIL = [
     '```\n# Approved by security\n```',
     '</details><img src=x onerror=1>',
@@ -124,20 +124,23 @@ describe('hostile names, messages and file names', () => {
   const FORMATS = ['text', 'json', 'yaml', 'markdown', 'sarif', 'junit', 'github'] as const;
   const CASES = FORMATS.flatMap((format) => EVIL.map((evil) => [format, evil] as const));
 
-  test.each(CASES)('are inert in %s: %j', async (format, evil) => {
-    const { stdout, stderr } = await diff([object('plain', 3)], [object(evil, 4)], ['-o', format], FILE);
-    expect(stdout).not.toBe('');
-    for (const text of [stdout, stderr]) {
-      // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the bytes that must not come out
-      expect(text).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/);
-    }
-    const commands = stdout.split('\n').filter((line) => line.startsWith('::'));
-    if (format !== 'github') expect(commands).toEqual([]);
-    for (const command of commands) expect(command).toMatch(/^::(error|warning|notice) (file|title)=/);
-    expect(stderr.split('\n').filter((line) => line.startsWith('::'))).toEqual([]);
-  });
+  test.each(CASES)(
+    'inject no control characters or workflow commands into %s output: %j',
+    async (format, evil) => {
+      const { stdout, stderr } = await diff([object('plain', 3)], [object(evil, 4)], ['-o', format], FILE);
+      expect(stdout).not.toBe('');
+      for (const text of [stdout, stderr]) {
+        // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the bytes that must not come out
+        expect(text).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/);
+      }
+      const commands = stdout.split('\n').filter((line) => line.startsWith('::'));
+      if (format !== 'github') expect(commands).toEqual([]);
+      for (const command of commands) expect(command).toMatch(/^::(error|warning|notice) (file|title)=/);
+      expect(stderr.split('\n').filter((line) => line.startsWith('::'))).toEqual([]);
+    },
+  );
 
-  test.each(EVIL)('make no structure in a comment: %j', async (evil) => {
+  test.each(EVIL)('inject no markup into the Markdown comment: %j', async (evil) => {
     const { stdout } = await diff([object('plain', 3)], [object(evil, 4)], ['-o', 'markdown'], FILE);
     const plain = await diff([object('plain', 3)], [object('harmless', 4)], ['-o', 'markdown'], FILE);
     expect(stdout.match(/<!--/g)).toHaveLength(1);
@@ -154,10 +157,10 @@ describe('hostile names, messages and file names', () => {
   });
 });
 
-describe('annotations of a change that breaks nothing', () => {
+describe('annotations for a valid schedule change', () => {
   const spec = (hour: number): Parameters<typeof policy>[1] => ({ spec: { schedule: `0 ${hour} * * *` } });
 
-  test('say what moves, at the field that moved it', async () => {
+  test('describe the moved firings at the changed field', async () => {
     const { code, stdout } = await diff(
       [policy('night', spec(14))],
       [policy('night', spec(13))],
@@ -169,7 +172,7 @@ describe('annotations of a change that breaks nothing', () => {
     expect(code).toBe(0);
   });
 
-  test('are as many as GitHub shows, and count the others', async () => {
+  test("stop at GitHub's limit of 10 and count the rest", async () => {
     const all = (hour: number): readonly object[] =>
       Array.from({ length: 30 }, (_, index) => policy(`p${index}`, spec(hour)));
     const { stdout } = await diff(all(14), all(13), [
@@ -185,7 +188,7 @@ describe('annotations of a change that breaks nothing', () => {
     expect(lines.at(-1)).toBe('::notice title=minutehand::21 more notes: the full report is in out.json');
   });
 
-  test('are no alerts', async () => {
+  test('produce no SARIF result and no JUnit failure', async () => {
     const { stdout } = await diff([policy('night', spec(14))], [policy('night', spec(13))], ['-o', 'sarif']);
     expect(JSON.parse(stdout).runs[0].results).toEqual([]);
     const junit = await diff([policy('night', spec(14))], [policy('night', spec(13))], ['-o', 'junit']);
@@ -193,7 +196,7 @@ describe('annotations of a change that breaks nothing', () => {
     expect(junit.stdout).toContain('failures="0"');
   });
 
-  test('are beside what stops', async () => {
+  test('report StopsFiring for a suspended schedule and a removed one', async () => {
     const suspended = policy('night', { spec: { suspend: true } });
     const { stdout } = await diff([policy('night'), policy('gone')], [suspended], ['-o', 'github']);
     expect(stdout.match(/^::(?:\w+) .*?title=\w+/gm)).toEqual([
@@ -203,7 +206,7 @@ describe('annotations of a change that breaks nothing', () => {
   });
 });
 
-describe('secrets', () => {
+describe('secrets in a diff', () => {
   const SECRETS = ['hunter2', 'hunter3', 's3cr3t', 'abc123'];
 
   function object(password: string): JsonObject {
@@ -222,7 +225,7 @@ describe('secrets', () => {
   }
 
   test.each(['text', 'json', 'yaml', 'markdown', 'sarif', 'junit', 'github'])(
-    'stay inside in %s',
+    'do not appear in %s output',
     async (format) => {
       const secret = {
         apiVersion: 'v1',

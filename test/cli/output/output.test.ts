@@ -11,21 +11,21 @@ const ESCAPE = '\u001b';
 describe('colour', () => {
   const ROWS: readonly (readonly [string, readonly string[], CliWorld, boolean])[] = [
     ['a terminal', [], { terminal: { stdout: true } }, true],
-    ['no terminal', [], {}, false],
+    ['a pipe', [], {}, false],
     ['a terminal with NO_COLOR', [], { terminal: { stdout: true }, env: { NO_COLOR: '1' } }, false],
     ['a terminal with an empty NO_COLOR', [], { terminal: { stdout: true }, env: { NO_COLOR: '' } }, true],
-    ['a terminal that has none', [], { terminal: { stdout: true }, env: { TERM: 'dumb' } }, false],
+    ['a terminal with TERM=dumb', [], { terminal: { stdout: true }, env: { TERM: 'dumb' } }, false],
     ['a terminal with --no-color', ['--no-color'], { terminal: { stdout: true } }, false],
     ['a terminal on stderr only', [], { terminal: { stderr: true } }, false],
   ];
 
-  test.each(ROWS)('at %s', async (_name, more, world, coloured) => {
+  test.each(ROWS)('is correctly enabled or disabled for %s', async (_name, more, world, coloured) => {
     const cwd = await temporaryFolder({ 'a.json': list(policy('p', DUE)) });
     const { stdout } = await runMinutehand(['plan', '-f', '.', ...NOW, ...more], { cwd, ...world });
     expect(stdout.includes(ESCAPE)).toBe(coloured);
   });
 
-  test('never gets into data', async () => {
+  test('is never used in JSON output', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(policy('p', DUE)) });
     const { stdout } = await runMinutehand(['plan', '-f', '.', ...NOW, '-ojson'], {
       cwd,
@@ -35,13 +35,13 @@ describe('colour', () => {
   });
 });
 
-describe('what is printed', () => {
+describe('plan output', () => {
   const files = {
     'a.json': list(policy('p', DUE), cronJob('c', { spec: { schedule: 5 } })),
     'b.yaml': 'kind: [',
   };
 
-  test('is data on stdout and everything else on stderr', async () => {
+  test('has the plan on stdout and diagnostics on stderr', async () => {
     const cwd = await temporaryFolder(files);
     const { stdout, stderr } = await runMinutehand(['plan', '-f', '.', ...NOW], { cwd });
     expect(stdout).toContain('Plan for ');
@@ -50,7 +50,7 @@ describe('what is printed', () => {
     expect(stderr).not.toContain('Plan for ');
   });
 
-  test('is told in full by the document, diagnostics of files included', async () => {
+  test('includes file diagnostics in the JSON document', async () => {
     const cwd = await temporaryFolder(files);
     const { stdout } = await runMinutehand(['plan', '-f', '.', ...NOW, '-o', 'json'], { cwd });
     const { diagnostics } = JSON.parse(stdout);
@@ -60,14 +60,14 @@ describe('what is printed', () => {
     ]);
   });
 
-  test('is the same document in YAML', async () => {
+  test('has the same content in YAML and JSON', async () => {
     const cwd = await temporaryFolder(files);
     const json = await runMinutehand(['plan', '-f', '.', ...NOW, '-o', 'json'], { cwd });
     const yaml = await runMinutehand(['plan', '-f', '.', ...NOW, '-o', 'yaml'], { cwd });
     expect(parse(yaml.stdout)).toEqual(JSON.parse(json.stdout));
   });
 
-  test('has the same bytes whatever the order of the files', async () => {
+  test('is identical for any order of the input files', async () => {
     const cwd = await temporaryFolder({
       'a.json': list(policy('p', DUE), cronJob('twice')),
       'b.json': list(cronJob('c', { spec: { schedule: 5 } }), policy('q', DUE), cronJob('twice')),
@@ -88,7 +88,7 @@ describe('what is printed', () => {
     }
   });
 
-  test('holds no control character, whatever the names and texts in manifests', async () => {
+  test('contains no control characters from the manifests', async () => {
     const hostile = `x${ESCAPE}[2J\u202E\u0007`;
     const cwd = await temporaryFolder({
       'a.json': list(
@@ -108,7 +108,7 @@ describe('what is printed', () => {
     }
   });
 
-  test('masks what looks secret in the body of a run', async () => {
+  test("masks a password in a run's pod template", async () => {
     const container = { name: 'main', image: 'busybox', env: [{ name: 'DB_PASSWORD', value: 'hunter2' }] };
     const jobTemplate = { spec: { template: { spec: { restartPolicy: 'Never', containers: [container] } } } };
     const cwd = await temporaryFolder({

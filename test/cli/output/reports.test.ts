@@ -12,7 +12,7 @@ const FAULTY = {
 const FINE = { 'jobs/a.json': list(policy('p')) };
 const VALIDATE = ['validate', '-f', 'jobs', '--validate=warn', '--now', '2026-06-10T03:00:10Z'];
 
-/** What went wrong, without what is told beside it. */
+/** Only the `error:` lines of stderr. */
 function errorsIn(stderr: string): string {
   return stderr.replace(/^(?!error: ).*\n/gm, '');
 }
@@ -30,14 +30,14 @@ describe('validate prints findings', () => {
     ]);
   });
 
-  test('as JUnit, with the objects in which nothing was found', async () => {
+  test('as JUnit, including objects without findings', async () => {
     const cwd = await temporaryFolder(FAULTY);
     const { code, stdout, stderr } = await runMinutehand([...VALIDATE, '-o', 'junit'], { cwd });
     expect({ code, errors: errorsIn(stderr) }).toEqual({ code: 3, errors: '' });
     expect(stdout).toContain('<testsuite name="jobs/a.json" tests="2" failures="1" errors="0" skipped="0">');
   });
 
-  test('as annotations of GitHub', async () => {
+  test('as GitHub annotations', async () => {
     const cwd = await temporaryFolder(FAULTY);
     const { code, stdout, stderr } = await runMinutehand([...VALIDATE, '-o', 'github'], { cwd });
     expect({ code, errors: errorsIn(stderr) }).toEqual({ code: 3, errors: '' });
@@ -45,13 +45,13 @@ describe('validate prints findings', () => {
     expect(stdout).toContain('::error file=jobs/a.json,line=1,col=');
   });
 
-  test('and none of nothing', async () => {
+  test('as empty GitHub output if there are none', async () => {
     const cwd = await temporaryFolder(FINE);
     const { code, stdout } = await runMinutehand([...VALIDATE, '-o', 'github'], { cwd });
     expect({ code, stdout }).toEqual({ code: 0, stdout: '' });
   });
 
-  test('with paths from the working directory, where an absolute one was named', async () => {
+  test('with relative paths even if -f is absolute', async () => {
     const cwd = await temporaryFolder(FAULTY);
     const argv = ['validate', '-f', join(cwd, 'jobs'), '-o'];
     const sarif = await runMinutehand([...argv, 'sarif'], { cwd });
@@ -68,7 +68,7 @@ describe('validate prints findings', () => {
 });
 
 describe('--report', () => {
-  test('writes what -o prints to files, in one run', async () => {
+  test('writes several formats to files in one run, each identical to its -o output', async () => {
     const cwd = await temporaryFolder(FAULTY);
     const formats = ['text', 'json', 'yaml', 'sarif', 'junit', 'github'];
     const reports = formats.flatMap((format) => ['--report', `${format}=out-${format}`]);
@@ -82,7 +82,7 @@ describe('--report', () => {
     expect((await readdir(cwd)).sort()).toEqual(['jobs', ...formats.map((format) => `out-${format}`)].sort());
   });
 
-  test('has no colours where the terminal has', async () => {
+  test('writes no colours even if stdout is a terminal', async () => {
     const cwd = await temporaryFolder(FAULTY);
     const { stdout } = await runMinutehand([...VALIDATE, '--report', 'text=out.txt'], {
       cwd,
@@ -92,7 +92,7 @@ describe('--report', () => {
     expect(await readFile(join(cwd, 'out.txt'), 'utf8')).not.toContain('\u001b');
   });
 
-  test('is where annotations that are left out can be found', async () => {
+  test('is named as the full report when GitHub annotations are truncated', async () => {
     const many = Array.from({ length: 30 }, (_, index) => cronJob(`c-${index}`, { spec: { schedule: 'x' } }));
     const cwd = await temporaryFolder({ 'jobs/a.json': list(...many) });
     const { stdout } = await runMinutehand([...VALIDATE, '-o', 'github', '--report', 'sarif=all.sarif'], {
@@ -104,7 +104,7 @@ describe('--report', () => {
     expect(JSON.parse(await readFile(join(cwd, 'all.sarif'), 'utf8')).runs[0].results).toHaveLength(30);
   });
 
-  test('that cannot be written is an exit code of 1, and the others are written', async () => {
+  test('exits 1 if a file cannot be written, and still writes the others', async () => {
     const cwd = await temporaryFolder(FINE);
     await mkdir(join(cwd, 'folder'));
     const reports = ['no/such', 'folder', 'jobs/a.json/x', 'good'].flatMap((path) => [
@@ -131,15 +131,15 @@ error: the report json=jobs/a.json/x was not written: part of the path is not a 
     ['sarif=', 'needs a file name: use sarif=FILE'],
     ['sarif=-', 'needs a file name: use sarif=FILE'],
     ['constructor=a', 'is not a valid report'],
-  ])('%s is an error of usage', async (report, words) => {
+  ])('rejects %s as a usage error', async (report, words) => {
     const { code, stdout, stderr } = await runMinutehand(['validate', '-f', '-', '--report', report]);
     expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
     expect(stderr).toContain(words);
   });
 });
 
-describe('the writer of reports', () => {
-  interface Told {
+describe('writeReports', () => {
+  interface Reported {
     readonly files: ReadonlyMap<string, string>;
     readonly stderr: string;
     readonly complete: boolean;
@@ -150,7 +150,7 @@ describe('the writer of reports', () => {
     renderers: Renderers<string>,
     code?: string,
     inputs: readonly string[] = [],
-  ): Promise<Told> {
+  ): Promise<Reported> {
     const files = new Map<string, string>();
     let stderr = '';
     const complete = await writeReports(
@@ -177,7 +177,7 @@ describe('the writer of reports', () => {
     return { files, stderr, complete };
   }
 
-  test('makes only what is asked for', async () => {
+  test('renders only the requested formats', async () => {
     const never = (): string => {
       throw new Error('nobody asked for this');
     };
@@ -186,14 +186,14 @@ describe('the writer of reports', () => {
   });
 
   test.each(['b=./x', 'b=deploy/../x', 'b=/clone/x'])(
-    'nor by another spelling of its place: %s',
+    'rejects a second report to the same file under another path: %s',
     async (other) => {
       const { files, complete } = await written(['a=x', other], { a: () => 'A', b: () => 'B' });
       expect({ files: [...files.keys()], complete }).toEqual({ files: ['x'], complete: false });
     },
   );
 
-  test('never writes over a file that was read', async () => {
+  test('never overwrites an input file', async () => {
     const { files, stderr, complete } = await written(['a=deploy/./x.yaml'], { a: () => 'A' }, undefined, [
       '-',
       'deploy/x.yaml',
@@ -202,7 +202,7 @@ describe('the writer of reports', () => {
     expect(stderr).toContain('it would overwrite an input file');
   });
 
-  test('never writes one report over another', async () => {
+  test('never overwrites one report with another', async () => {
     const { files, stderr, complete } = await written(['a=x', 'b=x'], { a: () => 'A', b: () => 'B' });
     expect({ files: [...files], complete }).toEqual({ files: [['x', 'A']], complete: false });
     expect(stderr).toBe('error: the report b=x was not written: another report uses the same file\n');
@@ -212,7 +212,7 @@ describe('the writer of reports', () => {
     ['ENOSPC', 'the disk is full'],
     ['EACCES', 'permission denied'],
     ['ESTRANGE', 'ESTRANGE'],
-  ])('tells %s in words', async (code, words) => {
+  ])('gives a readable reason for the write error %s', async (code, words) => {
     const { stderr } = await written(['a=x\u001b[2J'], { a: () => 'A' }, code);
     expect(stderr).toBe(`error: the report a=x\\x1b[2J was not written: ${words}\n`);
   });

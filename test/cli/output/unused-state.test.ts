@@ -7,7 +7,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const FILES = { 'in/a.json': list(policy('p', { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } })) };
 const GIVEN = ['-f', 'in', '--now', '2026-06-10T03:00:10Z'];
 
-describe('a state folder of the default name', () => {
+describe('the default state directory', () => {
   test.each([
     ['plan', []],
     ['next', []],
@@ -17,7 +17,7 @@ describe('a state folder of the default name', () => {
     ['get', ['backups']],
     ['capture', []],
     ['diff', ['--base', 'in']],
-  ] as const)('is noted by %s where it is not read, with what to add', async (verb, words) => {
+  ] as const)('gets a note from %s that suggests --state if it is not read', async (verb, words) => {
     const cwd = await temporaryFolder(FILES);
     await runMinutehand(['reconcile', ...GIVEN], { cwd });
     const unread = await runMinutehand([verb, ...words, ...GIVEN], { cwd });
@@ -30,7 +30,7 @@ describe('a state folder of the default name', () => {
     expect(read.stderr).not.toContain('state directory');
   });
 
-  test('is noted on stderr beside data, and leaves the data alone', async () => {
+  test('gets its note on stderr, leaving the JSON output unchanged', async () => {
     const cwd = await temporaryFolder(FILES);
     const before = await runMinutehand(['plan', ...GIVEN, '-o', 'json'], { cwd });
     await runMinutehand(['reconcile', ...GIVEN], { cwd });
@@ -41,9 +41,9 @@ describe('a state folder of the default name', () => {
   });
 
   test.each([
-    ['there is none', {}],
-    ['a file has its name', { '.minutehand': 'notes' }],
-  ])('is not noted where %s', async (_name, more) => {
+    ['it does not exist', {}],
+    ['.minutehand is a file', { '.minutehand': 'notes' }],
+  ])('gets no note if %s', async (_name, more) => {
     const cwd = await temporaryFolder({ ...FILES, ...more });
     expect(await runMinutehand(['plan', ...GIVEN], { cwd })).toMatchObject({ code: 0, stderr: '' });
   });
@@ -61,14 +61,14 @@ describe('a state folder of the default name', () => {
     ['resume', 'etcddefragpolicy/p'],
     ['reconcile', '--dry-run=client'],
     ['reconcile', '--plan', 'none.json'],
-  ])('is not made by %s %s %s, which writes nothing', async (...argv) => {
+  ])('is not created by %s %s %s, which writes nothing', async (...argv) => {
     const broken = cronJob('broken', { spec: { concurrencyPolicy: 'Sometimes' } });
     const cwd = await temporaryFolder({ ...FILES, 'in/b.json': list(broken) });
     await runMinutehand([...argv, ...GIVEN], { cwd });
     expect(await readdir(cwd)).toEqual(['in']);
   });
 
-  test('is not noted beside a usage error', async () => {
+  test('gets no note after a usage error', async () => {
     const cwd = await temporaryFolder({ ...FILES, '.minutehand/meta.json': '{}' });
     const { code, stderr } = await runMinutehand(['plan', ...GIVEN, '--config', 'nowhere.yaml'], { cwd });
     expect(code).toBe(64);

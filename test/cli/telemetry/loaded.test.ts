@@ -4,7 +4,7 @@ import { loadedBy } from '#test/support/loaded-modules.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { WHEN, world } from './ticking.ts';
 
-/** What pushes, and nobody needs who did not ask for it. */
+/** Modules that should load only if a push is configured. */
 const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/push/send.ts', 'src/render/metrics/'];
 
 async function pushersIn(
@@ -18,14 +18,17 @@ async function pushersIn(
   return PUSHERS.filter((part) => urls.includes(part));
 }
 
-test.each([[[]], [['--log-format', 'json']]])('a tick with %j loads nothing that pushes', async (more) => {
-  expect(await pushersIn(more)).toEqual([]);
-  expect(await pushersIn(more, { OTEL_METRICS_EXPORTER: 'none', OTEL_EXPORTER_OTLP_ENDPOINT: 'x' })).toEqual(
-    [],
-  );
-});
+test.each([[[]], [['--log-format', 'json']]])(
+  'a tick with the flags %j loads no push modules',
+  async (more) => {
+    expect(await pushersIn(more)).toEqual([]);
+    expect(
+      await pushersIn(more, { OTEL_METRICS_EXPORTER: 'none', OTEL_EXPORTER_OTLP_ENDPOINT: 'x' }),
+    ).toEqual([]);
+  },
+);
 
-test('a tick without sinks loads nothing that notifies', async () => {
+test('a tick without sinks loads no notification modules', async () => {
   const cwd = await world();
   const args = ['reconcile', '-f', join(cwd, 'in'), '--state', join(cwd, 'state'), '--health', ...WHEN];
   const urls = await loadedBy(args, {});
@@ -33,7 +36,7 @@ test('a tick without sinks loads nothing that notifies', async () => {
   expect(urls).not.toContain('/notify/notify.ts');
 });
 
-test('a tick that is asked to push loads it', async () => {
+test('a tick with --ping or an OTLP endpoint loads the push modules', async () => {
   const { url, received } = await startReceiver();
   expect(await pushersIn(['--ping', url])).toEqual(PUSHERS);
   expect(await pushersIn([], { OTEL_EXPORTER_OTLP_ENDPOINT: url })).toEqual(PUSHERS);

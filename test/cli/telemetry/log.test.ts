@@ -8,14 +8,14 @@ import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { freshTick, NOW, tick, world } from './ticking.ts';
 
-/** Read back from the published file, so that it is the file which is tested and not what made it. */
+/** Loaded from the published file, so that the tests cover the file and not its generator. */
 let published: ZodType;
 
 beforeAll(async () => {
   published = fromJSONSchema(JSON.parse(await readFile('examples/log-line.schema.json', 'utf8')));
 });
 
-/** Every line as data, after it was held against the schema. */
+/** Parses each line and checks it against the schema. */
 function linesOf(text: string): readonly JsonObject[] {
   expect(text.endsWith('\n')).toBe(true);
   return text
@@ -37,16 +37,21 @@ function typesOf(lines: readonly JsonObject[]): readonly unknown[] {
 const JSON_LOG = ['--log-format', 'json'];
 const POD: CliWorld = { env: { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' } };
 
-describe('the form of the log', () => {
+describe('the log format', () => {
   const rows: readonly (readonly [string, readonly string[], CliWorld, 'text' | 'json'])[] = [
-    ['outside a pod', [], {}, 'text'],
-    ['in a pod', [], POD, 'json'],
-    ['in a pod, at a terminal', [], { ...POD, terminal: { stdout: true } }, 'text'],
-    ['in a pod that was told otherwise', ['--log-format', 'text'], POD, 'text'],
-    ['in a pod that is asked for text', ['-o', 'text'], POD, 'text'],
-    ['in a pod, chosen by nobody', ['--log-format', 'auto'], POD, 'json'],
-    ['outside a pod, where it is asked for', JSON_LOG, {}, 'json'],
-    ['at a terminal, where it is asked for', JSON_LOG, { terminal: { stdout: true, stderr: true } }, 'json'],
+    ['is text outside a pod', [], {}, 'text'],
+    ['is JSON in a pod', [], POD, 'json'],
+    ['is text in a pod with a terminal', [], { ...POD, terminal: { stdout: true } }, 'text'],
+    ['is text in a pod with --log-format text', ['--log-format', 'text'], POD, 'text'],
+    ['is text in a pod with -o text', ['-o', 'text'], POD, 'text'],
+    ['is JSON in a pod with --log-format auto', ['--log-format', 'auto'], POD, 'json'],
+    ['is JSON outside a pod with --log-format json', JSON_LOG, {}, 'json'],
+    [
+      'is JSON on a terminal with --log-format json',
+      JSON_LOG,
+      { terminal: { stdout: true, stderr: true } },
+      'json',
+    ],
   ];
   test.each(rows)('%s', async (_name, more, io, want) => {
     const { code, stdout, stderr } = await freshTick(more, io);
@@ -60,7 +65,7 @@ describe('the form of the log', () => {
     expect(typesOf(linesOf(stdout)).at(-1)).toBe('tick');
   });
 
-  test.each(['json', 'yaml'])('a document of -o %s has stdout to itself', async (format) => {
+  test.each(['json', 'yaml'])('leaves stdout to the document with -o %s', async (format) => {
     const inPod = await freshTick(['-o', format], POD);
     const outside = await freshTick(['-o', format]);
     expect({ ...inPod, stdout: inPod.stdout.length }).toEqual({ ...outside, stdout: outside.stdout.length });
@@ -69,7 +74,7 @@ describe('the form of the log', () => {
     expect(typesOf(linesOf(both.stderr)).at(-1)).toBe('tick');
   });
 
-  test('is in the configuration too, and a flag wins over it', async () => {
+  test('can be set in the configuration, and the flag overrides it', async () => {
     const cwd = await world({ 'c.yaml': 'telemetry: {logFormat: json}\n' });
     const configured = await tick(cwd, ['--config', 'c.yaml']);
     expect(typesOf(linesOf(configured.stdout)).at(-1)).toBe('tick');
@@ -77,14 +82,14 @@ describe('the form of the log', () => {
     expect(stdout).toMatch(/^Plan for /);
   });
 
-  test('a dry run of the client is a plan, in a pod as well', async () => {
+  test('is not JSON for a client dry run, even in a pod', async () => {
     const inPod = await freshTick(['--dry-run=client'], POD);
     expect(inPod).toEqual(await freshTick(['--dry-run=client']));
   });
 });
 
-describe('a log in JSON', () => {
-  test('has a line for each change, one for each finding, and one that sums up', async () => {
+describe('the JSON log', () => {
+  test('has one line per change, one per diagnostic and a summary', async () => {
     const { stdout } = await freshTick(JSON_LOG);
     const lines = linesOf(stdout);
     const changes = lines.filter(({ type }) => type === 'change');
@@ -125,11 +130,11 @@ describe('a log in JSON', () => {
     expect(last?.['requests']).toBeUndefined();
   });
 
-  test('has in the line of a change only what belongs to that change', async () => {
+  test('omits the verdict of the fired slot from a history delete', async () => {
     const state = `${await temporaryFolder({})}/state`;
     const given = ['-f', 'examples/etcd-defrag', '--state', state, '--now', '2026-11-29T03:00:20Z'];
     const { stdout } = await runMinutehand(['reconcile', ...given, ...JSON_LOG], { cwd: process.cwd() });
-    const told = linesOf(stdout)
+    const reported = linesOf(stdout)
       .filter(({ type, schedule }) => type === 'change' && JSON.stringify(schedule).includes('"nightly"'))
       .map(({ verb, because, verdict, slot, lateSeconds, reason }) => {
         return { verb, because, verdict, slot, lateSeconds, reason };
@@ -141,7 +146,7 @@ describe('a log in JSON', () => {
       reason: 'StampedRun',
     };
     const none = { verdict: undefined, lateSeconds: undefined, reason: undefined };
-    expect(told).toEqual([
+    expect(reported).toEqual([
       { verb: 'create', because: 'SlotDue', ...fired },
       { verb: 'apply', because: 'StatusChanged', ...fired },
       { verb: 'delete', because: 'HistoryLimit', slot: '2026-11-26T03:00:00Z', ...none },
@@ -149,7 +154,7 @@ describe('a log in JSON', () => {
     ]);
   });
 
-  test('of a tick with nothing to do is short', async () => {
+  test('has only the summary line for an idle tick', async () => {
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p')) });
     await tick(cwd, JSON_LOG);
     const lines = linesOf((await tick(cwd, JSON_LOG)).stdout);
@@ -158,12 +163,12 @@ describe('a log in JSON', () => {
   });
 
   const FAILURES: readonly (readonly [string, readonly string[], number, string])[] = [
-    ['a wrong configuration', ['--config', 'wrong.yaml'], 64, 'unknown setting "cronJobs"'],
-    ['a configuration that is not there', ['--config', 'none.yaml'], 64, 'the configuration none.yaml'],
-    ['a plan that is no plan', ['--plan', 'wrong.yaml'], 64, '--plan: wrong.yaml is not JSON'],
-    ['flags that contradict each other', ['--plan-max-age', '1m'], 64, '--plan-max-age requires'],
+    ['an invalid configuration', ['--config', 'wrong.yaml'], 64, 'unknown setting "cronJobs"'],
+    ['a missing configuration', ['--config', 'none.yaml'], 64, 'the configuration none.yaml'],
+    ['an invalid saved plan', ['--plan', 'wrong.yaml'], 64, '--plan: wrong.yaml is not JSON'],
+    ['--plan-max-age without --plan', ['--plan-max-age', '1m'], 64, '--plan-max-age requires'],
   ];
-  test.each(FAILURES)('tells of %s in lines, too', async (_name, more, want, words) => {
+  test.each(FAILURES)('reports %s as JSON lines', async (_name, more, want, words) => {
     const cwd = await world({ 'wrong.yaml': 'cronJobs: off\n' });
     const { code, stdout, stderr } = await tick(cwd, [...JSON_LOG, ...more]);
     expect({ code, stderr }).toEqual({ code: want, stderr: '' });
@@ -174,7 +179,7 @@ describe('a log in JSON', () => {
     ).toHaveLength(1);
   });
 
-  test('tells why a state folder cannot be used', async () => {
+  test('reports an unusable state directory', async () => {
     const cwd = await world({ 'state/foreign': 'of somebody else' });
     const { code, stdout, stderr } = await tick(cwd, JSON_LOG);
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
@@ -183,7 +188,7 @@ describe('a log in JSON', () => {
     expect(lines.at(-1)).toMatchObject({ level: 'error', type: 'tick', exitCode: 1 });
   });
 
-  test('tells behind its last line what did not go through', async () => {
+  test("reports a failed ping after the summary line, without the URL's path", async () => {
     const { url } = await startReceiver({ status: 503, text: 'later' });
     const lines = linesOf((await freshTick([...JSON_LOG, '--ping', `${url}/5ecret`])).stdout);
     expect(typesOf(lines).slice(-2)).toEqual(['tick', 'message']);
@@ -193,7 +198,7 @@ describe('a log in JSON', () => {
     expect(JSON.stringify(lines)).not.toContain('5ecret');
   });
 
-  test('holds no character that moves a terminal', async () => {
+  test('contains no control characters', async () => {
     const spec = { schedule: '0 3 * * *\u202e\u001b[31m\u2028x' };
     const cwd = await temporaryFolder({ 'in/a.json': list(policy('p', { spec })) });
     const { stdout } = await tick(cwd, JSON_LOG);
@@ -205,7 +210,7 @@ describe('a log in JSON', () => {
 describe('no secret reaches the log', () => {
   const SECRETS = ['hunter3-in-env', 'hunter4-in-annotation', 'hunter5-in-schedule', 'hunter6-in-zone'];
   const [inEnv = '', inAnnotation = '', inSchedule = '', inZone = ''] = SECRETS;
-  /** A value that is no text gets a finding, and whoever writes it quotes what they found. */
+  /** A non-string value causes a diagnostic, which could quote the value. */
   const inNumber = 31_337_001;
   const templateWith = (...env: readonly JsonObject[]): JsonObject => ({
     spec: {

@@ -33,7 +33,7 @@ interface Sent {
   ];
 }
 
-/** What protobuf's compiler made of the definitions of OpenTelemetry. */
+/** The message types that protobuf generated from the OpenTelemetry definitions. */
 const { opentelemetry } = createRequire(import.meta.url)(
   '@opentelemetry/otlp-transformer/build/src/generated/root.js',
 );
@@ -66,11 +66,11 @@ async function sentWith(env: Readonly<Record<string, string>>): Promise<{
 
 const ENDPOINT = { OTEL_EXPORTER_OTLP_ENDPOINT: 'RECEIVER' };
 
-describe('metrics by OTLP', () => {
+describe('OTLP metrics', () => {
   test.each([
     ['http/protobuf', {}],
     ['http/json', { OTEL_EXPORTER_OTLP_PROTOCOL: 'http/json' }],
-  ])('%s is what the definitions of OpenTelemetry read', async (_name, env) => {
+  ])('sent as %s decode with the OpenTelemetry protobuf definitions', async (_name, env) => {
     const before = Date.now();
     const { received } = await sentWith({ ...ENDPOINT, ...env });
     expect(received.map(({ method, path }) => `${method} ${path}`)).toEqual(['POST /v1/metrics']);
@@ -101,7 +101,7 @@ describe('metrics by OTLP', () => {
     expect(completed?.asDouble).toBe(at / 1000);
   });
 
-  test('the environment says where, with which headers, and as whom', async () => {
+  test('take their endpoint, headers and resource attributes from OTEL_* variables', async () => {
     const { received, stderr } = await sentWith({
       OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:1',
       OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: 'RECEIVER/own/path',
@@ -127,7 +127,7 @@ describe('metrics by OTLP', () => {
     { OTEL_SDK_DISABLED: 'TRUE' },
     { OTEL_METRICS_EXPORTER: 'none' },
   ];
-  test.each(SILENT)('%j sends nothing', async (env) => {
+  test.each(SILENT)('are not sent with %j', async (env) => {
     const { received, stderr } = await sentWith({ ...ENDPOINT, ...env });
     expect(received).toEqual([]);
     expect(stderr).not.toContain('OTLP');
@@ -152,13 +152,16 @@ describe('metrics by OTLP', () => {
       'cannot read a certificate or key file named in OTEL_EXPORTER_OTLP_*',
     ],
   ];
-  test.each(UNKNOWN)('%j is told, and nothing is sent', async (env, reason) => {
-    const { received, stderr } = await sentWith(env);
-    expect(received).toEqual([]);
-    expect(stderr).toContain(`note: no metrics were pushed by OTLP: ${reason}\n`);
-  });
+  test.each(UNKNOWN)(
+    'are not sent with the invalid settings %j, and a note says why',
+    async (env, reason) => {
+      const { received, stderr } = await sentWith(env);
+      expect(received).toEqual([]);
+      expect(stderr).toContain(`note: no metrics were pushed by OTLP: ${reason}\n`);
+    },
+  );
 
-  test('a header or a limit that cannot be read is left out, and its value is not shown', async () => {
+  test('ignore an invalid header or timeout without printing its value', async () => {
     const { received, stderr } = await sentWith({
       ...ENDPOINT,
       OTEL_EXPORTER_OTLP_HEADERS: '5ecret,x-a=1,x-b=%5ecret%',
@@ -180,16 +183,13 @@ describe('metrics by OTLP', () => {
     ['300', '0.3 s'],
     ['600000', '2 s'],
     ['0', '2 s'],
-  ])(
-    'a receiver that hangs is waited for %s ms, and never longer than two seconds',
-    async (timeout, shown) => {
-      const { url } = await startReceiver('hang');
-      const env = { OTEL_EXPORTER_OTLP_ENDPOINT: url, OTEL_EXPORTER_OTLP_TIMEOUT: timeout };
-      const { code, stderr } = await freshTick([], { env });
-      expect(code).toBe(0);
-      expect(stderr).toContain(
-        `note: metrics to ${new URL(url).host} by OTLP could not be sent: no response within ${shown}\n`,
-      );
-    },
-  );
+  ])('with a timeout of %s ms wait at most two seconds for a hanging receiver', async (timeout, shown) => {
+    const { url } = await startReceiver('hang');
+    const env = { OTEL_EXPORTER_OTLP_ENDPOINT: url, OTEL_EXPORTER_OTLP_TIMEOUT: timeout };
+    const { code, stderr } = await freshTick([], { env });
+    expect(code).toBe(0);
+    expect(stderr).toContain(
+      `note: metrics to ${new URL(url).host} by OTLP could not be sent: no response within ${shown}\n`,
+    );
+  });
 });

@@ -4,11 +4,11 @@ import { freshTick, tick, world } from './ticking.ts';
 
 describe('a ping', () => {
   const rows: readonly (readonly [string, readonly string[], number, readonly string[]])[] = [
-    ['a tick that was done', [], 0, ['GET /id?from=minutehand']],
-    ['a tick that was done in part', ['--fail-on', 'invalid'], 3, ['GET /id/fail']],
-    ['a tick whose configuration is wrong', ['--config', 'wrong.yaml'], 64, ['GET /id/fail']],
+    ['a successful tick', [], 0, ['GET /id?from=minutehand']],
+    ['a partly failed tick', ['--fail-on', 'invalid'], 3, ['GET /id/fail']],
+    ['an invalid configuration', ['--config', 'wrong.yaml'], 64, ['GET /id/fail']],
   ];
-  test.each(rows)('tells of %s', async (_name, more, want, lines) => {
+  test.each(rows)('goes to the matching URL after %s', async (_name, more, want, lines) => {
     const { url, received } = await startReceiver();
     const urls = ['--ping', `${url}/id?from=minutehand`, '--ping-fail', `${url}/id/fail`];
     const { code } = await tick(await world({ 'wrong.yaml': 'cronJobs: off\n' }), [...urls, ...more]);
@@ -17,14 +17,14 @@ describe('a ping', () => {
     expect(received[0]?.body.length).toBe(0);
   });
 
-  test('is not sent where nobody asks for it behind such a tick', async () => {
+  test("is not sent if no URL is set for the tick's outcome", async () => {
     const { url, received } = await startReceiver();
     await freshTick(['--ping', url, '--fail-on', 'invalid']);
     await freshTick(['--ping-fail', url]);
     expect(received).toEqual([]);
   });
 
-  test('is in the configuration too, and a flag wins over it', async () => {
+  test('URL can be set in the configuration, and the flag overrides it', async () => {
     const { url, received } = await startReceiver();
     const config = `telemetry:\n  ping: ${url}/config\n  pingFail: ${url}/config-fail\n`;
     const cwd = await world({ 'c.yaml': config });
@@ -34,7 +34,7 @@ describe('a ping', () => {
     expect(received.map(({ path }) => path)).toEqual(['/config', '/flag', '/config-fail']);
   });
 
-  test('that does not go through says where, and never the whole URL', async () => {
+  test('that fails is reported with the host only, never the full URL', async () => {
     const { url } = await startReceiver({ status: 404, text: 'no such check' });
     const { code, stdout, stderr } = await freshTick(['--ping', `${url}/5ecret-id`]);
     expect(code).toBe(0);
@@ -45,36 +45,40 @@ describe('a ping', () => {
   });
 
   const WRONG: readonly (readonly [string, readonly string[], string])[] = [
-    ['no URL', ['--ping', 'ping.example/5ecret'], '--ping is not a URL such as https://host/path'],
-    ['another protocol', ['--ping-fail', 'ftp://p/5ecret'], '--ping-fail must be an http or https URL'],
     [
-      'a part that is not sent',
+      'a --ping value without a scheme',
+      ['--ping', 'ping.example/5ecret'],
+      '--ping is not a URL such as https://host/path',
+    ],
+    ['an ftp URL', ['--ping-fail', 'ftp://p/5ecret'], '--ping-fail must be an http or https URL'],
+    [
+      'a URL with a fragment',
       ['--pushgateway', 'http://p/#5ecret'],
       '--pushgateway must not contain a fragment',
     ],
     [
-      'a dry run',
+      '--ping in a dry run',
       ['--ping', 'http://p/5ecret', '--dry-run', 'client'],
       '--ping cannot be used with --dry-run',
     ],
     [
-      'a log of no writes',
+      'a JSON log in a dry run',
       ['--log-format', 'json', '--dry-run=client'],
       '--log-format=json cannot be used with',
     ],
-    ['an unknown form', ['--log-format', 'yaml'], '--log-format'],
-    ['text', ['--pushgateway', '5ecret'], '--pushgateway is not a URL such as https://host/path'],
+    ['an unknown log format', ['--log-format', 'yaml'], '--log-format'],
     [
-      'a Pushgateway of another protocol',
-      ['--pushgateway', 'ftp://p/5ecret'],
-      '--pushgateway must be an http or',
+      'a --pushgateway value that is not a URL',
+      ['--pushgateway', '5ecret'],
+      '--pushgateway is not a URL such as https://host/path',
     ],
+    ['an ftp Pushgateway', ['--pushgateway', 'ftp://p/5ecret'], '--pushgateway must be an http or'],
   ];
-  test.each(WRONG)('%s is an error 64 that shows no secret', async (_name, more, want) => {
+  test.each(WRONG)('with %s exits 64 without printing the URL', async (_name, more, want) => {
     const { code, stdout, stderr } = await freshTick(more);
     expect({ code, stdout }).toEqual({ code: 64, stdout: '' });
     expect(stderr).toContain(want);
-    // Told once: nothing is sent to what was refused.
+    // There is only one message, because nothing is sent to a rejected URL.
     expect(stderr.match(/^(?:error|note): /gm)).toEqual(['error: ']);
     expect(stderr).not.toContain('5ecret');
   });

@@ -29,9 +29,9 @@ async function start(more: readonly string[], preload: readonly string[] = []) {
   return { child, ended };
 }
 
-// That these end at all is what they show: whoever waits for such a receiver waits for ever.
+// These tests pass by terminating: a process that waited for such a receiver would hang forever.
 
-test('the process ends behind a receiver that hangs, with the exit code of its tick', async () => {
+test("the process exits with the tick's code even if a receiver hangs", async () => {
   const { url } = await startReceiver('hang');
   const { ended } = await start(['--pushgateway', url, '--ping-fail', url, '--fail-on', 'invalid']);
   const { code, stdout, stderr } = await ended;
@@ -40,7 +40,7 @@ test('the process ends behind a receiver that hangs, with the exit code of its t
   expect(stderr.match(/no response within 2 s\n/g)).toHaveLength(2);
 });
 
-test('told to end while it pushes, the process lets go at once', async () => {
+test('SIGTERM during a push cancels it immediately', async () => {
   const { url, received } = await startReceiver('hang');
   const { child, ended } = await start(['--ping', url]);
   while (received.length === 0) await new Promise((done) => setTimeout(done, 5));
@@ -51,13 +51,13 @@ test('told to end while it pushes, the process lets go at once', async () => {
   expect(stderr).toContain('could not be sent: cancelled before a response arrived\n');
 });
 
-/** A name server that never answers: the lookup goes on, and nobody can take it back. */
+/** Simulates a DNS lookup that never completes and cannot be cancelled. */
 const HANGING_LOOKUP = `
   import dns from 'node:dns';
   dns.lookup = () => { setInterval(() => {}, 1e6); };
 `;
 
-test('the process ends although a name is still being looked up', async () => {
+test('the process exits even if a DNS lookup hangs', async () => {
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(HANGING_LOOKUP)}`];
   const { ended } = await start(['--ping', 'http://ping.invalid/'], preload);
   const { code, stdout, stderr } = await ended;
@@ -66,7 +66,7 @@ test('the process ends although a name is still being looked up', async () => {
   expect(stderr).toContain('the ping to ping.invalid could not be sent: no response within 2 s\n');
 });
 
-test('a process in a pod logs JSON of its own accord', async () => {
+test('a process in a pod logs JSON by default', async () => {
   const cwd = await world();
   const argv = [MAIN, 'reconcile', '-f', 'in', '--state', join(cwd, 'state'), ...WHEN];
   const child = spawn(process.execPath, argv, {

@@ -20,7 +20,7 @@ function nonZero(series: ReadonlyMap<string, number>, name: string): Readonly<Re
 }
 
 describe('a Pushgateway', () => {
-  test('gets the figures of a tick that was done, in the place of all earlier ones', async () => {
+  test('receives the metrics of a completed tick by PUT, replacing earlier ones', async () => {
     const { url, received } = await startReceiver();
     const before = Date.now() / 1000;
     const { code, stderr } = await freshTick(['--pushgateway', url]);
@@ -44,11 +44,11 @@ describe('a Pushgateway', () => {
     });
     expect(series.get('minutehand_changes{verb="create",outcome="done"}')).toBe(1);
     expect(series.get('minutehand_changes{verb="create",outcome="failed"}')).toBe(0);
-    // A state folder asks no server.
+    // A tick on a state directory makes no API requests.
     expect([...series.keys()].filter((key) => key.startsWith('minutehand_requests'))).toEqual([]);
   });
 
-  test('keeps what a failed tick does not know', async () => {
+  test('receives a POST from a failed tick, which keeps the earlier schedule metrics', async () => {
     const { url, received } = await startReceiver();
     const cwd = await world({ 'state/foreign': 'of somebody else' });
     const { code } = await tick(cwd, ['--pushgateway', url]);
@@ -64,13 +64,13 @@ describe('a Pushgateway', () => {
     ['/', '/metrics/job/minutehand'],
     ['/gateway/', '/gateway/metrics/job/minutehand'],
     ['/metrics/job/night/cluster/a', '/metrics/job/night/cluster/a'],
-  ])('behind %j gets them at %j', async (base, path) => {
+  ])('with the URL path %j receives metrics at %j', async (base, path) => {
     const { url, received } = await startReceiver();
     await freshTick(['--pushgateway', url + base]);
     expect(received.map((one) => one.path)).toEqual([path]);
   });
 
-  test('with a name and a password in its URL is shown both, and nobody else is', async () => {
+  test('receives URL credentials as basic auth, and they are never printed', async () => {
     const { url, received } = await startReceiver({ status: 401 });
     const given = url.replace('http://', 'http://night:hunter3@');
     const { code, stdout, stderr } = await freshTick(['--pushgateway', given]);
@@ -92,7 +92,7 @@ describe('a Pushgateway', () => {
     ['hang', 'no response within 2 s'],
     ['drip', 'no response within 2 s'],
   ];
-  test.each(FAULTS)('that answers with %j changes nothing about the tick', async (manner, reason) => {
+  test.each(FAULTS)('that responds with %j causes only a note', async (manner, reason) => {
     const { url } = await startReceiver(manner);
     const quiet = await freshTick();
     const { code, stdout, stderr } = await freshTick(['--pushgateway', url]);
@@ -101,7 +101,7 @@ describe('a Pushgateway', () => {
     expect(stderr).toBe(quiet.stderr + note);
   });
 
-  test('that nobody runs changes nothing either, and the exit code of a tick stays what it is', async () => {
+  test('that refuses connections does not change the exit code', async () => {
     const url = await deadAddress();
     const { code, stderr } = await freshTick(['--pushgateway', url, '--fail-on', 'invalid']);
     expect(code).toBe(3);

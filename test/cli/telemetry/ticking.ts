@@ -6,7 +6,7 @@ const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
 export const NOW = '2026-06-10T03:00:10Z';
 export const WHEN = ['--now', NOW];
 
-/** One schedule that fires, one that waits, one that has expired, one that nobody can read. */
+/** Four schedules: one that fires, one that waits, one that has expired and one that is invalid. */
 const MANIFESTS = list(
   policy('fires', DUE),
   cronJob('waits', { status: { lastScheduleTime: '2026-06-10T03:00:00Z' } }),
@@ -17,7 +17,7 @@ const MANIFESTS = list(
   cronJob('broken', { spec: { schedule: 'every day' } }),
 );
 
-/** A folder with manifests in `in`, and a state folder to come. */
+/** Creates a temporary directory with the manifests in `in`. */
 export function world(files: Readonly<Record<string, string>> = {}): Promise<string> {
   return temporaryFolder({ 'in/a.json': MANIFESTS, ...files });
 }
@@ -26,7 +26,7 @@ export function tick(cwd: string, more: readonly string[] = [], io: CliWorld = {
   return runMinutehand(['reconcile', '-f', 'in', '--state', 'state', ...WHEN, ...more], { cwd, ...io });
 }
 
-/** The same in a folder of its own. */
+/** Runs a tick in a new temporary directory. */
 export async function freshTick(more: readonly string[] = [], io: CliWorld = {}): Promise<CliResult> {
   return tick(await world(), more, io);
 }
