@@ -4,11 +4,11 @@ import type { WatermarkWorld } from '#test/store/watermark-contract.ts';
 
 export const LEASE_OF_TEST = { namespace: 'harbor', name: 'tick' } as const;
 
-/** Any time will do: nobody asks the server's clock. */
+/** An arbitrary time: the tests never read the server's clock. */
 const START_MS = Date.parse('2026-06-10T03:00:00.250Z');
 
-/** Timers that go off as the clock of a world goes on. */
-function handClock() {
+/** A manual clock whose timers fire as it advances. */
+function manualClock() {
   const acts = new Set<{ readonly act: () => void; readonly everyMs: number; due: number }>();
   let now = START_MS;
   const repeat: Repeat = (act, everyMs) => {
@@ -20,7 +20,7 @@ function handClock() {
     repeat,
     clock: () => now,
     stopAll: () => acts.clear(),
-    /** @param settle waits for what a timer began */
+    /** @param settle waits for the requests that a timer started */
     pass: async (seconds: number, settle: () => Promise<void>) => {
       const end = now + seconds * 1000;
       while (now < end) {
@@ -36,13 +36,13 @@ function handClock() {
   };
 }
 
-/** Several processes on one API, each with a store of its own. */
+/** Simulates several processes that share one API server, each with its own store. */
 export function clusterWatermarkWorld(
   openStore: (options: Pick<ClusterOptions, 'clock' | 'repeat'>) => ClusterStore,
   settle: () => Promise<void>,
   record: (text: string) => Promise<void>,
 ): WatermarkWorld {
-  const hand = handClock();
+  const hand = manualClock();
   const stores: ClusterStore[] = [];
   return {
     open: (holder) => {

@@ -10,7 +10,7 @@ import { describeStatus } from '#test/store/contract/status.ts';
 import { suiteOf } from '#test/store/contract/suite.ts';
 import { describeTicks } from '#test/store/contract/ticks.ts';
 
-/** Rules that every store keeps, whatever it is made of. Nothing here knows what a resource version looks like. */
+/** The tests that every store must pass. They treat resource versions as opaque. */
 export function describeStoreContract(name: string, harness: Harness): void {
   const suite = suiteOf(name, harness);
   describeReading(suite);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { inLanes } from '#store/in-lanes.ts';
 
-/** Items that end when they are told to. */
+/** Work items that finish only when the test ends them. */
 function gates(count: number) {
   const ends: ((error?: Error) => void)[] = [];
   const begun: number[] = [];
@@ -17,8 +17,8 @@ async function turns(): Promise<void> {
   for (let turn = 0; turn < 10; turn++) await Promise.resolve();
 }
 
-describe('lanes', () => {
-  test('have as many items under way as are allowed, and answer in the order of the items', async () => {
+describe('inLanes', () => {
+  test('runs items up to the concurrency limit, and returns results in input order', async () => {
     const { items, ends, begun, work } = gates(4);
     const all = inLanes(items, 2, work);
     await turns();
@@ -33,7 +33,7 @@ describe('lanes', () => {
     expect(await all).toEqual(['done 0', 'done 1', 'done 2', 'done 3']);
   });
 
-  test('with one of them take one item after the other', async () => {
+  test('runs items sequentially with a limit of 1', async () => {
     const order: string[] = [];
     await inLanes(['a', 'b'], 1, async (item) => {
       order.push(`begin ${item}`);
@@ -43,7 +43,7 @@ describe('lanes', () => {
     expect(order).toEqual(['begin a', 'end a', 'begin b', 'end b']);
   });
 
-  test('begin nothing more once an item fails, and end what is under way before they fail', async () => {
+  test('starts nothing after a failure, and waits for running items before it rejects', async () => {
     const { items, ends, begun, work } = gates(5);
     let failed: unknown;
     const all = inLanes(items, 2, work).catch((error: unknown) => {
@@ -59,7 +59,7 @@ describe('lanes', () => {
     expect(failed).toEqual(new Error('broken'));
   });
 
-  test('without items are done at once', async () => {
+  test('returns an empty list for no items', async () => {
     expect(await inLanes([], 8, async () => 'never')).toEqual([]);
   });
 });

@@ -23,7 +23,7 @@ function touched(object: KubeObject): KubeObject {
   };
 }
 
-describeStoreContract('memory', {
+describeStoreContract('memory store', {
   namespace: 'harbor',
   knowsKinds: false,
   eventually: (check) => check(),
@@ -53,35 +53,35 @@ function createRun(store: MemoryStore): Promise<string> {
   return store.create(JOB, job('harbor', 'run')).then(outcome);
 }
 
-describe('what a test can arrange', () => {
-  test('a write that fails is not done, and only that one', async () => {
+describe("the memory store's test controls", () => {
+  test('failWrite fails only the chosen write', async () => {
     const store = memoryStore();
     store.failWrite(1, { kind: 'forbidden', message: 'no' });
     expect([await createRun(store), await createRun(store)]).toEqual(['forbidden', 'ok']);
   });
 
-  test('a crash before a write leaves it undone', async () => {
+  test('crashBeforeWrite throws without applying the write', async () => {
     const store = memoryStore();
     store.crashBeforeWrite(1);
     await expect(createRun(store)).rejects.toThrow(Crash);
     expect(names(store)).toEqual([]);
   });
 
-  test('a crash after a write leaves it done', async () => {
+  test('crashAfterWrite throws after applying the write', async () => {
     const store = memoryStore();
     store.crashAfterWrite(1);
     await expect(createRun(store)).rejects.toThrow(Crash);
     expect(names(store)).toEqual(['run']);
   });
 
-  test('a lost reply leaves the write done and answers a transient failure', async () => {
+  test('loseReply applies the write and returns a transient failure', async () => {
     const store = memoryStore();
     store.loseReply(1);
     expect(await createRun(store)).toBe('transient');
     expect(names(store)).toEqual(['run']);
   });
 
-  test('somebody else acts between read and write', async () => {
+  test('beforeWrite simulates a concurrent edit or delete', async () => {
     const store = memoryStore({ objects: [cronJob('harbor', 'nightly')] });
     const [nightly] = await listed(store, CRON_JOB);
     const object = nightly ?? cronJob('harbor', 'nightly');
@@ -93,7 +93,7 @@ describe('what a test can arrange', () => {
     expect([await apply(), await apply()]).toEqual(['conflict', 'gone']);
   });
 
-  test('a kind is absent or unreadable, and readable again', async () => {
+  test('setListing makes a kind absent, unreadable or readable', async () => {
     const store = memoryStore({ objects: [job('harbor', 'run')] });
     store.setListing(JOB, { state: 'absent' });
     expect(await store.list(JOB)).toEqual({ state: 'absent' });
@@ -103,7 +103,7 @@ describe('what a test can arrange', () => {
     expect(await listed(store, JOB)).toHaveLength(1);
   });
 
-  test('every write is written down, with what it changed', async () => {
+  test('writes() records every write and whether it changed anything', async () => {
     const store = memoryStore();
     const run = accepted(await store.create(JOB, job('harbor', 'run')));
     await createRun(store);
@@ -126,13 +126,13 @@ describe('what a test can arrange', () => {
     expect(store.writes()[4]).toMatchObject({ body: marks, precondition: preconditionOf(applied) });
   });
 
-  test('nobody can change an object that the store gave out', async () => {
+  test('returned objects are frozen', async () => {
     const store = memoryStore({ objects: [job('harbor', 'run')] });
     const [run] = await listed(store, JOB);
     expect(() => Object.assign(run?.metadata ?? {}, { name: 'other' })).toThrow(TypeError);
   });
 
-  test('places of manifests are kept, and a namespace is filled in', async () => {
+  test('source positions are kept, and a missing namespace becomes default', async () => {
     const place = { file: 'a.yaml', line: 1, column: 1 };
     const { namespace: _namespace, ...metadata } = job('harbor', 'run').metadata;
     const store = memoryStore({

@@ -11,7 +11,7 @@ const NAMESPACE = 'harbor';
 const LABELLED = { type: JOB, namespace: NAMESPACE, labels: { app: 'a', tier: 'b' } };
 const LIVE = { group: 'batch', kind: 'CronJob', namespace: NAMESPACE, name: 'nightly' };
 
-/** A store that was asked all of it, and one that answers from what was recorded. */
+/** A source store that served some reads, and a replay store built from the recording. */
 async function recorded(): Promise<{ readonly source: Store; readonly replay: Store }> {
   const source = memoryStore({ objects: [cronJob(NAMESPACE, 'nightly'), job(NAMESPACE, 'run')] });
   const recorder = recordingStore(source);
@@ -31,8 +31,8 @@ async function recorded(): Promise<{ readonly source: Store; readonly replay: St
   return { source, replay: replayStore(capture, 'a capture') };
 }
 
-describe('what was asked is answered as it was', () => {
-  test('lists, objects by their kind, and objects by their labels in any order of these', async () => {
+describe('the replay store with recorded reads', () => {
+  test('returns the same results for list, get, find and listLabelled', async () => {
     const { source, replay } = await recorded();
     expect(await replay.list(CRON_JOB)).toEqual(await source.list(CRON_JOB));
     expect(await replay.find(LIVE)).toMatchObject({ state: 'found', object: { kind: 'CronJob' } });
@@ -45,8 +45,8 @@ describe('what was asked is answered as it was', () => {
   });
 });
 
-describe('what was not asked is not known, and never empty', () => {
-  test('lists, objects by their kind, and objects by their labels', async () => {
+describe('the replay store with unrecorded reads', () => {
+  test('reports them as unreadable or failed, never as empty', async () => {
     const { replay } = await recorded();
     expect(await replay.list(JOB)).toEqual({ state: 'unreadable', reason: 'jobs are not in the capture' });
     expect(await replay.find({ ...LIVE, name: 'other' })).toEqual({
@@ -61,7 +61,7 @@ describe('what was not asked is not known, and never empty', () => {
   });
 });
 
-test('nothing is written to a capture', async () => {
+test('the replay store rejects every write', async () => {
   const { replay } = await recorded();
   const precondition = { uid: 'u', resourceVersion: '1' };
   expect(await replay.prepare()).toMatchObject({ ok: false });

@@ -1,7 +1,7 @@
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import type { Seed } from '#test/store/contract/harness.ts';
 
-/** A seed as an API server would hold it, with the owners of its status fields written down. */
+/** The seed's object with managedFields for the owners of its status fields. */
 export function seededObject(seed: Seed): KubeObject {
   const managedFields: ManagedFieldsEntry[] = Object.entries(seed.managers ?? {}).map(
     ([manager, fields]) => ({

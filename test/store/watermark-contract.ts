@@ -2,19 +2,19 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseInstant } from '#core/time/instant.ts';
 import type { AcquiredLease, Taking, Watermark } from '#store/port.ts';
 
-/** What several processes share; each has it open by itself, and all have one clock. */
+/** A Lease that several simulated processes share, with one clock. */
 export interface WatermarkWorld {
   readonly open: (holder: string) => Watermark;
-  /** Time goes on, in which whoever holds it and lives renews it. */
+  /** Advances the clock. A live holder renews the Lease meanwhile. */
   readonly pass: (seconds: number) => Promise<void>;
-  /** Nobody who holds it shows any sign of life from now on. */
+  /** Stops every holder from renewing. */
   readonly killAll: () => void;
-  /** Somebody else writes what the last tick is said to have left. */
+  /** Overwrites the last-completed annotation, as another client would. */
   readonly record: (text: string) => Promise<void>;
   readonly end: () => Promise<void>;
 }
 
-/** As long as what showed no life is left alone. */
+/** Seconds until an unrenewed Lease expires. */
 const LIFETIME = 15;
 const AT = parseInstant('2026-06-10T03:00:10Z');
 const ONE = 'vm-one/1a2b/40 17 0f1e';
@@ -25,9 +25,9 @@ function tenureOf(taking: Taking): AcquiredLease {
   return taking.tenure;
 }
 
-/** Rules that every watermark keeps, whatever it is made of. */
+/** The tests that every Lease implementation must pass. */
 export function describeWatermarkContract(name: string, make: () => Promise<WatermarkWorld>): void {
-  describe(`${name} as a watermark`, () => {
+  describe(`${name}`, () => {
     let world: WatermarkWorld;
     const take = async (holder: string): Promise<AcquiredLease> => tenureOf(await world.open(holder).take());
 
@@ -36,20 +36,20 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
     });
     afterEach(() => world.end());
 
-    test('knows of nothing before the first tick, and of that one afterwards', async () => {
+    test('has no completed tick at first, and then the time given at release', async () => {
       const first = await take(ONE);
       expect(first.recorded).toEqual({ state: 'none' });
       expect(await first.release(AT)).toEqual({ ok: true });
       expect((await take(TWO)).recorded).toEqual({ state: 'at', at: AT });
     });
 
-    test('keeps what it knows where a tick was not completed', async () => {
+    test('keeps the last completed time if a tick does not complete', async () => {
       await (await take(ONE)).release(AT);
       expect(await (await take(ONE)).release(undefined)).toEqual({ ok: true });
       expect((await take(ONE)).recorded).toEqual({ state: 'at', at: AT });
     });
 
-    test('is had by one at a time, who is named to the others', async () => {
+    test('has one holder at a time, and names it to other processes', async () => {
       const first = await take(ONE);
       const second = await world.open(TWO).take();
       expect(second).toMatchObject({ state: 'held', by: { name: 'process 17 on host vm-one' } });
@@ -59,14 +59,14 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
       expect((await world.open(TWO).take()).state).toBe('taken');
     });
 
-    test('is had by one of many that reach for it at once', async () => {
+    test('is acquired by exactly one of eight concurrent processes', async () => {
       const many = Array.from({ length: 8 }, (_, index) => world.open(`vm/1/2 ${index} 0f`).take());
       const states = (await Promise.all(many)).map(({ state }) => state);
       expect(states.filter((state) => state === 'taken')).toHaveLength(1);
       expect(states.filter((state) => state === 'held')).toHaveLength(7);
     });
 
-    test('is kept for longer than its lifetime by whoever lives', async () => {
+    test('is held beyond its duration while the holder renews it', async () => {
       const first = await take(ONE);
       await world.pass(3 * LIFETIME);
       expect(first.isLost()).toBe(false);
@@ -74,7 +74,7 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
       expect(await first.release(AT)).toEqual({ ok: true });
     });
 
-    test('is taken over from whoever shows no life, with what is known', async () => {
+    test('is taken over after it expires, and keeps the last completed time', async () => {
       await (await take(ONE)).release(AT);
       const first = await take(ONE);
       world.killAll();
@@ -82,7 +82,7 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
       expect((await world.open(TWO).take()).state).toBe('held');
       expect(first.isLost()).toBe(false);
       await world.pass(1);
-      // Before anybody has taken it: somebody may.
+      // The Lease counts as lost once it expires, even before another process takes it.
       expect(first.isLost()).toBe(true);
       const second = await take(TWO);
       expect(second.recorded).toEqual({ state: 'at', at: AT });
@@ -95,7 +95,7 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
     });
 
     test.each([false, true])(
-      'survives a pause of its holder unless it was taken over: %s',
+      'survives a pause of its holder unless it was taken over (taken: %s)',
       async (isTaken) => {
         const first = await take(ONE);
         world.killAll();
@@ -106,12 +106,12 @@ export function describeWatermarkContract(name: string, make: () => Promise<Wate
       },
     );
 
-    test('is found by its holder where only the response was lost', async () => {
+    test('can be acquired again by its own holder after a lost response', async () => {
       await take(ONE);
       expect((await world.open(ONE).take()).state).toBe('taken');
     });
 
-    test('never takes a text that is no time for none', async () => {
+    test('reports an invalid last-completed time as unreadable, not as absent', async () => {
       await (await take(ONE)).release(AT);
       await world.record('yesterday');
       expect((await take(ONE)).recorded).toEqual({ state: 'unreadable', text: 'yesterday' });

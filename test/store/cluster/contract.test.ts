@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-describeStoreContract('cluster, on a fake of its API', {
+describeStoreContract('cluster store (fake API server)', {
   namespace: 'harbor',
   knowsKinds: true,
   eventually: (check) => check(),

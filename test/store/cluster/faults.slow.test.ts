@@ -5,9 +5,12 @@ import { playCell, playExpiring, type Undisturbed, undisturbed } from './fault-m
 import { allScenes } from './fault-matrix/scene.ts';
 import { openStage, type Stage } from './fault-matrix/stage.ts';
 
-/** One cell of so many is played in a short run; prime to the number of troubles, so that none is left out. */
+/**
+ * A short run samples every nth cell. The stride is coprime to the number of faults, so each fault is
+ * covered.
+ */
 const STRIDE = IS_LONG ? 1 : 31;
-/** Of the ticks whose lists expire. */
+/** A short run samples every nth tick for the expired-list tests. */
 const EXPIRING_STRIDE = IS_LONG ? 1 : 9;
 const LONG_MS = 1_800_000;
 
@@ -32,9 +35,9 @@ afterAll(async () => {
   await stage.close();
 });
 
-describe('a tick of every scenario is made good by clean ones when a write', () => {
+describe('recovery from write faults', () => {
   test.each(ALL_TROUBLES)(
-    '%s',
+    'later ticks converge if a write %s',
     async (name, trouble) => {
       const chosen = cells.filter((cell, index) => cell.trouble === name && index % STRIDE === 0);
       const wrong: string[] = [];
@@ -50,12 +53,12 @@ describe('a tick of every scenario is made good by clean ones when a write', () 
   );
 });
 
-describe('a tick of every scenario is made good by clean ones when the second page of a list', () => {
+describe('recovery from expired lists', () => {
   test.each([
     ['expires once', undefined],
     ['expires every time', 'each'],
   ] as const)(
-    '%s',
+    'later ticks converge if the second page of a list %s',
     async (_what, repeat) => {
       const wrong: string[] = [];
       for (const run of runs.filter((_run, index) => index % EXPIRING_STRIDE === 0)) {
@@ -69,8 +72,8 @@ describe('a tick of every scenario is made good by clean ones when the second pa
   );
 });
 
-test('the matrix is as large as the scenarios are many', () => {
-  // Fewer would mean that scenarios or their writes are not found any more.
+test('the fault matrix covers more than 700 ticks and 30,000 cells', () => {
+  // Fewer would mean that scenarios or their writes are no longer found.
   expect(runs.length).toBeGreaterThan(700);
   expect(cells.length).toBeGreaterThan(30_000);
 });

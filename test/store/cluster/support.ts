@@ -6,7 +6,7 @@ import {
 } from '#store/cluster/open-cluster-store.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 
-/** A store on a server that speaks plain HTTP; whoever asks is let in. */
+/** Opens a store on a plain HTTP server, without credentials. */
 export function openOn(url: string, options: Partial<ClusterOptions> = {}): ClusterStore {
   return openClusterStore({
     connection: { description: url, server: url, tls: {}, credentials: async () => ({}) },
@@ -17,7 +17,7 @@ export function openOn(url: string, options: Partial<ClusterOptions> = {}): Clus
 
 const EMPTY = { kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: '1' }, items: [] };
 
-/** A server that answers with these codes, one after the other; its lists are empty. */
+/** Starts a server that responds with these status codes in turn. Its lists are empty. */
 export async function answering(...codes: readonly number[]): Promise<string> {
   const left = [...codes];
   const server = createServer((asked, reply) => {

@@ -19,7 +19,7 @@ type Changes = Readonly<Record<string, string | null>>;
 const MARK = 'example.com/mark';
 const NOTE = 'example.com/note';
 
-/** Without what a server writes down about every write. */
+/** The object without its annotations and the metadata that every write changes. */
 function content({ metadata, ...rest }: KubeObject): unknown {
   const { resourceVersion: _version, managedFields: _fields, annotations: _annotations, ...kept } = metadata;
   return { ...rest, metadata: kept };
@@ -38,7 +38,7 @@ export function describeAnnotate(suite: Suite): void {
   }
 
   describe(`${suite.name}: annotate`, () => {
-    test('annotations are set, replaced and removed, and seen by the next read', () =>
+    test('sets, replaces and removes annotations, and the next read sees them', () =>
       inWorld([annotated], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const set = accepted(await annotate(store, before, { [MARK]: 'a', [NOTE]: 'changed' }));
@@ -49,7 +49,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'nightly')).toEqual(removed);
       }));
 
-    test('the resource version is new, and nothing else is different', () =>
+    test('changes the resourceVersion and no other field', () =>
       inWorld([annotated], async ({ store }) => {
         const seeded = await read(store, CRON_JOB, 'nightly');
         const key = keyIn(CRON_JOB, 'nightly');
@@ -60,7 +60,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(content(after)).toEqual(content(before));
       }));
 
-    test('the first annotation makes the map, and the last one takes it away', () =>
+    test('adds metadata.annotations with the first key and removes it with the last', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const set = accepted(await annotate(store, before, { [MARK]: 'a' }));
@@ -70,7 +70,7 @@ export function describeAnnotate(suite: Suite): void {
         expect((await read(store, CRON_JOB, 'nightly')).metadata).not.toHaveProperty('annotations');
       }));
 
-    test('the last annotation that the object was made with takes the map away, too', () =>
+    test("removes metadata.annotations with the last of the object's original keys", () =>
       inWorld([annotated], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         accepted(await annotate(store, before, { [NOTE]: null }));
@@ -78,11 +78,11 @@ export function describeAnnotate(suite: Suite): void {
       }));
 
     test.each<readonly [string, Changes]>([
-      ['the value that is there', { [NOTE]: 'given' }],
-      ['the removal of what is not there', { [MARK]: null }],
-      ['the removal of what every map inherits', { constructor: null, toString: null }],
-      ['no annotation at all', {}],
-    ])('%s changes nothing, and leaves the resource version', (_case, changes) =>
+      ['setting the current value', { [NOTE]: 'given' }],
+      ['removing an absent key', { [MARK]: null }],
+      ['removing inherited keys such as constructor', { constructor: null, toString: null }],
+      ['an empty change', {}],
+    ])('%s leaves the object and its resourceVersion unchanged', (_case, changes) =>
       inWorld([annotated], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         expect(accepted(await annotate(store, before, changes))).toEqual(before);
@@ -90,14 +90,14 @@ export function describeAnnotate(suite: Suite): void {
       }),
     );
 
-    test('an empty text is a value', () =>
+    test('stores an empty string as a value', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const after = accepted(await annotate(store, before, { [MARK]: '' }));
         expect(after.metadata.annotations).toEqual({ [MARK]: '' });
       }));
 
-    test('names such as constructor, or with the signs of a JSON pointer, are ordinary names', () =>
+    test('accepts keys such as constructor and keys with a slash', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const changes = { constructor: 'a', toString: 'b', 'example.com/a.b_c-d': 'c' };
@@ -111,7 +111,7 @@ export function describeAnnotate(suite: Suite): void {
         ]);
       }));
 
-    test('an object that changed since it was read is a conflict, and is left as it is', () =>
+    test('is a conflict if the object changed after it was read', () =>
       inWorld([nightly], async ({ store, touch }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         await touch(CRON_JOB, keyIn(CRON_JOB, 'nightly'));
@@ -121,7 +121,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'nightly')).toEqual(touched);
       }));
 
-    test('a namesake with another uid is a conflict, and is left as it is', () =>
+    test('is a conflict if the object was recreated with another UID', () =>
       inWorld([], async ({ store, replace }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         await replace(JOB, keyIn(JOB, 'run'));
@@ -134,7 +134,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(namesake);
       }));
 
-    test('an object that is not there is gone, and is not made', () =>
+    test('fails as gone for a missing object, and does not create it', () =>
       inWorld([], async ({ store }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         const missing = keyIn(JOB, 'missing');
@@ -144,7 +144,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(await store.get(JOB, missing)).toEqual({ state: 'missing' });
       }));
 
-    test('of two at once on one version, one goes through', () =>
+    test('lets only one of two concurrent writes to the same version succeed', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const results = await Promise.all(
@@ -153,7 +153,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(results.map(outcome).sort()).toEqual(['conflict', 'ok']);
       }));
 
-    test('an object under deletion can be annotated, and stays so', () =>
+    test('works on an object that is being deleted', () =>
       inWorld([], async ({ store }) => {
         const { metadata, ...rest } = job(namespace, 'run');
         const held = { ...rest, metadata: { ...metadata, finalizers: ['example.com/hold'] } };
@@ -168,7 +168,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(content(after)).toEqual(content(leaving));
       }));
 
-    test('the version that comes back is good for a delete', () =>
+    test('returns a resourceVersion that a delete accepts', () =>
       inWorld([], async ({ store }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         const key = keyIn(JOB, 'run');
@@ -177,7 +177,7 @@ export function describeAnnotate(suite: Suite): void {
         expect(outcome(await store.delete(JOB, key, preconditionOf(marked)))).toBe('ok');
       }));
 
-    test('what was set and removed stays so in the next tick, and through a status write', () =>
+    test('persists across ticks and a status write', () =>
       inWorld([annotated], async ({ store, nextTick }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const marked = accepted(await annotate(store, before, { [MARK]: 'a', [NOTE]: null }));

@@ -17,7 +17,7 @@ export function describeCreate(suite: Suite): void {
   const { eventually, inWorld, keyIn, namespace, nightly, read } = suite;
 
   describe(`${suite.name}: create`, () => {
-    test('a created object is answered with what a server sets, and is there', () =>
+    test('returns the stored object with its UID and generation', () =>
       inWorld([], async ({ store }) => {
         const object = accepted(await store.create(JOB, job(namespace, 'run')));
         expect(object.metadata).toMatchObject({
@@ -29,7 +29,7 @@ export function describeCreate(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(object);
       }));
 
-    test('labels, annotations, owners and spec are kept', () =>
+    test('keeps labels, annotations, owners and spec', () =>
       inWorld([nightly], async ({ store }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         const body = job(namespace, 'run', owner);
@@ -40,13 +40,13 @@ export function describeCreate(suite: Suite): void {
         expect(object.spec).toMatchObject({ template: { spec: { restartPolicy: 'Never' } } });
       }));
 
-    test('a status in the body is dropped', () =>
+    test('drops a status in the body', () =>
       inWorld([], async ({ store }) => {
         accepted(await store.create(JOB, { ...job(namespace, 'run'), status: { succeeded: 1 } }));
         expect((await read(store, JOB, 'run')).status ?? {}).not.toHaveProperty('succeeded');
       }));
 
-    test('uid and creation time are the store’s, whatever the body says', () =>
+    test('ignores a UID and creationTimestamp in the body', () =>
       inWorld([], async ({ store }) => {
         const { metadata, ...rest } = job(namespace, 'run');
         const claimed = {
@@ -58,7 +58,7 @@ export function describeCreate(suite: Suite): void {
         expect(object.metadata.creationTimestamp).not.toBe(claimed.creationTimestamp);
       }));
 
-    test('a name that exists is refused and its object is not altered', () =>
+    test('rejects an existing name and leaves that object unchanged', () =>
       inWorld([], async ({ store }) => {
         const first = accepted(await store.create(JOB, job(namespace, 'run')));
         const { metadata, ...rest } = job(namespace, 'run');
@@ -67,7 +67,7 @@ export function describeCreate(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(first);
       }));
 
-    test('of many creates of one name at once, one goes through', () =>
+    test('lets only one of eight concurrent creates of the same name succeed', () =>
       inWorld([], async ({ store }) => {
         const results = await Promise.all(
           Array.from({ length: 8 }, () => store.create(JOB, job(namespace, 'run'))),
@@ -75,12 +75,12 @@ export function describeCreate(suite: Suite): void {
         expect(results.map(outcome).sort()).toEqual([...Array.from({ length: 7 }, () => 'exists'), 'ok']);
       }));
 
-    test('one name may be used by two kinds', () =>
+    test('allows the same name in two kinds', () =>
       inWorld([nightly], async ({ store }) => {
         expect(outcome(await store.create(JOB, job(namespace, 'nightly')))).toBe('ok');
       }));
 
-    test('a name that is used again gets another uid', () =>
+    test('assigns a new UID when a name is reused', () =>
       inWorld([], async ({ store }) => {
         const first = accepted(await store.create(JOB, job(namespace, 'run')));
         accepted(await store.delete(JOB, keyIn(JOB, 'run'), preconditionOf(first)));
@@ -92,26 +92,26 @@ export function describeCreate(suite: Suite): void {
 
     test.each([
       ['an empty name', ''],
-      ['a slash', 'a/b'],
-      ['a step upwards', '..'],
-      ['a line break', 'a\nb'],
-      ['254 characters', 'a'.repeat(254)],
-    ])('%s is an invalid name', (_case, objectName) =>
+      ['a name with a slash', 'a/b'],
+      ['the name ".."', '..'],
+      ['a name with a newline', 'a\nb'],
+      ['a name of 254 characters', 'a'.repeat(254)],
+    ])('rejects %s', (_case, objectName) =>
       inWorld([], async ({ store }) => {
         expect(outcome(await store.create(JOB, job(namespace, objectName)))).toBe('invalid');
         expect(await listed(store, JOB)).toEqual([]);
       }),
     );
 
-    test('a name of 253 characters is stored and found', () =>
+    test('accepts a name of 253 characters', () =>
       inWorld([], async ({ store }) => {
-        // Dots, because a label between two of them has at most 63 characters.
+        // The dots keep each DNS label within 63 characters.
         const long = `${'a'.repeat(63)}.${'b'.repeat(63)}.${'c'.repeat(63)}.${'d'.repeat(61)}`;
         accepted(await store.create(CONFIG_MAP, configMap(namespace, long)));
         expect((await listed(store, CONFIG_MAP)).some((object) => object.metadata.name === long)).toBe(true);
       }));
 
-    test('an object of another kind than the type says is invalid', () =>
+    test('rejects an object whose kind does not match the type', () =>
       inWorld([], async ({ store }) => {
         expect(outcome(await store.create(JOB, cronJob(namespace, 'run')))).toBe('invalid');
       }));

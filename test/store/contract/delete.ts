@@ -15,7 +15,7 @@ export function describeDelete(suite: Suite): void {
   const { eventually, inWorld, keyIn, namespace, nightly, read } = suite;
 
   describe(`${suite.name}: delete`, () => {
-    test('a deleted object is missing, and deleting it again is gone', () =>
+    test('removes the object, and a second delete fails as gone', () =>
       inWorld([], async ({ store }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         expect(outcome(await store.delete(JOB, keyIn(JOB, 'run'), preconditionOf(run)))).toBe('ok');
@@ -26,7 +26,7 @@ export function describeDelete(suite: Suite): void {
         expect(await listed(store, JOB)).toEqual([]);
       }));
 
-    test('an object that changed since it was read survives', () =>
+    test('is a conflict if the object changed after it was read', () =>
       inWorld([], async ({ store, touch }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         await touch(JOB, keyIn(JOB, 'run'));
@@ -34,7 +34,7 @@ export function describeDelete(suite: Suite): void {
         expect((await read(store, JOB, 'run')).metadata.uid).toBe(run.metadata.uid);
       }));
 
-    test('a namesake with another uid survives', () =>
+    test('is a conflict if the object was recreated with another UID', () =>
       inWorld([], async ({ store, replace }) => {
         const run = accepted(await store.create(JOB, job(namespace, 'run')));
         await replace(JOB, keyIn(JOB, 'run'));
@@ -42,7 +42,7 @@ export function describeDelete(suite: Suite): void {
         expect((await read(store, JOB, 'run')).metadata.uid).not.toBe(run.metadata.uid);
       }));
 
-    test('what the object controls goes too, however deep, and nothing else', () =>
+    test('cascades to all controlled descendants and no other object', () =>
       inWorld([nightly, { object: cronJob(namespace, 'weekly') }], async ({ store }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         const other = await read(store, CRON_JOB, 'weekly');
@@ -61,7 +61,7 @@ export function describeDelete(suite: Suite): void {
         expect((await listed(store, CRON_JOB)).map((object) => object.metadata.name)).toEqual(['weekly']);
       }));
 
-    test('in the foreground it goes with all that it controls, too', () =>
+    test('also cascades with Foreground propagation', () =>
       inWorld([nightly], async ({ store }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         accepted(await store.create(JOB, job(namespace, 'run', owner)));
@@ -72,7 +72,7 @@ export function describeDelete(suite: Suite): void {
         });
       }));
 
-    test('what is created between two deletions goes with its owner as well', () =>
+    test('cascades to a dependent created after an earlier delete', () =>
       inWorld([nightly], async ({ store }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         const first = accepted(await store.create(JOB, job(namespace, 'first', owner)));
@@ -84,7 +84,7 @@ export function describeDelete(suite: Suite): void {
         });
       }));
 
-    test('an object with finalizers is marked and stays, and so does what it controls', () =>
+    test('only marks an object with finalizers, and keeps its dependents', () =>
       inWorld([nightly], async ({ store }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         const { metadata, ...rest } = job(namespace, 'run', owner);

@@ -18,7 +18,7 @@ const OURS = 'example.com/ours';
 const OLD = 'example.com/ours-of-old';
 const THEIRS = 'example.com/theirs';
 
-/** Without what a server writes down about every write. */
+/** The object without its finalizers and the metadata that every write changes. */
 function content({ metadata, ...rest }: KubeObject): unknown {
   const { resourceVersion: _version, managedFields: _fields, finalizers: _finalizers, ...kept } = metadata;
   return { ...rest, metadata: kept };
@@ -52,8 +52,8 @@ export function describeFinalizers(suite: Suite): void {
     return store.removeFinalizers(JOB, key, preconditionOf(object), finalizers);
   }
 
-  describe(`${suite.name}: finalizers`, () => {
-    test('these are taken off, others stay in their order, and nothing else is different', () =>
+  describe(`${suite.name}: removeFinalizers`, () => {
+    test('removes the given finalizers and keeps the others in order', () =>
       inWorld([], async ({ store }) => {
         const before = await createHeld(store, [THEIRS, OURS, 'example.com/a', OLD]);
         const after = accepted(await remove(store, before, [OLD, OURS]));
@@ -63,7 +63,7 @@ export function describeFinalizers(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(after);
       }));
 
-    test('an object that nobody deletes stays when it loses the last one', () =>
+    test('keeps an object that is not being deleted when its last finalizer is removed', () =>
       inWorld([], async ({ store }) => {
         const before = await createHeld(store, [OURS]);
         const after = accepted(await remove(store, before, [OURS, OLD]));
@@ -72,11 +72,11 @@ export function describeFinalizers(suite: Suite): void {
       }));
 
     test.each<readonly [string, readonly string[], readonly string[]]>([
-      ['one that is not there', [THEIRS], [OURS]],
-      ['one that is there in part', [OLD], [OURS]],
-      ['one of an object without any', [], [OURS]],
-      ['none at all', [THEIRS], []],
-    ])('to take off %s changes nothing, and leaves the resource version', (_case, standing, finalizers) =>
+      ['an absent finalizer', [THEIRS], [OURS]],
+      ['a prefix of an existing finalizer', [OLD], [OURS]],
+      ['a finalizer from an object without any', [], [OURS]],
+      ['an empty list', [THEIRS], []],
+    ])('removing %s leaves the object and its resourceVersion unchanged', (_case, standing, finalizers) =>
       inWorld([], async ({ store }) => {
         const before = await createHeld(store, standing);
         expect(accepted(await remove(store, before, finalizers))).toEqual(before);
@@ -84,7 +84,7 @@ export function describeFinalizers(suite: Suite): void {
       }),
     );
 
-    test('an object under deletion stays until it loses the last one, and is answered as it was', () =>
+    test('completes a pending deletion only when the last finalizer is removed', () =>
       inWorld([], async ({ store }) => {
         const leaving = await createLeaving(store, [OURS, THEIRS]);
         const waiting = accepted(await remove(store, leaving, [OURS]));
@@ -97,7 +97,7 @@ export function describeFinalizers(suite: Suite): void {
         expect(outcome(await remove(store, waiting, [THEIRS]))).toBe('gone');
       }));
 
-    test('what an object controls goes with it when it loses the last one', () =>
+    test('cascades to dependents when it completes a deletion', () =>
       inWorld([], async ({ store }) => {
         const leaving = await createLeaving(store, [OURS]);
         accepted(await store.create(JOB, job(namespace, 'child', leaving)));
@@ -108,7 +108,7 @@ export function describeFinalizers(suite: Suite): void {
         });
       }));
 
-    test('an object that changed since it was read is a conflict, and is left as it is', () =>
+    test('is a conflict if the object changed after it was read', () =>
       inWorld([], async ({ store, touch }) => {
         await createHeld(store, [OURS]);
         const before = await read(store, JOB, 'run');
@@ -117,7 +117,7 @@ export function describeFinalizers(suite: Suite): void {
         expect((await read(store, JOB, 'run')).metadata.finalizers).toEqual([OURS]);
       }));
 
-    test('the uid alone decides, even with the current resource version', () =>
+    test('is a conflict for a wrong UID, even with the current resourceVersion', () =>
       inWorld([], async ({ store }) => {
         const before = await createHeld(store, [OURS]);
         const precondition = { ...preconditionOf(before), uid: '11111111-2222-4333-8444-555555555555' };
@@ -125,7 +125,7 @@ export function describeFinalizers(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(before);
       }));
 
-    test('an object that is not there is gone, and is not made', () =>
+    test('fails as gone for a missing object, and does not create it', () =>
       inWorld([], async ({ store }) => {
         const run = await createHeld(store, [OURS]);
         const missing = keyIn(JOB, 'missing');
@@ -134,14 +134,14 @@ export function describeFinalizers(suite: Suite): void {
         expect(await store.get(JOB, missing)).toEqual({ state: 'missing' });
       }));
 
-    test('of two at once on one version, one goes through', () =>
+    test('lets only one of two concurrent writes to the same version succeed', () =>
       inWorld([], async ({ store }) => {
         const before = await createHeld(store, [OURS, THEIRS]);
         const results = await Promise.all([OURS, THEIRS].map((one) => remove(store, before, [one])));
         expect(results.map(outcome).sort()).toEqual(['conflict', 'ok']);
       }));
 
-    test('the version that comes back is good for the next write', () =>
+    test('returns a resourceVersion that the next write accepts', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await createHeld(store, [OURS, THEIRS]);
         const after = accepted(await remove(store, before, [OURS]));
@@ -150,7 +150,7 @@ export function describeFinalizers(suite: Suite): void {
         expect(outcome(await store.annotate(JOB, key, preconditionOf(after), marks))).toBe('ok');
       }));
 
-    test('what was taken off an object that was there before stays off in the next ticks', () =>
+    test('persists across ticks for a pre-existing object', () =>
       inWorld([held], async ({ store, nextTick }) => {
         const seeded = keyIn(CRON_JOB, 'nightly');
         const before = await read(store, CRON_JOB, 'nightly');

@@ -2,30 +2,32 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Store } from '#store/port.ts';
 
-/** What a harness puts into its world before a test; `managers` own the status fields that they are listed with. */
+/**
+ * An object that exists before a test. `managers` maps each field manager to the status fields that it owns.
+ */
 export interface Seed {
   readonly object: KubeObject;
   readonly managers?: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface World {
-  /** Open and prepared. */
+  /** An open, prepared store. */
   readonly store: Store;
-  /** Ends the session and opens the next one on the same objects, prepared. */
+  /** Closes the store and opens a new, prepared one on the same objects. */
   readonly nextTick: () => Promise<Store>;
-  /** Somebody else changes the object in a way that leaves its uid. */
+  /** Changes the object as another client would, keeping its UID. */
   readonly touch: (type: ResourceType, key: ObjectKey) => Promise<void>;
-  /** Somebody else deletes the object and creates a namesake. */
+  /** Recreates the object with the same name and a new UID, as another client would. */
   readonly replace: (type: ResourceType, key: ObjectKey) => Promise<void>;
   readonly end: () => Promise<void>;
 }
 
 export interface Harness {
-  /** An empty namespace of the suite's own. */
+  /** An empty namespace that only this suite uses. */
   readonly namespace: string;
-  /** Whether it knows which kinds there are; others know objects alone. */
+  /** Whether the store can distinguish an unserved kind from a missing object. */
   readonly knowsKinds: boolean;
   readonly world: (seeds: readonly Seed[]) => Promise<World>;
-  /** Repeats a check for as long as the implementation may take to collect garbage. */
+  /** Retries a check for as long as the store may take to collect garbage. */
   readonly eventually: (check: () => Promise<void>) => Promise<void>;
 }

@@ -17,8 +17,8 @@ export function describeLive(suite: Suite): void {
   const { eventually, inWorld, keyIn, namespace, nightly, read } = suite;
   const run: LiveReference = { group: 'batch', kind: 'Job', namespace, name: 'run' };
 
-  describe(`${suite.name}: an object by its kind`, () => {
-    test('is the one that is read by its type, whoever made it', () =>
+  describe(`${suite.name}: find`, () => {
+    test('returns the same object as get, for created and pre-existing objects', () =>
       inWorld([nightly], async ({ store }) => {
         const object = accepted(await store.create(JOB, job(namespace, 'run')));
         expect(await store.find(run)).toEqual({ state: 'found', object });
@@ -27,7 +27,7 @@ export function describeLive(suite: Suite): void {
         expect(await store.find(reference)).toEqual({ state: 'found', object: schedule });
       }));
 
-    test('may be seen before anything else is', () =>
+    test('works before any list', () =>
       inWorld([nightly], async ({ store }) => {
         const found = await store.find({ ...run, kind: 'CronJob', name: 'nightly' });
         expect(found).toMatchObject({
@@ -36,14 +36,14 @@ export function describeLive(suite: Suite): void {
         });
       }));
 
-    test('may be of the core group', () =>
+    test('finds an object in the core group', () =>
       inWorld([], async ({ store }) => {
         const object = accepted(await store.create(CONFIG_MAP, configMap(namespace, 'settings')));
         const reference = { group: '', kind: 'ConfigMap', namespace, name: 'settings' };
         expect(await store.find(reference)).toEqual({ state: 'found', object });
       }));
 
-    test('is missing where no other kind, namespace or name is meant', () =>
+    test('reports missing if the kind, namespace or name differs', () =>
       inWorld([nightly], async ({ store }) => {
         accepted(await store.create(JOB, job(namespace, 'run')));
         for (const other of [{ name: 'other' }, { namespace: 'elsewhere' }, { kind: 'CronJob' }]) {
@@ -52,7 +52,7 @@ export function describeLive(suite: Suite): void {
       }));
 
     test.each(['', '.', '..', 'run/status', '../jobs/run', 'run%2Fstatus', 'run?a=b', 'constructor'])(
-      'is missing where no object can have the name %j, or has it',
+      'reports missing for the invalid or unused name %j',
       (name) =>
         inWorld([], async ({ store }) => {
           accepted(await store.create(JOB, job(namespace, 'run')));
@@ -61,12 +61,12 @@ export function describeLive(suite: Suite): void {
     );
 
     test.each([
-      ['of a group that nobody serves', { group: 'absent.minutehand.dev' }],
-      ['of a group that is none', { group: '../batch' }],
-      ['of a kind that its group lacks', { kind: 'Task' }],
-      ['of a kind in other letters', { kind: 'job' }],
-      ['of a kind that is named by its plural', { kind: 'jobs' }],
-    ])('%s is not served, where kinds are known, and missing elsewhere', (_what, other) =>
+      ['an unknown group', { group: 'absent.minutehand.dev' }],
+      ['an invalid group', { group: '../batch' }],
+      ['an unknown kind', { kind: 'Task' }],
+      ['a kind in the wrong case', { kind: 'job' }],
+      ['a plural kind', { kind: 'jobs' }],
+    ])('reports %s as unserved, or as missing in a store without discovery', (_what, other) =>
       inWorld([], async ({ store }) => {
         accepted(await store.create(JOB, job(namespace, 'run')));
         expect(await store.find({ ...run, ...other })).toEqual({
@@ -75,7 +75,7 @@ export function describeLive(suite: Suite): void {
       }),
     );
 
-    test('is seen as it is now, and not once it is gone', () =>
+    test('sees the latest write, and reports missing after a delete', () =>
       inWorld([], async ({ store }) => {
         const object = accepted(await store.create(JOB, job(namespace, 'run')));
         await store.find(run);
@@ -89,7 +89,7 @@ export function describeLive(suite: Suite): void {
         });
       }));
 
-    test('many at once are each their own', () =>
+    test('returns the right object for each of several concurrent lookups', () =>
       inWorld([nightly], async ({ store }) => {
         const names = ['a', 'b', 'c', 'd', 'e', 'f'];
         for (const name of names) accepted(await store.create(JOB, job(namespace, name)));
@@ -121,8 +121,8 @@ function describeLabelled({ name: suiteName, inWorld, namespace, read }: Suite):
     return listing.objects.map(({ object }) => object.metadata.name);
   }
 
-  describe(`${suiteName}: objects by their labels`, () => {
-    test('are those that carry all of them, sorted by name', () =>
+  describe(`${suiteName}: listLabelled`, () => {
+    test('returns the objects that have all the labels, sorted by name', () =>
       inWorld([], async ({ store }) => {
         await createAll(store, {
           c: { app: 'tool', [TIER]: 'one' },
@@ -137,19 +137,19 @@ function describeLabelled({ name: suiteName, inWorld, namespace, read }: Suite):
         expect(await namesOf(store, { app: 'nothing' })).toEqual([]);
       }));
 
-    test('an empty value is a value, and no label at all is another matter', () =>
+    test('distinguishes an empty label value from an absent label', () =>
       inWorld([], async ({ store }) => {
         await createAll(store, { empty: { [TIER]: '' }, full: { [TIER]: 'one' }, none: {} });
         expect(await namesOf(store, { [TIER]: '' })).toEqual(['empty']);
       }));
 
-    test('a label such as constructor is an ordinary one', () =>
+    test('accepts a label named constructor', () =>
       inWorld([], async ({ store }) => {
         await createAll(store, { a: { constructor: 'x' }, b: {} });
         expect(await namesOf(store, { constructor: 'x' })).toEqual(['a']);
       }));
 
-    test('are of one kind and of one namespace', () =>
+    test('returns only objects of the given kind and namespace', () =>
       inWorld([], async ({ store }) => {
         await createAll(store, { here: { app: 'tool' } });
         accepted(await store.create(JOB, job(namespace, 'a-job')));
@@ -158,7 +158,7 @@ function describeLabelled({ name: suiteName, inWorld, namespace, read }: Suite):
         const elsewhere = accepted(await store.create(CONFIG_MAP, labelled));
         try {
           expect(await namesOf(store, { app: 'tool' })).toEqual(['here']);
-          // Wherever the store looks, which may be one namespace.
+          // An empty namespace means every namespace that the store reads, which may be only one.
           const listing = await store.listLabelled({
             type: CONFIG_MAP,
             namespace: '',
@@ -174,7 +174,7 @@ function describeLabelled({ name: suiteName, inWorld, namespace, read }: Suite):
         }
       }));
 
-    test('are as a read of each would give them', () =>
+    test('returns the same objects as get', () =>
       inWorld([], async ({ store }) => {
         accepted(await store.create(JOB, job(namespace, 'run')));
         const listing = await store.listLabelled({ type: JOB, namespace, labels: { app: 'tool' } });

@@ -8,12 +8,12 @@ export function describeReading(suite: Suite): void {
   const { foreign, inWorld, keyIn, namespace, nightly, read } = suite;
 
   describe(`${suite.name}: reading`, () => {
-    test('a kind without objects is read and empty', () =>
+    test('a kind without objects gives an empty list', () =>
       inWorld([nightly], async ({ store }) => {
         expect(await listed(store, JOB)).toEqual([]);
       }));
 
-    test('a list holds every object of its kind and no other, sorted by name', () =>
+    test('a list has every object of its kind and no other, sorted by name', () =>
       inWorld(
         ['b', 'a', 'c'].map((id) => ({ object: cronJob(namespace, id) })),
         async ({ store }) => {
@@ -26,7 +26,7 @@ export function describeReading(suite: Suite): void {
         },
       ));
 
-    test('every object has uid, resource version, generation and creation time, and no two share a uid', () =>
+    test('every object has a unique UID, a resourceVersion, a generation and a creationTimestamp', () =>
       inWorld([nightly, { object: cronJob(namespace, 'weekly') }], async ({ store }) => {
         const objects = await listed(store, CRON_JOB);
         for (const { metadata } of objects) {
@@ -39,19 +39,19 @@ export function describeReading(suite: Suite): void {
         expect(new Set(objects.map((object) => object.metadata.uid)).size).toBe(2);
       }));
 
-    test('reading changes nothing: two lists are equal', () =>
+    test('two consecutive lists are equal', () =>
       inWorld([foreign], async ({ store }) => {
         expect(await listed(store, CRON_JOB)).toEqual(await listed(store, CRON_JOB));
       }));
 
-    test('get answers the object that the list has, or missing', () =>
+    test('get returns the listed object, or missing', () =>
       inWorld([nightly], async ({ store }) => {
         const [object] = await listed(store, CRON_JOB);
         expect(await store.get(CRON_JOB, keyIn(CRON_JOB, 'nightly'))).toEqual({ state: 'found', object });
         expect(await store.get(CRON_JOB, keyIn(CRON_JOB, 'weekly'))).toEqual({ state: 'missing' });
       }));
 
-    test('a list of some namespaces holds their objects alone, and says which they are', () =>
+    test('a list of some namespaces has only their objects, and is incomplete for the others', () =>
       inWorld([nightly], async ({ store }) => {
         const whole = await listed(store, CRON_JOB);
         const both = await store.list(CRON_JOB, { namespaces: [namespace, 'elsewhere'] });
@@ -63,27 +63,25 @@ export function describeReading(suite: Suite): void {
       }));
 
     test.each([
-      ['by a field that any server knows', 'metadata', 'name'],
-      ['by one that no server knows', 'metadata', 'nickname'],
-    ])(
-      'a list without some objects, %s, is whole, or says of every namespace that it is not',
-      (_what, ...path) =>
-        inWorld(
-          ['a', 'b', 'c'].map((id) => ({ object: cronJob(namespace, id) })),
-          async ({ store }) => {
-            const whole = await listed(store, CRON_JOB);
-            const without: FieldValue = { path, value: 'b' };
-            const listing = await store.list(CRON_JOB, { without });
-            if (listing.state !== 'read') throw new Error(listing.state);
-            const isWhole = gapIn(listing, namespace) === undefined;
-            const wanted = isWhole ? whole : whole.filter((object) => !hasFieldValue(object, without));
-            expect(listing.objects.map(({ object }) => object)).toEqual(wanted);
-            expect(leftOutOf(listing)).toEqual(isWhole ? undefined : without);
-          },
-        ),
+      ['a selectable field', 'metadata', 'name'],
+      ['an unknown field', 'metadata', 'nickname'],
+    ])('a list filtered by %s is either complete or marked as filtered', (_what, ...path) =>
+      inWorld(
+        ['a', 'b', 'c'].map((id) => ({ object: cronJob(namespace, id) })),
+        async ({ store }) => {
+          const whole = await listed(store, CRON_JOB);
+          const without: FieldValue = { path, value: 'b' };
+          const listing = await store.list(CRON_JOB, { without });
+          if (listing.state !== 'read') throw new Error(listing.state);
+          const isWhole = gapIn(listing, namespace) === undefined;
+          const wanted = isWhole ? whole : whole.filter((object) => !hasFieldValue(object, without));
+          expect(listing.objects.map(({ object }) => object)).toEqual(wanted);
+          expect(leftOutOf(listing)).toEqual(isWhole ? undefined : without);
+        },
+      ),
     );
 
-    test('of single namespaces nothing is left out', () =>
+    test('a list of specific namespaces ignores the field filter', () =>
       inWorld([nightly], async ({ store }) => {
         const without: FieldValue = { path: ['metadata', 'name'], value: 'nightly' };
         const listing = await store.list(CRON_JOB, { namespaces: [namespace], without });
@@ -91,7 +89,7 @@ export function describeReading(suite: Suite): void {
         expect(listing.state === 'read' && gapIn(listing, namespace)).toBeUndefined();
       }));
 
-    test('names such as constructor are ordinary names', () =>
+    test('an object can be named constructor', () =>
       inWorld([{ object: cronJob(namespace, 'constructor') }], async ({ store }) => {
         const created = accepted(await store.create(JOB, job(namespace, 'constructor')));
         expect((await read(store, JOB, 'constructor')).metadata.uid).toBe(created.metadata.uid);

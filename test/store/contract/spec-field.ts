@@ -6,7 +6,7 @@ import type { Suite } from '#test/store/contract/suite.ts';
 import { accepted, CRON_JOB, cronJob, FIRST, outcome, preconditionOf } from '#test/store/fixtures.ts';
 
 const SUSPEND = ['suspend'];
-/** Of a Job that the CronJob makes: three levels below the spec. */
+/** A field of the CronJob's Job template, three levels below the spec. */
 const NESTED = ['jobTemplate', 'spec', 'suspend'];
 
 function specOf({ spec }: KubeObject): Readonly<Record<string, Json>> {
@@ -18,7 +18,7 @@ function jobSpecOf(object: KubeObject): Readonly<Record<string, Json>> {
   return isObject(jobTemplate) && isObject(jobTemplate.spec) ? jobTemplate.spec : {};
 }
 
-/** Without what a server writes down about every change of a spec. */
+/** The object without `spec.suspend` and the metadata that every spec change updates. */
 function content({ metadata, spec, ...rest }: KubeObject): unknown {
   const { resourceVersion: _version, managedFields: _fields, generation: _generation, ...kept } = metadata;
   const { suspend: _suspend, ...others } = isObject(spec) ? spec : {};
@@ -29,7 +29,7 @@ export function describeSpecField(suite: Suite): void {
   const { inWorld, keyIn, namespace, read } = suite;
   const key = keyIn(CRON_JOB, 'hourly');
 
-  /** Made through the store: the spec of what a manifest spells out is the manifest's. */
+  /** Creates the CronJob through the store, because the spec of a manifest cannot be changed. */
   async function make(store: Store): Promise<KubeObject> {
     return accepted(await store.create(CRON_JOB, cronJob(namespace, 'hourly')));
   }
@@ -43,8 +43,8 @@ export function describeSpecField(suite: Suite): void {
     return store.setSpecField(CRON_JOB, key, preconditionOf(object), path, value);
   }
 
-  describe(`${suite.name}: a field of the spec`, () => {
-    test('is set, replaced, and seen by the next read', () =>
+  describe(`${suite.name}: setSpecField`, () => {
+    test('sets and replaces a field, and the next read sees it', () =>
       inWorld([], async ({ store }) => {
         const before = await make(store);
         const suspended = accepted(await set(store, before, SUSPEND, true));
@@ -55,7 +55,7 @@ export function describeSpecField(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'hourly')).toEqual(resumed);
       }));
 
-    test('makes a new resource version and generation, and nothing else is different', () =>
+    test('changes the resourceVersion and generation, and no other field', () =>
       inWorld([], async ({ store }) => {
         const made = await make(store);
         const status = { lastScheduleTime: FIRST };
@@ -66,7 +66,7 @@ export function describeSpecField(suite: Suite): void {
         expect(content(after)).toEqual(content(before));
       }));
 
-    test('may lie deeper, and its neighbours stay', () =>
+    test('sets a nested field and keeps its siblings', () =>
       inWorld([], async ({ store }) => {
         const before = await make(store);
         const after = accepted(await set(store, before, NESTED, true));
@@ -74,14 +74,14 @@ export function describeSpecField(suite: Suite): void {
         expect({ ...specOf(after), jobTemplate: null }).toEqual({ ...specOf(before), jobTemplate: null });
       }));
 
-    test('that has the value already writes nothing, and leaves the resource version', () =>
+    test('writes nothing if the field already has the value', () =>
       inWorld([], async ({ store }) => {
         const suspended = accepted(await set(store, await make(store), SUSPEND, true));
         expect(accepted(await set(store, suspended, SUSPEND, true))).toEqual(suspended);
         expect(await read(store, CRON_JOB, 'hourly')).toEqual(suspended);
       }));
 
-    test('whose holder is not there is refused, and none is made up', () =>
+    test('rejects a path whose parent object is missing', () =>
       inWorld([], async ({ store }) => {
         const before = await make(store);
         const result = await set(store, before, ['schedules', 'suspend'], true);
@@ -91,7 +91,7 @@ export function describeSpecField(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'hourly')).toEqual(before);
       }));
 
-    test('of an object that changed since it was read is a conflict', () =>
+    test('is a conflict if the object changed after it was read', () =>
       inWorld([], async ({ store, touch }) => {
         const before = await make(store);
         await touch(CRON_JOB, key);
@@ -100,7 +100,7 @@ export function describeSpecField(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'hourly')).toEqual(touched);
       }));
 
-    test('of a namesake with another uid is a conflict', () =>
+    test('is a conflict if the object was recreated with another UID', () =>
       inWorld([], async ({ store, replace }) => {
         const before = await make(store);
         await replace(CRON_JOB, key);
@@ -113,7 +113,7 @@ export function describeSpecField(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'hourly')).toEqual(namesake);
       }));
 
-    test('of an object that is not there is gone, and nothing is made', () =>
+    test('fails as gone for a missing object, and does not create it', () =>
       inWorld([], async ({ store }) => {
         const before = await make(store);
         const missing = keyIn(CRON_JOB, 'missing');
@@ -122,7 +122,7 @@ export function describeSpecField(suite: Suite): void {
         expect(await store.get(CRON_JOB, missing)).toEqual({ state: 'missing' });
       }));
 
-    test('is set once where two set it to one value on one version', () =>
+    test('sets the value when two concurrent writes use the same version', () =>
       inWorld([], async ({ store }) => {
         const before = accepted(await set(store, await make(store), SUSPEND, true));
         const results = await Promise.all([false, false].map(() => set(store, before, SUSPEND, false)));
@@ -130,7 +130,7 @@ export function describeSpecField(suite: Suite): void {
         expect(specOf(await read(store, CRON_JOB, 'hourly')).suspend).toBe(false);
       }));
 
-    test('stays in the next tick, and the version that comes back is good for the next write', () =>
+    test('persists across ticks, and returns a resourceVersion that the next write accepts', () =>
       inWorld([], async ({ store, nextTick }) => {
         const before = await make(store);
         const suspended = accepted(await set(store, before, SUSPEND, true));

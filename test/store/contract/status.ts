@@ -16,14 +16,14 @@ import {
 export function describeStatus(suite: Suite): void {
   const { foreign, inWorld, keyIn, namespace, nightly, read } = suite;
 
-  describe(`${suite.name}: status`, () => {
+  describe(`${suite.name}: applyStatus`, () => {
     const key = keyIn(CRON_JOB, 'nightly');
 
     async function apply(store: Store, object: KubeObject, fields: JsonObject): Promise<WriteResult> {
       return store.applyStatus(CRON_JOB, key, preconditionOf(object), fields);
     }
 
-    test('fields are written, owned, and seen by the next read', () =>
+    test('writes the fields and owns them in managedFields', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const after = accepted(await apply(store, before, { lastScheduleTime: FIRST }));
@@ -39,7 +39,7 @@ export function describeStatus(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'nightly')).toEqual(after);
       }));
 
-    test('a status write changes the resource version and neither generation nor spec nor labels', () =>
+    test('changes the resourceVersion but not the generation, spec or labels', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const after = accepted(await apply(store, before, { lastScheduleTime: FIRST }));
@@ -49,7 +49,7 @@ export function describeStatus(suite: Suite): void {
         expect([after.spec, after.metadata.labels]).toEqual([before.spec, before.metadata.labels]);
       }));
 
-    test('an apply that changes nothing leaves the resource version', () =>
+    test('keeps the resourceVersion if nothing changes', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const first = accepted(await apply(store, before, { lastScheduleTime: FIRST }));
@@ -57,7 +57,7 @@ export function describeStatus(suite: Suite): void {
         expect(second).toEqual(first);
       }));
 
-    test('owned fields that are left out disappear', () =>
+    test('removes owned fields that are omitted', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const first = accepted(
@@ -68,14 +68,14 @@ export function describeStatus(suite: Suite): void {
         expect(second.status).not.toHaveProperty('lastSuccessfulTime');
       }));
 
-    test('fields of another manager are left alone', () =>
+    test('keeps the fields of another manager', () =>
       inWorld([foreign], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const after = accepted(await apply(store, before, { lastScheduleTime: SECOND }));
         expect(after.status).toEqual({ lastScheduleTime: SECOND, lastSuccessfulTime: FIRST });
       }));
 
-    test('another value for a field of another manager is refused, naming manager and field', () =>
+    test("rejects a change to another manager's field, and names the manager and field", () =>
       inWorld([foreign], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const result = await apply(store, before, { lastScheduleTime: SECOND, lastSuccessfulTime: SECOND });
@@ -85,7 +85,7 @@ export function describeStatus(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'nightly')).toEqual(before);
       }));
 
-    test('a field with the value that another manager gave it is shared, and stays when we let go of it', () =>
+    test('shares a field with another manager if the value is equal, and keeps it when omitted later', () =>
       inWorld([foreign], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const shared = accepted(
@@ -95,7 +95,7 @@ export function describeStatus(suite: Suite): void {
         expect(left.status).toEqual({ lastScheduleTime: FIRST, lastSuccessfulTime: FIRST });
       }));
 
-    test('an object that changed since it was read is a conflict, and nothing is written', () =>
+    test('is a conflict if the object changed after it was read', () =>
       inWorld([nightly], async ({ store, touch }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         await touch(CRON_JOB, key);
@@ -103,21 +103,21 @@ export function describeStatus(suite: Suite): void {
         expect((await read(store, CRON_JOB, 'nightly')).status ?? {}).not.toHaveProperty('lastScheduleTime');
       }));
 
-    test('our own earlier write makes an older read stale', () =>
+    test("is a conflict if the version predates the store's own write", () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         accepted(await apply(store, before, { lastScheduleTime: FIRST }));
         expect(outcome(await apply(store, before, { lastScheduleTime: SECOND }))).toBe('conflict');
       }));
 
-    test('a namesake with another uid is a conflict', () =>
+    test('is a conflict if the object was recreated with another UID', () =>
       inWorld([nightly], async ({ store, replace }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         await replace(CRON_JOB, key);
         expect(outcome(await apply(store, before, { lastScheduleTime: FIRST }))).toBe('conflict');
       }));
 
-    test('the uid alone decides, even with the current resource version', () =>
+    test('is a conflict for a wrong UID even with the current resourceVersion, as is delete', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const precondition = { ...preconditionOf(before), uid: '11111111-2222-4333-8444-555555555555' };
@@ -127,7 +127,7 @@ export function describeStatus(suite: Suite): void {
         expect(await read(store, CRON_JOB, 'nightly')).toEqual(before);
       }));
 
-    test('a missing object is gone, and is not created', () =>
+    test('fails as gone for a missing object, and does not create it', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const other = keyIn(CRON_JOB, 'weekly');
@@ -138,7 +138,7 @@ export function describeStatus(suite: Suite): void {
         expect(await store.get(CRON_JOB, other)).toEqual({ state: 'missing' });
       }));
 
-    test('of two applies from one read, one goes through', () =>
+    test('lets only one of two concurrent writes to the same version succeed', () =>
       inWorld([nightly], async ({ store }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const times = [FIRST, SECOND];
@@ -149,7 +149,7 @@ export function describeStatus(suite: Suite): void {
       }));
   });
 
-  describe(`${suite.name}: annotations that travel with a status`, () => {
+  describe(`${suite.name}: annotations applied with a status`, () => {
     const key = keyIn(JOB, 'run');
     const marks = { 'example.com/mark': 'a', 'example.com/other': 'b' };
 
@@ -158,7 +158,7 @@ export function describeStatus(suite: Suite): void {
       return store.applyStatus(JOB, key, preconditionOf(object), { active }, texts);
     }
 
-    test('are set in the one write, beside those that are there', () =>
+    test('are set in the same write, and existing annotations are kept', () =>
       inWorld([], async ({ store }) => {
         const before = accepted(await store.create(JOB, job(namespace, 'run')));
         const after = accepted(await apply(store, before, 1, marks));
@@ -168,7 +168,7 @@ export function describeStatus(suite: Suite): void {
         expect(await read(store, JOB, 'run')).toEqual(after);
       }));
 
-    test('are a whole set: one that is left out goes, and no other', () =>
+    test('are removed when a later apply omits them, and other annotations are kept', () =>
       inWorld([], async ({ store }) => {
         const before = accepted(await store.create(JOB, job(namespace, 'run')));
         const both = accepted(await apply(store, before, 1, marks));
@@ -183,14 +183,14 @@ export function describeStatus(suite: Suite): void {
         expect(none.metadata.annotations).toMatchObject({ 'example.com/note': 'kept' });
       }));
 
-    test('that stand already change nothing', () =>
+    test('change nothing if they are already set', () =>
       inWorld([], async ({ store }) => {
         const before = accepted(await store.create(JOB, job(namespace, 'run')));
         const first = accepted(await apply(store, before, 1, marks));
         expect(accepted(await apply(store, first, 1, marks))).toEqual(first);
       }));
 
-    test('outlive the next read of what a manifest spells out', () =>
+    test('persist across ticks for a pre-existing object', () =>
       inWorld([{ object: job(namespace, 'run') }], async ({ store, nextTick }) => {
         const before = await read(store, JOB, 'run');
         accepted(await apply(store, before, 1, marks));

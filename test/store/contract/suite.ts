@@ -4,14 +4,14 @@ import type { Store } from '#store/port.ts';
 import type { Harness, Seed, World } from '#test/store/contract/harness.ts';
 import { cronJob, FIRST } from '#test/store/fixtures.ts';
 
-/** What every part of the contract needs of one harness. */
+/** The helpers that the contract tests build from a harness. */
 export interface Suite {
   readonly name: string;
   readonly namespace: string;
   readonly knowsKinds: boolean;
   readonly eventually: Harness['eventually'];
   readonly keyIn: (type: ResourceType, name: string) => ObjectKey;
-  /** The object as the store has it now; throws when there is none. */
+  /** Gets the current object, and throws if it is missing. */
   readonly read: (store: Store, type: ResourceType, name: string) => Promise<KubeObject>;
   readonly inWorld: (seeds: readonly Seed[], run: (world: World) => Promise<void>) => Promise<void>;
   readonly nightly: Seed;

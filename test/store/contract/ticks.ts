@@ -5,8 +5,8 @@ import { accepted, CRON_JOB, FIRST, JOB, job, listed, preconditionOf } from '#te
 export function describeTicks(suite: Suite): void {
   const { eventually, inWorld, keyIn, namespace, nightly, read } = suite;
 
-  describe(`${suite.name}: from tick to tick`, () => {
-    test('the next tick finds what this one wrote', () =>
+  describe(`${suite.name}: across ticks`, () => {
+    test('the next tick reads what this one wrote', () =>
       inWorld([nightly], async ({ store, nextTick }) => {
         const owner = await read(store, CRON_JOB, 'nightly');
         accepted(await store.create(JOB, job(namespace, 'run', owner)));
@@ -26,7 +26,7 @@ export function describeTicks(suite: Suite): void {
         expect([await listed(next, CRON_JOB), await listed(next, JOB)]).toEqual(before);
       }));
 
-    test('uid and creation time stay from tick to tick', () =>
+    test('the UID and creationTimestamp are stable', () =>
       inWorld([nightly], async ({ store, nextTick }) => {
         const before = await read(store, CRON_JOB, 'nightly');
         const next = await nextTick();

@@ -21,8 +21,8 @@ import { accepted, CRON_JOB, cronJob, job, listed, preconditionOf } from '#test/
 const LATER = { now: instant(NOW + 3600) };
 const NIGHTLY_FILE = `${STATE}/batch/cronjob/harbor/nightly.json`;
 
-describe('an object that the state directory does not know', () => {
-  test('is created now, with generation 1 and a version 5 uid', async () => {
+describe('a manifest that is new to the state directory', () => {
+  test('gets the current time, generation 1 and a version 5 UID', async () => {
     const object = await only(await openOn(memoryFiles(), [nightly()]));
     expect(object.metadata).toMatchObject({
       creationTimestamp: formatInstant(NOW),
@@ -35,36 +35,39 @@ describe('an object that the state directory does not know', () => {
   });
 
   test.each([
-    ['not dated by its manifest', nightly(), true],
+    ['without a creationTimestamp', nightly(), true],
     ['dated', withMetadata(nightly(), { creationTimestamp: '2026-01-01T00:00:00Z' }), undefined],
-  ])('%s says so as long as it is declared so', async (_case, manifest, assumed) => {
-    const files = memoryFiles();
-    const markOf = async (store: Store): Promise<unknown> => {
-      const listing = await store.list(CRON_JOB);
-      return listing.state === 'read' ? listing.objects.map((source) => source.assumedCreation) : listing;
-    };
-    expect(await markOf(await openPrepared(files, [manifest]))).toEqual([assumed]);
-    expect(await markOf(await openOn(files, [manifest], LATER))).toEqual([assumed]);
-    expect(await markOf(await openOn(memoryFiles(), [manifest]))).toEqual([assumed]);
-  });
+  ])(
+    'is marked assumedCreation on every tick only if it is undated: %s',
+    async (_case, manifest, assumed) => {
+      const files = memoryFiles();
+      const markOf = async (store: Store): Promise<unknown> => {
+        const listing = await store.list(CRON_JOB);
+        return listing.state === 'read' ? listing.objects.map((source) => source.assumedCreation) : listing;
+      };
+      expect(await markOf(await openPrepared(files, [manifest]))).toEqual([assumed]);
+      expect(await markOf(await openOn(files, [manifest], LATER))).toEqual([assumed]);
+      expect(await markOf(await openOn(memoryFiles(), [manifest]))).toEqual([assumed]);
+    },
+  );
 
   test.each([
     ['another name', cronJob('harbor', 'other'), NOW],
     ['another namespace', cronJob('orchard', 'nightly'), NOW],
     ['another creation time', nightly(), LATER.now],
-  ])('has another uid with %s', async (_case, manifest, now) => {
+  ])('gets a different UID with %s', async (_case, manifest, now) => {
     const one = await only(await openOn(memoryFiles(), [nightly()]));
     const two = await only(await openOn(memoryFiles(), [manifest], { now }));
     expect(two.metadata.uid).not.toBe(one.metadata.uid);
   });
 
-  test('has the same uid wherever it is derived', async () => {
+  test('gets the same UID in another state directory, even with a different spec', async () => {
     const one = await only(await openOn(memoryFiles(), [nightly()]));
     const two = await only(await openOn(memoryFiles(), [nightly('5 5 * * *')]));
     expect(two.metadata.uid).toBe(one.metadata.uid);
   });
 
-  test('takes uid, creation time, generation, status and owners from its manifest', async () => {
+  test('keeps the UID, creationTimestamp, generation, status and owners that it declares', async () => {
     const given = {
       uid: 'uid-1',
       creationTimestamp: '2026-01-01T00:00:00Z',
@@ -81,7 +84,7 @@ describe('an object that the state directory does not know', () => {
   test.each([
     ['no namespace', undefined],
     ['an empty namespace', ''],
-  ])('is in the namespace default with %s', async (_case, namespace) => {
+  ])('is put in the default namespace if it has %s', async (_case, namespace) => {
     const { namespace: _given, ...metadata } = nightly().metadata;
     const manifest = {
       ...nightly(),
@@ -93,7 +96,7 @@ describe('an object that the state directory does not know', () => {
     expect(objectPaths(disk)).toEqual(['batch/cronjob/default/nightly.json']);
   });
 
-  test('of a kind without namespaces has none', async () => {
+  test('gets no namespace if its kind is cluster-scoped', async () => {
     const type: ResourceType = { ...CRON_JOB, group: 'example.com', kind: 'Store', namespaced: false };
     const manifest = { ...nightly(), apiVersion: 'example.com/v1', kind: 'Store' };
     const disk = memoryFiles();
@@ -102,7 +105,7 @@ describe('an object that the state directory does not know', () => {
     expect(objectPaths(disk)).toEqual(['example.com/store/_/nightly.json']);
   });
 
-  test('keeps the place that it was read from', async () => {
+  test('keeps its source position', async () => {
     const place = { file: 'a.yaml', line: 3, column: 1 };
     const store = await openPrepared(memoryFiles(), [], {
       manifests: [{ object: nightly(), placeOf: () => place }],
@@ -112,8 +115,8 @@ describe('an object that the state directory does not know', () => {
   });
 });
 
-describe('recording', () => {
-  test('without prepare nothing is written, whatever is listed', async () => {
+describe('recording manifests in the state directory', () => {
+  test('writes nothing unless the store is prepared', async () => {
     const disk = memoryFiles();
     const store = await openOn(disk, [nightly()]);
     await only(store);
@@ -121,7 +124,7 @@ describe('recording', () => {
     expect([...disk.texts().keys()]).toEqual([]);
   });
 
-  test('creation sticks from the first tick on', async () => {
+  test('keeps the creationTimestamp of the first tick', async () => {
     const disk = memoryFiles();
     const first = await inTick(disk, [nightly()], (store) => only(store));
     const second = await inTick(disk, [nightly()], (store) => only(store), LATER);
@@ -129,7 +132,7 @@ describe('recording', () => {
     expect(second.metadata.creationTimestamp).toBe(formatInstant(NOW));
   });
 
-  test('kinds that were listed before prepare are recorded by it', async () => {
+  test('records kinds that were listed before prepare', async () => {
     const disk = memoryFiles();
     const store = await openOn(disk, [nightly()]);
     await only(store);
@@ -137,13 +140,13 @@ describe('recording', () => {
     expect(objectPaths(disk)).toEqual(['batch/cronjob/harbor/nightly.json']);
   });
 
-  test('kinds that nobody lists are not recorded', async () => {
+  test('skips kinds that were never listed', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly(), job('harbor', 'run')], (store) => only(store));
     expect(objectPaths(disk)).toEqual(['batch/cronjob/harbor/nightly.json']);
   });
 
-  test('an idle second tick leaves every byte as it is', async () => {
+  test('leaves every file unchanged in an idle second tick', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly(), cronJob('harbor', 'weekly')], (store) => listed(store, CRON_JOB));
     const before = disk.texts();
@@ -156,7 +159,7 @@ describe('recording', () => {
     expect(written).toEqual([]);
   });
 
-  test('files hold one object each, keys sorted, with a final newline', async () => {
+  test('writes one object per file, with sorted keys and a final newline', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly()], (store) => only(store));
     const text = disk.texts().get(NIGHTLY_FILE) ?? '';
@@ -168,7 +171,7 @@ describe('recording', () => {
     });
   });
 
-  test('data of an object stays in Git', async () => {
+  test("does not copy a Secret's data", async () => {
     const secret: KubeObject = {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -183,7 +186,7 @@ describe('recording', () => {
     expect(objectPaths(disk)).toEqual(['core/secret/harbor/key.json']);
   });
 
-  test('the mark of a manifest in the file is seen by nobody', async () => {
+  test('hides the origin annotation from readers', async () => {
     const disk = memoryFiles();
     const object = await inTick(disk, [nightly()], (store) => only(store));
     expect(disk.texts().get(NIGHTLY_FILE)).toContain('minutehand.dev/origin');
@@ -200,7 +203,7 @@ describe('an object whose manifest changes', () => {
   }
   const changes: readonly Change[] = [
     { name: 'spec', change: (o) => ({ ...o, spec: { schedule: '0 4 * * *' } }), generation: 2, rises: true },
-    { name: 'no spec', change: ({ spec: _spec, ...o }) => o, generation: 2, rises: true },
+    { name: 'spec presence', change: ({ spec: _spec, ...o }) => o, generation: 2, rises: true },
     { name: 'labels', change: (o) => withMetadata(o, { labels: { a: 'b' } }), generation: 1, rises: true },
     {
       name: 'annotations',
@@ -220,7 +223,7 @@ describe('an object whose manifest changes', () => {
   ];
 
   test.each(changes)(
-    'in its $name has generation $generation, a new resource version: $rises',
+    'in its $name has generation $generation (new resourceVersion: $rises)',
     async ({ change, generation, rises }) => {
       const disk = memoryFiles();
       const before = await inTick(disk, [nightly()], (store) => only(store));
@@ -240,7 +243,7 @@ describe('an object whose manifest changes', () => {
     },
   );
 
-  test('keeps its status and what owns it', async () => {
+  test('keeps its status and managedFields', async () => {
     const disk = memoryFiles();
     const fields = { lastScheduleTime: '2026-06-09T03:00:00Z' };
     const before = await inTick(disk, [nightly()], async (store) => {
@@ -254,7 +257,7 @@ describe('an object whose manifest changes', () => {
     expect(after.metadata.managedFields).toEqual(before.metadata.managedFields);
   });
 
-  test('to another uid is another object, without the status of the old one', async () => {
+  test('to another UID becomes a new object without the old status', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly()], async (store) => {
       const object = await only(store);
@@ -265,7 +268,7 @@ describe('an object whose manifest changes', () => {
     expect(after).not.toHaveProperty('status');
   });
 
-  test('was edited between read and write: the write is a conflict of the old read', async () => {
+  test('between a read and a write makes that write a conflict', async () => {
     const disk = memoryFiles();
     const read = await inTick(disk, [nightly()], (store) => only(store));
     const result = await inTick(disk, [nightly('0 5 * * *')], async (store) => {

@@ -18,7 +18,7 @@ function given(annotations: Annotations): KubeObject {
   return Object.keys(annotations).length === 0 ? nightly() : withMetadata(nightly(), { annotations });
 }
 
-/** Annotates the one schedule in a tick of its own. */
+/** Annotates the only schedule in a separate tick. */
 function annotate(disk: MemoryFiles, manifest: KubeObject, changes: Changes): Promise<WriteResult> {
   return inTick(disk, [manifest], async (store) => {
     const object = await only(store);
@@ -30,60 +30,60 @@ function readTick(disk: MemoryFiles, manifest: KubeObject): Promise<KubeObject> 
   return inTick(disk, [manifest], (store) => only(store));
 }
 
-describe('annotations of an object that Git holds', () => {
+describe('annotations on an object with a manifest', () => {
   interface Case {
     readonly name: string;
-    /** What Git says, before and after we write. */
+    /** The manifest's annotations before and after the write. */
     readonly git: readonly [Annotations, Annotations];
     readonly changes: Changes;
     readonly want: Annotations | undefined;
   }
   const cases: readonly Case[] = [
-    { name: 'one that we set stays', git: [{}, {}], changes: { a: '1' }, want: { a: '1' } },
+    { name: 'an added annotation persists', git: [{}, {}], changes: { a: '1' }, want: { a: '1' } },
     {
-      name: 'those of Git stay beside it',
+      name: "the manifest's annotations are kept with an added one",
       git: [{ b: 'git' }, { b: 'git' }],
       changes: { a: '1' },
       want: { a: '1', b: 'git' },
     },
     {
-      name: 'Git adds and drops others beside it',
+      name: 'the manifest can add and drop other annotations',
       git: [{ b: 'git' }, { c: 'git' }],
       changes: { a: '1' },
       want: { a: '1', c: 'git' },
     },
     {
-      name: 'one that we replaced stays replaced',
+      name: 'a replaced annotation stays replaced',
       git: [{ a: 'git' }, { a: 'git' }],
       changes: { a: '1' },
       want: { a: '1' },
     },
     {
-      name: 'one that we removed stays removed',
+      name: 'a removed annotation stays removed',
       git: [{ a: 'git' }, { a: 'git' }],
       changes: { a: null },
       want: undefined,
     },
     {
-      name: 'Git wins back what it changes after we replaced it',
+      name: 'a later manifest change overrides a replaced annotation',
       git: [{ a: 'git' }, { a: 'new' }],
       changes: { a: '1' },
       want: { a: 'new' },
     },
     {
-      name: 'Git wins back what it changes after we removed it',
+      name: 'a later manifest change restores a removed annotation',
       git: [{ a: 'git' }, { a: 'new' }],
       changes: { a: null },
       want: { a: 'new' },
     },
     {
-      name: 'Git takes over what it names later',
+      name: 'the manifest overrides an added annotation by declaring it later',
       git: [{}, { a: 'git' }],
       changes: { a: '1' },
       want: { a: 'git' },
     },
     {
-      name: 'one that Git drops after we replaced it goes',
+      name: 'a replaced annotation is removed when the manifest drops it',
       git: [{ a: 'git' }, {}],
       changes: { a: '1' },
       want: undefined,
@@ -94,7 +94,7 @@ describe('annotations of an object that Git holds', () => {
     const disk = memoryFiles();
     const written = accepted(await annotate(disk, given(before), changes));
     expect(await readTick(disk.restart('killed'), given(before))).toEqual(written);
-    // Without prepare the same is told, and nothing is recorded.
+    // An unprepared store reads the same annotations and records nothing.
     expect((await only(await openOn(disk, [given(after)]))).metadata.annotations).toEqual(want);
     const read = await readTick(disk, given(after));
     expect(read.metadata.annotations).toEqual(want);
@@ -102,15 +102,15 @@ describe('annotations of an object that Git holds', () => {
     expect(await readTick(disk, given(after))).toEqual(read);
   });
 
-  test('what Git took over goes with it, although we had set it once', async () => {
+  test('an added annotation is removed if the manifest declares it and then drops it', async () => {
     const disk = memoryFiles();
     await annotate(disk, nightly(), { a: '1' });
-    // The same value as ours: nothing is seen of it, but from now on it is Git's.
+    // The value is unchanged, but the manifest now owns it.
     expect((await readTick(disk, given({ a: '1' }))).metadata.annotations).toEqual({ a: '1' });
     expect((await readTick(disk, nightly())).metadata).not.toHaveProperty('annotations');
   });
 
-  test('what we set back to what Git says is Git’s again', async () => {
+  test("an annotation reset to the manifest's value follows the manifest again", async () => {
     const disk = memoryFiles();
     await annotate(disk, given({ a: 'git' }), { a: null });
     await annotate(disk, given({ a: 'git' }), { a: 'git' });
@@ -118,7 +118,7 @@ describe('annotations of an object that Git holds', () => {
     expect((await readTick(disk, nightly())).metadata).not.toHaveProperty('annotations');
   });
 
-  test('an idle tick after it leaves every byte as it is', async () => {
+  test('cause no file changes in the next idle tick', async () => {
     const disk = memoryFiles();
     await annotate(disk, given({ b: 'git', c: 'git' }), { a: '1', b: null });
     const before = disk.texts();
@@ -126,7 +126,7 @@ describe('annotations of an object that Git holds', () => {
     expect(disk.texts()).toEqual(before);
   });
 
-  test('are set before anything was recorded, too, and record the object', async () => {
+  test('can be set before the object is recorded', async () => {
     const disk = memoryFiles();
     await inTick(disk, [given({ b: 'git' })], async (store) => {
       const read = await store.get(CRON_JOB, keyOf(nightly()));
@@ -137,7 +137,7 @@ describe('annotations of an object that Git holds', () => {
     expect((await readTick(disk, given({ b: 'git' }))).metadata.annotations).toEqual({ a: '1' });
   });
 
-  test('stay through a change of the spec, a status write and a mark of deletion', async () => {
+  test('persist through a spec change, a status write and a pending deletion', async () => {
     const disk = memoryFiles();
     const held = withMetadata(given({ b: 'git' }), { finalizers: ['example.com/hold'] });
     accepted(await annotate(disk, held, { a: '1', b: null }));
@@ -154,21 +154,21 @@ describe('annotations of an object that Git holds', () => {
     expect(last.metadata.annotations).toEqual({ a: '1' });
   });
 
-  test('stay while the manifest is away', async () => {
+  test('persist while the manifest is temporarily absent', async () => {
     const disk = memoryFiles();
     accepted(await annotate(disk, given({ b: 'git' }), { a: '1', b: null }));
     await inTick(disk, [], (store) => store.list(CRON_JOB));
     expect((await readTick(disk, given({ b: 'git' }))).metadata.annotations).toEqual({ a: '1' });
   });
 
-  test('do not pass to another object of the name', async () => {
+  test('do not carry over to a new object with the same name', async () => {
     const disk = memoryFiles();
     accepted(await annotate(disk, given({ b: 'git' }), { a: '1', b: null }));
     const other = await readTick(disk, withMetadata(given({ b: 'git' }), { uid: 'uid-2' }));
     expect(other.metadata.annotations).toEqual({ b: 'git' });
   });
 
-  test('stay when a manifest turns up for a run that only the state directory held', async () => {
+  test('persist when a manifest appears for a run that the store created', async () => {
     const disk = memoryFiles();
     const created = await inTick(disk, [], async (store) => {
       const run = accepted(await store.create(JOB, job('harbor', 'run')));
@@ -182,8 +182,8 @@ describe('annotations of an object that Git holds', () => {
   });
 });
 
-describe('what is recorded of annotations', () => {
-  test('is seen by nobody', async () => {
+describe("the state file's internal annotations", () => {
+  test('are hidden from readers', async () => {
     const disk = memoryFiles();
     const written = accepted(await annotate(disk, nightly(), { a: '1' }));
     expect(JSON.parse(disk.texts().get(FILE) ?? '').metadata.annotations).toEqual({
@@ -195,7 +195,7 @@ describe('what is recorded of annotations', () => {
   });
 
   test.each(['minutehand.dev/annotated-over', 'minutehand.dev/origin'])(
-    '%s cannot be had as an annotation',
+    'cannot be set by annotate: %s',
     async (name) => {
       const disk = memoryFiles();
       expect(outcome(await annotate(disk, nightly(), { a: '1', [name]: '1' }))).toBe('invalid');
@@ -203,29 +203,32 @@ describe('what is recorded of annotations', () => {
     },
   );
 
-  test.each(['', '{', '[]', '"a"', '{"a":1}'])('is damage when it is %j, never nothing', async (text) => {
-    const disk = memoryFiles();
-    accepted(await annotate(disk, nightly(), { a: '1' }));
-    const value = JSON.parse(disk.texts().get(FILE) ?? '');
-    value.metadata.annotations['minutehand.dev/annotated-over'] = text;
-    await disk.files.remove(FILE);
-    await disk.files.writeNew(FILE, JSON.stringify(value), true);
-    const store = await openOn(disk, [nightly()]);
-    expect(await store.list(CRON_JOB)).toMatchObject({ objects: [], unreadable: [{}] });
-    expect(store.diagnostics()).toMatchObject([
-      { code: 'StateDamaged', what: expect.stringContaining('minutehand.dev/annotated-over is invalid') },
-    ]);
-  });
+  test.each(['', '{', '[]', '"a"', '{"a":1}'])(
+    'make the file damaged if annotated-over is %j',
+    async (text) => {
+      const disk = memoryFiles();
+      accepted(await annotate(disk, nightly(), { a: '1' }));
+      const value = JSON.parse(disk.texts().get(FILE) ?? '');
+      value.metadata.annotations['minutehand.dev/annotated-over'] = text;
+      await disk.files.remove(FILE);
+      await disk.files.writeNew(FILE, JSON.stringify(value), true);
+      const store = await openOn(disk, [nightly()]);
+      expect(await store.list(CRON_JOB)).toMatchObject({ objects: [], unreadable: [{}] });
+      expect(store.diagnostics()).toMatchObject([
+        { code: 'StateDamaged', what: expect.stringContaining('minutehand.dev/annotated-over is invalid') },
+      ]);
+    },
+  );
 });
 
-describe('an annotation with the name __proto__', () => {
+describe('an annotation named __proto__', () => {
   const changes: Changes = JSON.parse('{"__proto__":"a","toString":"b"}');
   const removal: Changes = JSON.parse('{"__proto__":null}');
 
   test.each<readonly [string, readonly KubeObject[]]>([
-    ['of Git', [job('harbor', 'run')]],
-    ['of the state directory', []],
-  ])('is set and removed like any other on an object %s', async (_case, manifests) => {
+    ['with a manifest', [job('harbor', 'run')]],
+    ['created by the store', []],
+  ])('can be set and removed on an object %s', async (_case, manifests) => {
     const disk = memoryFiles();
     await inTick(disk, [...manifests], async (store) => {
       if (manifests.length === 0) accepted(await store.create(JOB, job('harbor', 'run')));
@@ -246,7 +249,7 @@ describe('an annotation with the name __proto__', () => {
     expect(Object.keys(last.metadata.annotations ?? {}).sort()).toEqual(['example.com/note', 'toString']);
   });
 
-  test('is set and removed like any other in the fake', async () => {
+  test('can be set and removed in the memory store', async () => {
     const store = memoryStore({ objects: [job('harbor', 'run')] });
     const run = await only(store, JOB);
     const marked = accepted(await store.annotate(JOB, RUN, preconditionOf(run), changes));

@@ -25,8 +25,8 @@ function left(disk: MemoryFiles): readonly string[] {
 const A = withMetadata(job('harbor', 'a'), { uid: 'uid-a' });
 const B = withMetadata(job('harbor', 'b'), { uid: 'uid-b' });
 
-describe('deleting what an object controls', () => {
-  test('ends where two objects control each other', async () => {
+describe('cascading deletion in the state directory', () => {
+  test('terminates if two objects control each other', async () => {
     const disk = memoryFiles();
     await inTick(disk, [controlledBy(A, B), controlledBy(B, A)], async (store) => {
       await deleteJob(store, 'a');
@@ -34,14 +34,14 @@ describe('deleting what an object controls', () => {
     });
   });
 
-  test('ends where an object controls itself', async () => {
+  test('terminates if an object controls itself', async () => {
     const disk = memoryFiles();
     await inTick(disk, [controlledBy(A, A)], (store) => deleteJob(store, 'a'));
     await inTick(disk, [], (store) => listed(store, JOB));
     expect(left(disk)).toEqual([]);
   });
 
-  test('does not reach into another namespace', async () => {
+  test('does not cross namespaces', async () => {
     const disk = memoryFiles();
     const elsewhere = controlledBy(job('orchard', 'b'), A);
     await inTick(disk, [A, elsewhere], async (store) => {
@@ -50,7 +50,7 @@ describe('deleting what an object controls', () => {
     });
   });
 
-  test('does not take an owner that is no controller for one', async () => {
+  test('ignores an owner reference that is not a controller', async () => {
     const disk = memoryFiles();
     const { controller: _controller, ...reference } = controllerReference(A);
     await inTick(disk, [A, withMetadata(B, { ownerReferences: [reference] })], async (store) => {
@@ -59,7 +59,7 @@ describe('deleting what an object controls', () => {
     });
   });
 
-  test('looks again at an object that was given to somebody else meanwhile', async () => {
+  test('keeps an object whose owner changed during the tick', async () => {
     const disk = memoryFiles();
     await inTick(disk, [], async (store) => {
       const a = accepted(await store.create(JOB, job('harbor', 'a')));
@@ -75,7 +75,7 @@ describe('deleting what an object controls', () => {
     });
   });
 
-  test('leaves a tombstone for each that a manifest spells out', async () => {
+  test('leaves a tombstone for each deleted object that has a manifest', async () => {
     const disk = memoryFiles();
     const manifests = [A, controlledBy(B, A)];
     await inTick(disk, manifests, (store) => deleteJob(store, 'a'));
@@ -86,7 +86,7 @@ describe('deleting what an object controls', () => {
     expect(await inTick(disk, manifests, (store) => listed(store, JOB))).toEqual([]);
   });
 
-  test('holds on to what an object with finalizers controls, and takes the rest', async () => {
+  test('keeps a dependent with finalizers and its descendants, and deletes the rest', async () => {
     const disk = memoryFiles();
     await inTick(disk, [], async (store) => {
       const owner = accepted(await store.create(JOB, job('harbor', 'owner')));

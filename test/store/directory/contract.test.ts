@@ -30,7 +30,7 @@ async function openPrepared(state: string, manifests: readonly KubeObject[]): Pr
   return store;
 }
 
-/** Changes the metadata of a state file behind the back of the store. */
+/** Edits the metadata in a state file directly, bypassing the store. */
 async function editFile(
   state: string,
   key: ObjectKey,
@@ -64,7 +64,7 @@ async function newState(): Promise<string> {
   return join(await mkdtemp(join(tmpdir(), 'minutehand-')), 'state');
 }
 
-describeStoreContract('directory, objects from manifests', {
+describeStoreContract('directory store (objects from manifests)', {
   namespace: 'harbor',
   knowsKinds: false,
   eventually: (check) => check(),
@@ -88,7 +88,7 @@ async function seedState(state: string, objects: readonly KubeObject[]): Promise
   await writeFile(join(state, 'meta.json'), metaText(objects.length));
 }
 
-describeStoreContract('directory, objects in the state directory only', {
+describeStoreContract('directory store (objects only in the state)', {
   namespace: 'harbor',
   knowsKinds: false,
   eventually: (check) => check(),

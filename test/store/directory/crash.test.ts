@@ -26,7 +26,7 @@ function event(name: string, minute: number): KubeObject {
   };
 }
 
-/** A process: the minute whose slot it works on, and how many minutes later it really runs. */
+/** A process: the minute of the slot that it handles, and how many minutes late it runs. */
 interface Process {
   readonly minute: number;
   readonly delay: number;
@@ -48,7 +48,7 @@ function open(disk: MemoryFiles, { minute, delay }: Process): Promise<DirectoryS
   });
 }
 
-/** Versions that a store answered, whether or not its write outlived a crash. */
+/** The resource versions that the store returned, whether or not the write survived a crash. */
 type Versions = Map<string, string>;
 
 function noteVersion(versions: Versions, result: WriteResult): void {
@@ -61,13 +61,13 @@ function noteVersion(versions: Versions, result: WriteResult): void {
   versions.set(resourceVersion, content);
 }
 
-/** The run of another minute, and the one run of the manifests whose turn it is. */
+/** Whether this minute's tick deletes the run: an earlier created run, or this minute's manifest run. */
 function isDone(name: string, minute: number): boolean {
   if (name === `spelled-out-${minute}`) return true;
   return /^nightly-\d+$/.test(name) && name !== `nightly-${minute}`;
 }
 
-/** Marks the run of the minute, and one of the manifests, which loses an annotation that Git gives it. */
+/** Annotates this minute's run and one manifest run, and removes an annotation that the manifest declares. */
 async function annotate(store: DirectoryStore, minute: number, versions: Versions): Promise<void> {
   const marks = { 'example.com/minute': String(minute), 'example.com/note': null };
   for (const run of await listed(store, JOB)) {
@@ -77,8 +77,8 @@ async function annotate(store: DirectoryStore, minute: number, versions: Version
 }
 
 /**
- * One tick as the program makes it: a run, its annotations, its status, an event; the run before goes, with what it
- * controls.
+ * A realistic tick: it creates and annotates a run, writes the status, deletes the previous run with its
+ * dependents and emits an event.
  */
 async function tick(disk: MemoryFiles, process: Process, versions: Versions): Promise<void> {
   const { minute } = process;
@@ -124,7 +124,7 @@ function objectTexts(disk: MemoryFiles): Map<string, string> {
   return new Map([...disk.texts()].filter(([path]) => path.endsWith('.json') && !path.endsWith('meta.json')));
 }
 
-/** Every text that a path had at any moment of the tick: the old one, and each that was renamed into place. */
+/** Every content that each path has at any point during the tick. */
 async function allowedTexts(base: MemoryFiles): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const allowed = new Map<string, Set<string>>();
   const note = (texts: ReadonlyMap<string, string>): void => {
@@ -167,8 +167,8 @@ async function crashAt(
 const LOSSES: readonly Loss[] = ['killed', 'cut', 'torn'];
 const MOMENTS = ['before', 'within', 'after'] as const;
 
-describe('a crash at any operation on a file', () => {
-  test('the third tick makes enough operations for this to mean something', async () => {
+describe('a crash during a tick on a state directory', () => {
+  test('the test tick uses every kind of file operation', async () => {
     const { disk } = await twoTicks();
     const third = disk.restart('killed');
     await tick(third, THIRD, new Map());
@@ -181,7 +181,7 @@ describe('a crash at any operation on a file', () => {
   });
 
   test.each(LOSSES.flatMap((loss) => MOMENTS.map((moment) => [moment, loss] as const)))(
-    'a tick that ends %s any operation and is found %s leaves old or new files, and the next tick goes on',
+    '%s any file operation (loss: %s) leaves only complete files, and the next tick recovers',
     async (moment, loss) => {
       const { disk: base, versions: before } = await twoTicks();
       const rehearsal = base.restart('killed');
@@ -200,7 +200,7 @@ describe('a crash at any operation on a file', () => {
         const found = crashed.restart(loss);
         for (const [path, text] of objectTexts(found)) expect(allowed.get(path) ?? new Set()).toContain(text);
         expect((await names(found)).filter((name) => name.startsWith('CronJob'))).toHaveLength(2);
-        // The same slot again, in the minute after: what was lost is done, what was done is not done twice.
+        // A minute later, the same slot's tick redoes the lost writes and repeats none.
         await tick(found, { ...THIRD, delay: 1 }, versions);
         expect(await names(found)).toEqual(wanted);
         expect([...objectTexts(found).keys()].sort()).toEqual([...objectTexts(rehearsal).keys()].sort());

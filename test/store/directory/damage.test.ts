@@ -54,40 +54,43 @@ function editMetadata(
 const DAMAGES: readonly (readonly [string, (text: string) => string])[] = [
   ['is empty', () => ''],
   ['is truncated', (text) => text.slice(0, text.length / 2)],
-  ['has a tail', (text) => `${text}}`],
-  ['is another text', () => 'schedule'],
+  ['has trailing data', (text) => `${text}}`],
+  ['is not JSON', () => 'schedule'],
   ['is a list', () => '[]'],
   ['is null', () => 'null'],
   ['has no metadata', () => '{"apiVersion":"batch/v1","kind":"Job"}'],
-  ['is another object', editMetadata((metadata) => ({ ...metadata, name: 'somebody-else' }))],
-  ['is of another namespace', editMetadata((metadata) => ({ ...metadata, namespace: 'orchard' }))],
+  ['has another name', editMetadata((metadata) => ({ ...metadata, name: 'somebody-else' }))],
+  ['has another namespace', editMetadata((metadata) => ({ ...metadata, namespace: 'orchard' }))],
   ['has no uid', editMetadata(({ uid: _uid, ...metadata }) => metadata)],
   ['has an empty uid', editMetadata((metadata) => ({ ...metadata, uid: '' }))],
   ['has no resourceVersion', editMetadata(({ resourceVersion: _version, ...metadata }) => metadata)],
   ['has a number as resourceVersion', editMetadata((metadata) => ({ ...metadata, resourceVersion: 7 }))],
-  ['has a text as generation', editMetadata((metadata) => ({ ...metadata, generation: '1' }))],
-  ['has labels that are no texts', editMetadata((metadata) => ({ ...metadata, labels: { a: 1 } }))],
-  ['has owners that are no list', editMetadata((metadata) => ({ ...metadata, ownerReferences: {} }))],
+  ['has a string as generation', editMetadata((metadata) => ({ ...metadata, generation: '1' }))],
+  ['has non-string labels', editMetadata((metadata) => ({ ...metadata, labels: { a: 1 } }))],
+  [
+    'has ownerReferences that are not a list',
+    editMetadata((metadata) => ({ ...metadata, ownerReferences: {} })),
+  ],
   [
     'has an owner without uid',
     editMetadata((metadata) => ({ ...metadata, ownerReferences: [{ kind: 'CronJob' }] })),
   ],
   [
-    'has an owner that is the controller in words',
+    'has an owner with a string as controller',
     editMetadata((metadata) => ({
       ...metadata,
       ownerReferences: [{ apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', uid: 'u', controller: 'true' }],
     })),
   ],
-  ['has finalizers that are no texts', editMetadata((metadata) => ({ ...metadata, finalizers: [1] }))],
+  ['has non-string finalizers', editMetadata((metadata) => ({ ...metadata, finalizers: [1] }))],
   [
-    'has managedFields that are no objects',
+    'has managedFields that are not objects',
     editMetadata((metadata) => ({ ...metadata, managedFields: ['a'] })),
   ],
 ];
 
-describe('the state file of an object that Git holds', () => {
-  test.each(DAMAGES)('that %s makes that one object unusable and no other', async (_case, change) => {
+describe('a damaged state file of an object with a manifest', () => {
+  test.each(DAMAGES)('makes only that object unusable if it %s', async (_case, change) => {
     const disk = await used();
     await replaceText(disk, SCHEDULE, change);
     const damaged = disk.texts().get(SCHEDULE);
@@ -106,7 +109,7 @@ describe('the state file of an object that Git holds', () => {
     expect(disk.texts().get(SCHEDULE)).toBe(damaged);
   });
 
-  test('is told once, with cause and remedy', async () => {
+  test('is reported once, with the cause and a fix', async () => {
     const disk = await used();
     await replaceText(disk, SCHEDULE, () => '{');
     const store = await openOn(disk, MANIFESTS);
@@ -125,14 +128,14 @@ describe('the state file of an object that Git holds', () => {
     ]);
   });
 
-  test('that is repaired by removing it starts anew', async () => {
+  test('is recreated from the manifest after it is removed', async () => {
     const disk = await used();
     await disk.files.remove(SCHEDULE);
     const names = await inTick(disk, MANIFESTS, (store) => listed(store, CRON_JOB));
     expect(names).toHaveLength(2);
   });
 
-  test('and that somebody controls may be a run: its namespace is incomplete', async () => {
+  test('makes the namespace incomplete if the object has a controller', async () => {
     const disk = memoryFiles();
     const owner = withMetadata(nightly(), { uid: 'uid-1' });
     const run = withMetadata(job('harbor', 'run'), { ownerReferences: [controllerReference(owner)] });
@@ -143,9 +146,9 @@ describe('the state file of an object that Git holds', () => {
   });
 });
 
-describe('the state file of an object that only the state directory holds', () => {
+describe('a damaged state file of an object without a manifest', () => {
   test.each(DAMAGES)(
-    'that %s makes its namespace incomplete, and the rest is read',
+    'makes its namespace incomplete if it %s, and the other files are read',
     async (_case, change) => {
       const disk = await used();
       await replaceText(disk, RUN, change);
@@ -154,7 +157,7 @@ describe('the state file of an object that only the state directory holds', () =
         expect(incompleteOf(listing)).toContain('harbor');
         const reason = listing.state === 'read' ? (listing.incomplete?.get('harbor') ?? '') : '';
         expect(reason).toContain(RUN);
-        // The advice is told once, with the finding, and not with every schedule that waits for it.
+        // The fix appears once in the diagnostic, not in the reason that each blocked schedule repeats.
         expect(reason).not.toContain('Restore the file from a backup.');
         expect(store.diagnostics().map(({ fix = '' }) => fix)).toEqual([
           expect.stringMatching(/^Restore the file from a backup\./),
@@ -166,7 +169,7 @@ describe('the state file of an object that only the state directory holds', () =
     },
   );
 
-  test('that holds an object of another namespace leaves neither namespace complete', async () => {
+  test('makes both namespaces incomplete if it names another namespace', async () => {
     const disk = await used();
     const change = editMetadata((metadata) => ({ ...metadata, namespace: 'orchard' }));
     await replaceText(disk, RUN, change);
@@ -175,17 +178,17 @@ describe('the state file of an object that only the state directory holds', () =
   });
 
   test.each([
-    ['too long a name to be told', `${'n'.repeat(180)}~${'0'.repeat(40)}`],
-    ['no namespace although the kind has one', '_'],
-  ])('in a folder with %s makes its whole kind unreadable', async (_case, folder) => {
+    ['a hashed namespace name', `${'n'.repeat(180)}~${'0'.repeat(40)}`],
+    ['the cluster-scope placeholder as its name', '_'],
+  ])('makes its whole kind unreadable in a directory with %s', async (_case, directory) => {
     const disk = await used();
-    await disk.files.createDirectory(`${STATE}/batch/job/${folder}`);
-    await disk.files.writeNew(`${STATE}/batch/job/${folder}/run.json`, '{', true);
+    await disk.files.createDirectory(`${STATE}/batch/job/${directory}`);
+    await disk.files.writeNew(`${STATE}/batch/job/${directory}/run.json`, '{', true);
     const store = await openOn(disk, MANIFESTS);
     expect(await store.list(JOB)).toMatchObject({ state: 'unreadable' });
   });
 
-  test('blocks its name, and says why', async () => {
+  test('blocks all writes to its name and gives the reason', async () => {
     const disk = await used();
     await replaceText(disk, RUN, () => '{');
     await inTick(disk, MANIFESTS, async (store) => {
@@ -201,7 +204,7 @@ describe('the state file of an object that only the state directory holds', () =
     });
   });
 
-  test('does not stop the deletion of another object', async () => {
+  test('does not block the deletion of another object', async () => {
     const disk = await used();
     await replaceText(disk, RUN, () => '{');
     await inTick(disk, MANIFESTS, async (store) => {
@@ -212,7 +215,7 @@ describe('the state file of an object that only the state directory holds', () =
     });
   });
 
-  test('is not mistaken for files of other programs, editors or crashes', async () => {
+  test('is not confused with editor, backup or temporary files', async () => {
     const disk = await used();
     for (const name of ['.run.json.swp', 'run.json~', 'README.md', '.hidden.json', '.0123456789ab-7.tmp']) {
       await disk.files.writeNew(`${STATE}/batch/job/harbor/${name}`, 'x', true);
@@ -254,23 +257,23 @@ describe('the advice for a damaged file', () => {
 
   test.each([
     [
-      'a schedule: its runs would no longer be its own',
+      'a schedule, which would lose its runs',
       () => adviceFor(SCHEDULE, [nightly()], CRON_JOB),
       ['stop or delete the unfinished runs', 'discards the uid', 'may start a concurrent'],
     ],
     [
-      'a schedule whose manifest says its uid: its status would be forgotten',
+      'a schedule with a UID in its manifest, which would lose its status',
       () => adviceFor(SCHEDULE, [withUid], CRON_JOB),
       ['the uid in the manifest', 'may be run again'],
     ],
     [
-      'a run: it would be unknown',
+      'a run without a manifest',
       () => adviceFor(`${STATE}/batch/job/harbor/of-nobody.json`, [nightly()]),
       ['makes the run unknown', 'may be run again', 'schedule whose manifest was removed'],
     ],
-    ['a run that Git holds', () => adviceFor(RUN, [withUid, declaredRun]), ['makes the run unknown']],
-    ['an event: nothing else is lost', () => adviceFor(EVENT_FILE, [], EVENT), ['only this event']],
-  ])('of %s; a backup is first', async (_case, advice, parts) => {
+    ['a run with a manifest', () => adviceFor(RUN, [withUid, declaredRun]), ['makes the run unknown']],
+    ['an event', () => adviceFor(EVENT_FILE, [], EVENT), ['only this event']],
+  ])('suggests a backup first, then describes the risk of removing %s', async (_case, advice, parts) => {
     const text = await advice();
     expect(text).toMatch(/(^|: it is not complete JSON\. )Restore the file from a backup\. Without one, /);
     for (const part of parts) expect(text).toContain(part);
@@ -282,12 +285,16 @@ describe('meta.json', () => {
   const META = `${STATE}/meta.json`;
 
   test.each([
-    ['not JSON', '{', 'it is not a JSON object'],
-    ['a list', '[1]', 'it is not a JSON object'],
-    ['without a version', '{"resourceVersion":"1"}', 'its formatVersion is missing or invalid'],
-    ['of version 0', '{"formatVersion":0,"resourceVersion":"1"}', 'its formatVersion is missing or invalid'],
+    ['that is not JSON', '{', 'it is not a JSON object'],
+    ['that is a list', '[1]', 'it is not a JSON object'],
+    ['without a formatVersion', '{"resourceVersion":"1"}', 'its formatVersion is missing or invalid'],
     [
-      'with a counter that is a number',
+      'with formatVersion 0',
+      '{"formatVersion":0,"resourceVersion":"1"}',
+      'its formatVersion is missing or invalid',
+    ],
+    [
+      'with an unquoted counter',
       '{"formatVersion":1,"resourceVersion":1}',
       'its resourceVersion is not a number in quotes',
     ],
@@ -296,7 +303,7 @@ describe('meta.json', () => {
       '{"formatVersion":1,"resourceVersion":"-1"}',
       'its resourceVersion is not a number in quotes',
     ],
-  ])('%s makes the folder unusable, with the reason and the repair', async (_case, text, reason) => {
+  ])('%s makes the state directory unusable, with the reason and a fix', async (_case, text, reason) => {
     const disk = await used();
     await replaceText(disk, META, () => text);
     const before = disk.texts();
@@ -313,7 +320,7 @@ describe('meta.json', () => {
     expect(disk.texts()).toEqual(before);
   });
 
-  test('of a newer format leaves the folder untouched and everything unreadable', async () => {
+  test('in a newer format blocks all reads and writes, and nothing is modified', async () => {
     const disk = await used();
     await replaceText(disk, META, () => '{"formatVersion":2,"resourceVersion":{"shards":3}}');
     const before = disk.texts();
@@ -337,7 +344,7 @@ describe('meta.json', () => {
     expect(disk.texts()).toEqual(before);
   });
 
-  test('that another build upgraded after the store was opened stops it all the same', async () => {
+  test('that is upgraded after the store is opened makes prepare fail', async () => {
     const disk = await used();
     const store = await openOn(disk, MANIFESTS);
     await replaceText(disk, META, () => '{"formatVersion":2}');
@@ -346,7 +353,7 @@ describe('meta.json', () => {
     expect(disk.texts().has(`${STATE}/lock`)).toBe(false);
   });
 
-  test('that was repaired after the store was opened is used', async () => {
+  test('that is repaired after the store is opened lets prepare succeed', async () => {
     const disk = await used();
     const good = disk.texts().get(META) ?? '';
     await replaceText(disk, META, () => '{');
@@ -357,7 +364,7 @@ describe('meta.json', () => {
     expect(await listed(store, CRON_JOB)).toHaveLength(2);
   });
 
-  test('that is missing is made anew from the highest version of any object', async () => {
+  test('that is missing is rebuilt from the highest resourceVersion of any object', async () => {
     const disk = await used();
     const versions = await inTick(disk, MANIFESTS, async (store) =>
       (await listed(store, JOB)).map((run) => Number(run.metadata.resourceVersion)),
@@ -369,7 +376,7 @@ describe('meta.json', () => {
     expect(Number(created.metadata.resourceVersion)).toBeGreaterThan(Math.max(...versions));
   });
 
-  test('that lags behind an object never gives that object a version again', async () => {
+  test("whose counter is too low never lowers an object's resourceVersion", async () => {
     const disk = await used();
     await replaceText(
       disk,

@@ -47,28 +47,28 @@ function write(store: DirectoryStore): Promise<unknown> {
   return store.create(JOB, job('harbor', 'run'));
 }
 
-describe('events', () => {
-  test('are kept for a week, to the second', async () => {
+describe('events in the state directory', () => {
+  test('are kept for exactly one week', async () => {
     const disk = await withEvents([NOW, instant(NOW + 1)]);
     expect(await eventsAfter(disk, instant(NOW + WEEK), write)).toEqual(['e-0000', 'e-0001']);
     const later = await withEvents([NOW, instant(NOW + 1)]);
     expect(await eventsAfter(later, instant(NOW + WEEK + 1), write)).toEqual(['e-0001']);
   });
 
-  test('are dropped only by a tick that writes something', async () => {
+  test('are deleted only by a tick that writes something', async () => {
     const disk = await withEvents([NOW]);
     expect(await eventsAfter(disk, instant(NOW + 2 * WEEK), (store) => store.list(JOB))).toEqual(['e-0000']);
     expect(await eventsAfter(disk, instant(NOW + 2 * WEEK), write)).toEqual([]);
   });
 
-  test('without a time of their own are as old as their creation', async () => {
+  test('without an eventTime are kept for a week from their creation', async () => {
     const disk = memoryFiles();
     const { eventTime: _time, ...untimed } = event('untimed', NOW);
     await inTick(disk, [], async (store) => accepted(await store.create(EVENT, untimed)));
     expect(await eventsAfter(disk, instant(NOW + WEEK), write)).toEqual(['untimed']);
   });
 
-  test('in great number are dropped over several ticks, each of which looks at few', async () => {
+  test('are deleted over several ticks if there are 1,000, with a bounded number of reads per tick', async () => {
     const base = await withEvents(Array.from({ length: 1000 }, () => NOW));
     const disk = base.restart('killed');
     const sizes: number[] = [];
@@ -88,7 +88,7 @@ describe('events', () => {
     expect(sizes.at(-1)).toBe(0);
   });
 
-  test('in great number each have their turn', async () => {
+  test('are all checked for expiry within a few ticks if there are 600', async () => {
     const times = Array.from({ length: 600 }, (_none, index) =>
       index === 1 || index === 599 ? NOW : instant(NOW + 2 * WEEK),
     );
@@ -101,7 +101,7 @@ describe('events', () => {
     expect([...disk.texts().keys()].filter((path) => path.includes('/event/'))).toHaveLength(598);
   });
 
-  test('that Git holds are not dropped', async () => {
+  test('are not deleted if they have a manifest', async () => {
     const disk = memoryFiles();
     const manifest = withMetadata(event('captured', NOW), { creationTimestamp: formatInstant(NOW) });
     await inTick(disk, [manifest], async (store) => [await store.list(EVENT), await write(store)], {
@@ -110,7 +110,7 @@ describe('events', () => {
     expect([...disk.texts().keys()].filter((path) => path.includes('/event/'))).toHaveLength(1);
   });
 
-  test('that cannot be dropped do not fail the tick', async () => {
+  test('that cannot be deleted do not fail the tick', async () => {
     const base = await withEvents([NOW]);
     const noRemoval = (operation: { readonly verb: string; readonly path: string }): FileFault =>
       operation.verb === 'remove' && operation.path.includes('/event/') ? { code: 'EIO' } : undefined;

@@ -18,7 +18,7 @@ async function used(): Promise<MemoryFiles> {
   return disk;
 }
 
-/** What every call of a tick answered, in words; nothing may throw. */
+/** Runs every store call of a tick and returns each result as text. No call may throw. */
 async function answers(disk: MemoryFiles): Promise<readonly string[]> {
   const store = await openOn(disk, MANIFESTS);
   const said: string[] = [];
@@ -45,7 +45,7 @@ async function answers(disk: MemoryFiles): Promise<readonly string[]> {
   return said;
 }
 
-describe('an error of the file system at any operation', () => {
+describe('a file system error at any operation', () => {
   const codes = [
     ['ENOSPC', 'the volume is full'],
     ['EDQUOT', 'the disk quota is used up'],
@@ -57,7 +57,7 @@ describe('an error of the file system at any operation', () => {
   ] as const;
 
   test.each(codes)(
-    '%s becomes an answer that says "%s" and names a file, and the next tick goes on',
+    '%s is reported as "%s" with the path, and the next tick recovers',
     async (code, cause) => {
       const base = await used();
       const rehearsal = base.restart('killed');
@@ -86,13 +86,13 @@ describe('an error of the file system at any operation', () => {
   );
 });
 
-describe('a disk that is full from some moment on', () => {
+describe('a full disk', () => {
   function fullFor(path: RegExp): (operation: FileOperation) => FileFault {
     return (operation) =>
       operation.verb === 'writeNew' && path.test(operation.path) ? { code: 'ENOSPC' } : undefined;
   }
 
-  test('fails the write with the file, the cause and what to do, and leaves no half file', async () => {
+  test('fails a create with the path, cause and fix, and leaves no partial file', async () => {
     const base = await used();
     const disk = base.restart('killed', fullFor(/\/job\//));
     await inTick(disk, MANIFESTS, async (store) => {
@@ -108,7 +108,7 @@ describe('a disk that is full from some moment on', () => {
     );
   });
 
-  test('fails to annotate, and leaves the object as it was', async () => {
+  test('fails an annotate and leaves the object unchanged', async () => {
     const base = await used();
     const disk = base.restart('killed', fullFor(/\/job\//));
     const before = disk.texts().get(`${STATE}/batch/job/harbor/old.json`);
@@ -126,7 +126,7 @@ describe('a disk that is full from some moment on', () => {
     expect([...disk.texts().keys()].filter((path) => path.endsWith('.tmp'))).toEqual([]);
   });
 
-  test('makes a list unreadable whose objects could not be recorded, and nothing of it is half recorded', async () => {
+  test('makes a list unreadable if its objects cannot be recorded, and leaves no partial files', async () => {
     const disk = memoryFiles(fullFor(/\/cronjob\//));
     await inTick(disk, MANIFESTS, async (store) => {
       const listing = await store.list(CRON_JOB);
@@ -138,7 +138,7 @@ describe('a disk that is full from some moment on', () => {
     expect([...disk.texts().keys()].filter((path) => path.includes('cronjob'))).toEqual([]);
   });
 
-  test('does not stop a deletion, which frees space', async () => {
+  test('does not block a delete', async () => {
     const base = await used();
     const disk = base.restart('killed', fullFor(/\/(job|cronjob)\//));
     await inTick(disk, MANIFESTS, async (store) => {
@@ -150,37 +150,37 @@ describe('a disk that is full from some moment on', () => {
   });
 });
 
-describe('a state directory that cannot be had', () => {
+describe('a state directory', () => {
   function failing(verb: keyof StateFiles, code: string): MemoryFiles {
     return memoryFiles((operation) => (operation.verb === verb ? { code } : undefined));
   }
 
   test.each([
     [
-      'in a read-only place',
+      'on a read-only file system',
       failing('createDirectory', 'EROFS'),
       `the file system is read-only (/var/state)`,
       'mount it writable, or choose another directory with --state',
     ],
     [
-      'in a place without rights',
+      'that cannot be created for lack of permission',
       failing('createDirectory', 'EACCES'),
       `permission denied (/var/state)`,
       'give this user read and write access to the whole state directory',
     ],
     [
-      'that may not be read',
+      'without read permission',
       failing('read', 'EACCES'),
       `permission denied (/var/state/meta.json)`,
       'give this user read and write access to the whole state directory',
     ],
     [
-      'without hard links',
+      'on a file system without hard links',
       failing('link', 'ENOTSUP'),
       `the file system does not support it (/var/state/lock)`,
       'the state directory needs a file system with hard links',
     ],
-  ])('%s is unusable, with cause and remedy', async (_case, disk, cause, fix) => {
+  ])('%s is unusable, with the cause and a fix', async (_case, disk, cause, fix) => {
     const store = await openOn(disk, MANIFESTS);
     expect(await store.prepare()).toMatchObject({
       ok: false,
@@ -194,7 +194,7 @@ describe('a state directory that cannot be had', () => {
     await store.close();
   });
 
-  test('because a file stands there is unusable, for reading too', async () => {
+  test('whose path is a file can be neither read nor prepared', async () => {
     const disk = memoryFiles();
     await disk.files.createDirectory('/var');
     await disk.files.writeNew(STATE, 'mine', true);
@@ -207,7 +207,7 @@ describe('a state directory that cannot be had', () => {
     expect(disk.texts().get(STATE)).toBe('mine');
   });
 
-  test('because none was named gives lists from the manifests and refuses to prepare', async () => {
+  test('that is not configured still allows lists of manifests, but not prepare', async () => {
     const store = await openOn(memoryFiles(), MANIFESTS, { state: undefined });
     expect((await listed(store, CRON_JOB)).map((object) => object.metadata.name)).toEqual([
       'nightly',
@@ -227,11 +227,12 @@ describe('a state directory that cannot be had', () => {
     await store.close();
   });
 
-  test('is none because of the folder lost+found of a fresh volume, which only root may read', async () => {
+  test('with an unreadable lost+found is usable', async () => {
     const disk = memoryFiles(({ verb, path }) =>
       verb === 'list' && path.endsWith('lost+found') ? { code: 'EACCES' } : undefined,
     );
-    for (const folder of ['/var', STATE, `${STATE}/lost+found`]) await disk.files.createDirectory(folder);
+    for (const directory of ['/var', STATE, `${STATE}/lost+found`])
+      await disk.files.createDirectory(directory);
     await inTick(
       disk,
       MANIFESTS,
@@ -244,7 +245,7 @@ describe('a state directory that cannot be had', () => {
     );
   });
 
-  test('is made with all folders above it', async () => {
+  test('is created with all its parent directories', async () => {
     const disk = memoryFiles();
     const store = await openPrepared(disk, MANIFESTS, { state: '/a/b/c' });
     await store.list(CRON_JOB);

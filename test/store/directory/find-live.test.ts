@@ -7,7 +7,7 @@ import { memoryFiles } from '#test/fakes/memory-files.ts';
 import { inTick, NOW, objectPaths, openOn, STATE, withMetadata } from '#test/store/directory/support.ts';
 import { accepted, JOB, job, outcome, preconditionOf } from '#test/store/fixtures.ts';
 
-/** Of a group that no kind and no driver knows. */
+/** An object of a group that no kind or driver uses. */
 const REDIS: KubeObject = {
   apiVersion: 'apps.example.dev/v1alpha1',
   kind: 'Redis',
@@ -25,8 +25,8 @@ async function found(
   return store.find(reference);
 }
 
-describe('an object of any group', () => {
-  test('is found among the manifests, in whatever version, and recorded nowhere', async () => {
+describe('find in the directory store', () => {
+  test('finds a manifest of any group without recording it', async () => {
     const disk = memoryFiles();
     await inTick(disk, [REDIS], async (store) => {
       expect(await store.find(CACHE)).toMatchObject({ state: 'found', object: { spec: { replicas: 3 } } });
@@ -34,14 +34,14 @@ describe('an object of any group', () => {
     expect(objectPaths(disk)).toEqual([]);
   });
 
-  test('is found without any state directory, and in default where its manifest names no namespace', async () => {
+  test('works without a state directory, and uses default for a manifest without a namespace', async () => {
     const { namespace: _namespace, ...metadata } = REDIS.metadata;
     const store = await openOn(memoryFiles(), [{ ...REDIS, metadata }]);
     expect(await store.find({ ...CACHE, namespace: 'default' })).toMatchObject({ state: 'found' });
     expect(await store.find(CACHE)).toEqual({ state: 'missing' });
   });
 
-  test('is missing where its manifest is gone, and nobody knows where one could not be read', async () => {
+  test('reports missing without a manifest, but fails if some manifests were unreadable', async () => {
     expect(await found([], CACHE)).toEqual({ state: 'missing' });
     const reason = 'some manifests could not be read, and it may be among them';
     expect(await found([], CACHE, { complete: false })).toEqual({ state: 'failed', reason });
@@ -52,28 +52,28 @@ function unusable(key: Partial<UnusableObject['key']>, hasNamespace = true): Par
   return { unusable: [{ key: { ...CACHE, ...key }, hasNamespace }] };
 }
 
-describe('an object whose manifest cannot be used', () => {
+describe('find with an unusable manifest', () => {
   test.each<readonly [string, Partial<DirectoryOptions>]>([
-    ['as it is named', unusable({})],
+    ['with the same key', unusable({})],
     ['without a name', unusable({ name: '' })],
     ['without a group', unusable({ group: '' })],
-    ['in a namespace that is not told', unusable({ namespace: 'orchard' }, false)],
-  ])('is not missing: %s', async (_how, options) => {
+    ['with an unknown namespace', unusable({ namespace: 'orchard' }, false)],
+  ])('fails if it could be the requested object: one %s', async (_how, options) => {
     const reason = expect.stringContaining('cannot be used');
     expect(await found([], CACHE, options)).toEqual({ state: 'failed', reason });
   });
 
   test.each<readonly [string, Partial<DirectoryOptions>]>([
-    ['of another name', unusable({ name: 'other' })],
-    ['in another namespace', unusable({ namespace: 'orchard' })],
-    ['in default', unusable({ namespace: '' })],
-    ['of another kind', unusable({ kind: 'Kafka' })],
-  ])('says nothing of others: %s', async (_how, options) => {
+    ['has another name', unusable({ name: 'other' })],
+    ['is in another namespace', unusable({ namespace: 'orchard' })],
+    ['is in the default namespace', unusable({ namespace: '' })],
+    ['has another kind', unusable({ kind: 'Kafka' })],
+  ])('reports missing if the unusable manifest %s', async (_how, options) => {
     expect(await found([], CACHE, options)).toEqual({ state: 'missing' });
   });
 });
 
-test('an object whose state file cannot be used is not missing, and the file is named', async () => {
+test("find fails and names the file if the object's state file is damaged", async () => {
   const disk = memoryFiles();
   await inTick(disk, [], async (store) => accepted(await store.create(JOB, job('harbor', 'run'))));
   const path = `${STATE}/batch/job/harbor/run.json`;
@@ -84,7 +84,7 @@ test('an object whose state file cannot be used is not missing, and the file is 
   expect(await store.find(run)).toEqual({ state: 'failed', reason: expect.stringContaining(path) });
 });
 
-test('a manifest that says that its object is being deleted goes with its last finalizer, and stays gone', async () => {
+test('a manifest with a deletionTimestamp stays deleted once its last finalizer is removed', async () => {
   const deletionTimestamp = new Date(NOW * 1000).toISOString();
   const finalizers = ['example.com/ours', 'example.com/theirs'];
   const leaving = withMetadata(job('harbor', 'run'), { deletionTimestamp, finalizers });

@@ -9,15 +9,15 @@ import { accepted, CRON_JOB, cronJob, JOB, job, listed } from '#test/store/fixtu
 
 const LATER = { now: instant(NOW + 3600) };
 
-describe('a manifest that is gone', () => {
-  test('takes its object out of the list, and its return brings back what was recorded', async () => {
+describe('removing a manifest', () => {
+  test('hides its object, and restoring it brings back the recorded state', async () => {
     const disk = memoryFiles();
     const before = await inTick(disk, [nightly()], (store) => only(store));
     expect(await inTick(disk, [], (store) => listed(store, CRON_JOB))).toEqual([]);
     expect(await inTick(disk, [nightly()], (store) => only(store), LATER)).toEqual(before);
   });
 
-  test('leaves objects that were created through the store', async () => {
+  test('does not affect objects that the store created', async () => {
     const disk = memoryFiles();
     const created = await inTick(disk, [], async (store) =>
       accepted(await store.create(CRON_JOB, nightly())),
@@ -25,7 +25,7 @@ describe('a manifest that is gone', () => {
     expect(await inTick(disk, [], (store) => only(store), LATER)).toEqual(created);
   });
 
-  test('takes along an object that was created through the store before Git had it', async () => {
+  test('also hides an object that the store created before the manifest existed', async () => {
     const disk = memoryFiles();
     const created = await inTick(disk, [], async (store) =>
       accepted(await store.create(CRON_JOB, nightly())),
@@ -35,7 +35,7 @@ describe('a manifest that is gone', () => {
     expect(await inTick(disk, [], (store) => listed(store, CRON_JOB))).toEqual([]);
   });
 
-  test('leaves nothing to get, unless a manifest could not be read', async () => {
+  test('makes get report missing, unless some manifest was unreadable', async () => {
     const disk = memoryFiles();
     const object = await inTick(disk, [nightly()], (store) => only(store));
     const complete = await openOn(disk, []);
@@ -44,13 +44,13 @@ describe('a manifest that is gone', () => {
     expect(await partial.get(CRON_JOB, keyOf(object))).toEqual({ state: 'found', object });
   });
 
-  test('frees its name, unless a manifest could not be read', async () => {
+  test('frees its name, unless some manifest was unreadable', async () => {
     const disk = memoryFiles();
     const before = await inTick(disk, [job('harbor', 'run')], (store) => only(store, JOB));
-    const refused = await inTick(disk, [], (store) => store.create(JOB, job('harbor', 'run')), {
+    const rejected = await inTick(disk, [], (store) => store.create(JOB, job('harbor', 'run')), {
       complete: false,
     });
-    expect(refused.ok ? 'ok' : refused.failure.kind).toBe('exists');
+    expect(rejected.ok ? 'ok' : rejected.failure.kind).toBe('exists');
     const created = await inTick(disk, [], async (store) =>
       accepted(await store.create(JOB, job('harbor', 'run'))),
     );
@@ -58,7 +58,7 @@ describe('a manifest that is gone', () => {
   });
 });
 
-describe('the note about manifests that are gone', () => {
+describe('the ManifestGone note', () => {
   async function left(...names: readonly string[]): Promise<MemoryFiles> {
     const disk = memoryFiles();
     await inTick(
@@ -69,7 +69,7 @@ describe('the note about manifests that are gone', () => {
     return disk;
   }
 
-  test('says which, that their state stays, and what removes it', async () => {
+  test('names the object, says that its state is kept and suggests --prune', async () => {
     const store = await openOn(await left('a', 'b'), [cronJob('harbor', 'a')]);
     expect(store.diagnostics()).toEqual([]);
     await listed(store, CRON_JOB);
@@ -84,7 +84,7 @@ describe('the note about manifests that are gone', () => {
     ]);
   });
 
-  test('is one for all of them, however often they are listed, and names three', async () => {
+  test('appears once for many objects, and names the first three', async () => {
     const store = await openOn(await left('e', 'd', 'c', 'b', 'a'), []);
     await listed(store, CRON_JOB);
     await listed(store, JOB);
@@ -95,9 +95,9 @@ describe('the note about manifests that are gone', () => {
   });
 
   test.each([
-    ['every manifest is there', ['a'], {}],
+    ['every manifest exists', ['a'], {}],
     ['a manifest could not be read', [], { complete: false }],
-  ])('is not made while %s', async (_case, names, options) => {
+  ])('is omitted if %s', async (_case, names, options) => {
     const store = await openOn(
       await left('a'),
       names.map((name) => cronJob('harbor', name)),
@@ -107,7 +107,7 @@ describe('the note about manifests that are gone', () => {
     expect(store.diagnostics()).toEqual([]);
   });
 
-  test('says nothing of objects that were created through the store', async () => {
+  test('is omitted for objects that the store created', async () => {
     const disk = memoryFiles();
     await inTick(disk, [], async (store) => accepted(await store.create(JOB, job('harbor', 'run'))));
     const store = await openOn(disk, []);
@@ -116,8 +116,8 @@ describe('the note about manifests that are gone', () => {
   });
 });
 
-describe('bytes on the disk', () => {
-  test('are equal for equal input, whatever its order', async () => {
+describe('state files', () => {
+  test('are identical for the same manifests in any order', async () => {
     const manifests = ['c', 'a', 'b'].map((name) => cronJob('harbor', name));
     const write = async (order: readonly KubeObject[]): Promise<ReadonlyMap<string, string>> => {
       const disk = memoryFiles();

@@ -20,9 +20,9 @@ const makeFifo: Make = async (path) => {
 };
 
 const THINGS: readonly (readonly [string, string, Make])[] = [
-  ['a folder', 'expected a file but found a directory', async (path) => void (await mkdir(path))],
-  ['a link to a device without end', 'it is a device', (path) => symlink('/dev/zero', path)],
-  ['a link to nothing', 'it is a broken symbolic link', (path) => symlink('gone', path)],
+  ['a directory', 'expected a file but found a directory', async (path) => void (await mkdir(path))],
+  ['a link to /dev/zero', 'it is a device', (path) => symlink('/dev/zero', path)],
+  ['a broken link', 'it is a broken symbolic link', (path) => symlink('gone', path)],
   ['a link to itself', 'it is a symbolic link loop', (path) => symlink(path, path)],
   [
     'a file of 17 MiB',
@@ -45,7 +45,7 @@ const PIPES: readonly (readonly [string, string, Make])[] = [
   ],
 ];
 
-/** A state directory of a first tick, with two namespaces of Forbid CronJobs. */
+/** Runs a first tick on two Forbid CronJobs in different namespaces, and returns the working directory. */
 async function used(): Promise<string> {
   const other = cronJob('other', { ...FORBID, metadata: { namespace: 'orchard' } });
   const cwd = await temporaryFolder({ 'in/a.json': list(cronJob('nightly', FORBID), other) });
@@ -62,25 +62,28 @@ async function verdicts(
   const { code, stdout, stderr } = await runMinutehand(argv, { cwd });
   const document = JSON.parse(stdout);
   const { schedules } = document.changeSet ?? document;
-  const told = schedules.map(
+  const reported = schedules.map(
     (one: { name: string; verdict: { code: string } }) => `${one.name} ${one.verdict.code}`,
   );
-  return { code, codes: told.sort(), stderr };
+  return { code, codes: reported.sort(), stderr };
 }
 
 function describeThings(things: typeof THINGS): void {
-  test.each(things)('that is %s holds back its namespace alone, whoever asks', async (_case, cause, make) => {
-    for (const verb of ['plan', 'reconcile']) {
-      const cwd = await used();
-      await make(join(cwd, '.minutehand/batch/job/harbor/nightly-1.json'));
-      const { code, codes, stderr } = await verdicts(cwd, verb);
-      expect({ code, codes }).toEqual({ code: 3, codes: ['nightly unreadable', 'other fired'] });
-      expect(stderr).toContain(cause);
-      expect(stderr).toContain('nightly-1.json');
-    }
-  });
+  test.each(things)(
+    'a run file that is %s blocks only its namespace, in plan and reconcile',
+    async (_case, cause, make) => {
+      for (const verb of ['plan', 'reconcile']) {
+        const cwd = await used();
+        await make(join(cwd, '.minutehand/batch/job/harbor/nightly-1.json'));
+        const { code, codes, stderr } = await verdicts(cwd, verb);
+        expect({ code, codes }).toEqual({ code: 3, codes: ['nightly unreadable', 'other fired'] });
+        expect(stderr).toContain(cause);
+        expect(stderr).toContain('nightly-1.json');
+      }
+    },
+  );
 
-  test.each(things)('of a schedule that is %s holds back that schedule', async (_case, cause, make) => {
+  test.each(things)('a schedule file that is %s blocks only that schedule', async (_case, cause, make) => {
     const cwd = await used();
     const path = join(cwd, '.minutehand/batch/cronjob/harbor/nightly.json');
     await rm(path);
@@ -90,27 +93,24 @@ function describeThings(things: typeof THINGS): void {
     expect(stderr).toContain(cause);
   });
 
-  test.each(things)(
-    'in the place of meta.json or the lock that is %s ends the tick',
-    async (_case, _cause, make) => {
-      for (const name of ['meta.json', 'lock']) {
-        const cwd = await used();
-        const path = join(cwd, '.minutehand', name);
-        await rm(path, { force: true });
-        await make(path);
-        const argv = ['reconcile', '-f', 'in', ...NOW];
-        const { code, stderr } = await runMinutehand(argv, { cwd });
-        expect({ code, told: stderr.includes('StateUnusable') }).toEqual({ code: 1, told: true });
-      }
-    },
-  );
+  test.each(things)('a meta.json or lock that is %s makes the tick exit 1', async (_case, _cause, make) => {
+    for (const name of ['meta.json', 'lock']) {
+      const cwd = await used();
+      const path = join(cwd, '.minutehand', name);
+      await rm(path, { force: true });
+      await make(path);
+      const argv = ['reconcile', '-f', 'in', ...NOW];
+      const { code, stderr } = await runMinutehand(argv, { cwd });
+      expect({ code, told: stderr.includes('StateUnusable') }).toEqual({ code: 1, told: true });
+    }
+  });
 }
 
-describe('something in the state directory', () => {
+describe('unusable entries in the state directory', () => {
   describeThings(THINGS);
 
-  test.each(['a file', 'a link to a folder'])(
-    'that is %s where the folder of a namespace belongs holds that namespace back',
+  test.each(['a file', 'a link to a directory'])(
+    'a namespace directory that is %s blocks that namespace',
     async (what) => {
       const cwd = await used();
       const path = join(cwd, '.minutehand/batch/job/harbor');
@@ -121,7 +121,7 @@ describe('something in the state directory', () => {
     },
   );
 
-  test('that is a damaged tombstone holds back what it may be of', async () => {
+  test('a damaged tombstone blocks its namespace', async () => {
     const cwd = await used();
     await mkdir(join(cwd, '.minutehand/.deleted/batch/job/harbor/nightly-1.json'), { recursive: true });
     const { code, codes } = await verdicts(cwd, 'reconcile');
@@ -133,8 +133,8 @@ describe.skipIf(!hasFifo)('a named pipe in the state directory (needs mkfifo)', 
   describeThings(PIPES);
 });
 
-describe('a state file', () => {
-  test('that is a socket is refused', async () => {
+describe('readText', () => {
+  test('rejects a socket', async () => {
     const path = join(await temporaryFolder({}), 's');
     const server = createServer();
     await new Promise<void>((resolve) => {
@@ -146,16 +146,16 @@ describe('a state file', () => {
     });
   });
 
-  test.each([0, 1, 65_536, 1_000_001])('of %i bytes is read whole', async (length) => {
+  test.each([0, 1, 65_536, 1_000_001])('reads a file of %i bytes in full', async (length) => {
     const cwd = await temporaryFolder({ a: 'x'.repeat(length) });
     expect(await readText(join(cwd, 'a'))).toHaveLength(length);
   });
 
-  test('whose size the system does not tell is read whole', async () => {
+  test('reads a /proc file, whose reported size is 0', async () => {
     expect(await readText('/proc/self/status')).toContain('Pid:');
   });
 
-  test('that is a link to a regular file is read', async () => {
+  test('follows a symlink to a regular file', async () => {
     const cwd = await temporaryFolder({ a: 'text' });
     await symlink('a', join(cwd, 'b'));
     expect(await readText(join(cwd, 'b'))).toBe('text');

@@ -20,7 +20,7 @@ function object(status: JsonObject, ...managedFields: ManagedFieldsEntry[]): Kub
 
 const OURS = { operation: 'Apply' } as const;
 
-describe('applying a set of status fields', () => {
+describe('applyOwnedStatus', () => {
   interface Case {
     readonly name: string;
     readonly before: KubeObject;
@@ -30,58 +30,63 @@ describe('applying a set of status fields', () => {
   }
   const ready = { 'k:{"type":"Ready"}': { '.': {}, 'f:status': {} } };
   const cases: readonly Case[] = [
-    { name: 'takes a field that nobody owns', before: object({ a: 1 }), fields: { a: 2 }, want: { a: 2 } },
+    { name: 'overwrites an unowned field', before: object({ a: 1 }), fields: { a: 2 }, want: { a: 2 } },
     {
-      name: 'leaves a field that nobody owns',
+      name: 'keeps an unowned field that is omitted',
       before: object({ a: 1 }),
       fields: { b: 2 },
       want: { a: 1, b: 2 },
     },
     {
-      name: 'replaces an own field',
+      name: 'replaces an owned field',
       before: object({ a: 1 }, ownedBy('minutehand', { 'f:a': {} }, OURS)),
       fields: { a: 2 },
       want: { a: 2 },
     },
     {
-      name: 'removes an own field',
+      name: 'removes an owned field that is omitted',
       before: object({ a: 1, b: 1 }, ownedBy('minutehand', { 'f:a': {}, 'f:b': {} }, OURS)),
       fields: { a: 1 },
       want: { a: 1 },
     },
     {
-      name: 'removes the last own field',
+      name: 'removes the last owned field',
       before: object({ a: 1 }, ownedBy('minutehand', { 'f:a': {} }, OURS)),
       fields: {},
       want: {},
     },
     {
-      name: 'is unchanged',
+      name: 'reports unchanged if only the key order differs',
       before: object({ a: { c: 1, b: 2 } }, ownedBy('minutehand', { 'f:a': {} }, OURS)),
       fields: { a: { b: 2, c: 1 } },
       want: 'unchanged',
     },
-    { name: 'of nothing to nothing is unchanged', before: nightly(), fields: {}, want: 'unchanged' },
     {
-      name: 'is refused for another value of another manager',
+      name: 'reports unchanged for no fields and no status',
+      before: nightly(),
+      fields: {},
+      want: 'unchanged',
+    },
+    {
+      name: "rejects a change to another manager's field",
       before: object({ a: 1 }, ownedBy('kubectl', { 'f:a': {} })),
       fields: { a: 2 },
       want: '.status.a of kubectl',
     },
     {
-      name: 'is refused for what another Apply owns',
+      name: 'rejects a change to a field that another manager applied',
       before: object({ a: 1 }, ownedBy('argocd', { 'f:a': {} }, OURS)),
       fields: { a: 2 },
       want: '.status.a of argocd',
     },
     {
-      name: 'is refused for what our name owns by Update',
+      name: 'rejects a change to a field that minutehand owns through Update',
       before: object({ a: 1 }, ownedBy('minutehand', { 'f:a': {} })),
       fields: { a: 2 },
       want: '.status.a of minutehand',
     },
     {
-      name: 'is refused for what is owned without a subresource',
+      name: 'rejects a change to a field owned without the status subresource',
       before: object(
         { a: 1 },
         { manager: 'old', operation: 'Update', fieldsV1: { 'f:status': { 'f:a': {} } } },
@@ -90,67 +95,67 @@ describe('applying a set of status fields', () => {
       want: '.status.a of old',
     },
     {
-      name: 'is refused for an owner without a name',
+      name: 'rejects a change to a field of an unnamed manager',
       before: object({ a: 1 }, { operation: 'Update', fieldsV1: { 'f:status': { 'f:a': {} } } }),
       fields: { a: 2 },
       want: '.status.a of unknown',
     },
     {
-      name: 'is refused for a removed value of another manager',
+      name: 'rejects setting an absent field that another manager still owns',
       before: object({}, ownedBy('kubectl', { 'f:a': {} })),
       fields: { a: 2 },
       want: '.status.a of kubectl',
     },
     {
-      name: 'is refused for a changed list item of another manager',
+      name: "rejects a change to another manager's list item",
       before: object({ conditions: [READY] }, ownedBy('kubectl', { 'f:conditions': ready })),
       fields: { conditions: [{ ...READY, status: 'False' }] },
       want: '.status.conditions of kubectl',
     },
     {
-      name: 'is refused for a dropped list item of another manager',
+      name: "rejects dropping another manager's list item",
       before: object({ conditions: [READY] }, ownedBy('kubectl', { 'f:conditions': ready })),
       fields: { conditions: [SYNCED] },
       want: '.status.conditions of kubectl',
     },
     {
-      name: 'adds a list item beside that of another manager',
+      name: "adds an item to a list that has another manager's item",
       before: object({ conditions: [READY] }, ownedBy('kubectl', { 'f:conditions': ready })),
       fields: { conditions: [READY, SYNCED] },
       want: { conditions: [READY, SYNCED] },
     },
     {
-      name: 'is refused for a whole list of another manager',
+      name: 'rejects adding to a list that another manager owns entirely',
       before: object({ conditions: [READY] }, ownedBy('kubectl', { 'f:conditions': {} })),
       fields: { conditions: [READY, SYNCED] },
       want: '.status.conditions of kubectl',
     },
     {
-      name: 'is refused for a changed member of another manager',
+      name: "rejects a change to another manager's nested field",
       before: object({ a: { b: 1 } }, ownedBy('kubectl', { 'f:a': { 'f:b': {} } })),
       fields: { a: { b: 2 } },
       want: '.status.a of kubectl',
     },
     {
-      name: 'adds a member beside that of another manager',
+      name: "adds a sibling to another manager's nested field",
       before: object({ a: { b: 1 } }, ownedBy('kubectl', { 'f:a': { 'f:b': {} } })),
       fields: { a: { b: 1, c: 2 } },
       want: { a: { b: 1, c: 2 } },
     },
     {
-      name: 'is refused for a dropped set value of another manager',
+      name: "rejects dropping another manager's set value",
       before: object({ a: ['x', 'y'] }, ownedBy('kubectl', { 'f:a': { 'v:"x"': {} } })),
       fields: { a: ['y'] },
       want: '.status.a of kubectl',
     },
     {
-      name: 'keeps a set value of another manager',
+      name: "adds to a set and keeps another manager's value",
       before: object({ a: ['x'] }, ownedBy('kubectl', { 'f:a': { 'v:"x"': {} } })),
       fields: { a: ['y', 'x'] },
       want: { a: ['y', 'x'] },
     },
     {
-      name: 'ignores who owns the spec',
+      name: 'ignores the owners of spec fields',
       before: object(
         { a: 1 },
         { manager: 'kubectl', operation: 'Update', fieldsV1: { 'f:spec': { 'f:a': {} } } },
@@ -173,7 +178,7 @@ describe('applying a set of status fields', () => {
       expect(result.state === 'unchanged' ? 'unchanged' : `${result.field} of ${result.manager}`).toBe(want);
   });
 
-  test('writes one entry of ours, whose bytes do not depend on time', () => {
+  test('writes one managedFields entry without a timestamp', () => {
     const others = [
       ownedBy('a', { 'f:x': {} }),
       ownedBy('minutehand', { 'f:old': {} }, OURS),
@@ -194,7 +199,7 @@ describe('applying a set of status fields', () => {
     ]);
   });
 
-  test('gives up ownership with the last field', () => {
+  test('removes its managedFields entry with the last field', () => {
     const result = applyOwnedStatus(object({ a: 1 }, ownedBy('minutehand', { 'f:a': {} }, OURS)), {});
     expect(result.state === 'applied' ? result.object.metadata : {}).not.toHaveProperty('managedFields');
   });

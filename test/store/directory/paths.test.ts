@@ -10,22 +10,22 @@ function key(more: Partial<ObjectKey>): ObjectKey {
   return { group: 'batch', kind: 'Job', namespace: 'harbor', name: 'run', ...more };
 }
 
-describe('the path of an object', () => {
+describe('objectPath', () => {
   test.each<[string, Partial<ObjectKey>, string]>([
-    ['as the design says', {}, 'batch/job/harbor/run.json'],
-    ['with core for the core group', { group: '', kind: 'Secret' }, 'core/secret/harbor/run.json'],
-    ['apart from a group that is called core', { group: 'core' }, '%63ore/job/harbor/run.json'],
-    ['with _ for no namespace', { namespace: '' }, 'batch/job/_/run.json'],
-    ['apart from a namespace that is called _', { namespace: '_' }, 'batch/job/%5F/run.json'],
-    ['that does not go up', { namespace: '..', name: '..' }, 'batch/job/%2E./%2E..json'],
-    ['that does not go down', { name: 'a/b\\c' }, 'batch/job/harbor/a%2Fb%5Cc.json'],
-    ['that is no temporary file', { name: '.x.tmp' }, 'batch/job/harbor/%2Ex.tmp.json'],
-    ['without control characters', { name: 'a\u0000\nb' }, 'batch/job/harbor/a%00%0Ab.json'],
-    ['of an empty name', { name: '' }, 'batch/job/harbor/%.json'],
-    ['of a name beyond ASCII', { name: 'näh' }, 'batch/job/harbor/n%C3%A4h.json'],
-    ['of __proto__', { name: '__proto__' }, 'batch/job/harbor/__proto__.json'],
-    ['of toString', { name: 'toString' }, 'batch/job/harbor/toString.json'],
-  ])('is %s', (_case, more, path) => {
+    ['joins group, kind, namespace and name', {}, 'batch/job/harbor/run.json'],
+    ['uses "core" for the core group', { group: '', kind: 'Secret' }, 'core/secret/harbor/run.json'],
+    ['escapes a group named core', { group: 'core' }, '%63ore/job/harbor/run.json'],
+    ['uses _ for no namespace', { namespace: '' }, 'batch/job/_/run.json'],
+    ['escapes a namespace named _', { namespace: '_' }, 'batch/job/%5F/run.json'],
+    ['escapes ".."', { namespace: '..', name: '..' }, 'batch/job/%2E./%2E..json'],
+    ['escapes slashes and backslashes', { name: 'a/b\\c' }, 'batch/job/harbor/a%2Fb%5Cc.json'],
+    ['escapes a leading dot', { name: '.x.tmp' }, 'batch/job/harbor/%2Ex.tmp.json'],
+    ['escapes control characters', { name: 'a\u0000\nb' }, 'batch/job/harbor/a%00%0Ab.json'],
+    ['uses % for an empty name', { name: '' }, 'batch/job/harbor/%.json'],
+    ['escapes non-ASCII characters', { name: 'näh' }, 'batch/job/harbor/n%C3%A4h.json'],
+    ['keeps the name __proto__', { name: '__proto__' }, 'batch/job/harbor/__proto__.json'],
+    ['keeps the name toString', { name: 'toString' }, 'batch/job/harbor/toString.json'],
+  ])('%s', (_case, more, path) => {
     expect(objectPath(key(more))).toBe(path);
   });
 
@@ -46,7 +46,7 @@ describe('the path of an object', () => {
     ),
   );
 
-  test('stays inside the folder and below 256 bytes a name, whatever the key', () => {
+  test('gives four safe segments of under 256 bytes for any key', () => {
     fc.assert(
       fc.property(hostile, hostile, hostile, hostile, (group, kind, namespace, name) => {
         const segments = objectPath({ group, kind, namespace, name }).split('/');
@@ -60,7 +60,7 @@ describe('the path of an object', () => {
     );
   });
 
-  test('is another for another name or namespace', () => {
+  test('differs for different names or namespaces', () => {
     fc.assert(
       fc.property(hostile, hostile, hostile, hostile, (namespace, name, otherNamespace, otherName) => {
         fc.pre(namespace !== otherNamespace || name !== otherName);
@@ -71,13 +71,13 @@ describe('the path of an object', () => {
     );
   });
 
-  test('of two long names with one beginning is not the same', () => {
+  test('differs for two long names with a common prefix', () => {
     const long = 'a'.repeat(250);
     expect(objectPath(key({ name: `${long}bcd` }))).not.toBe(objectPath(key({ name: `${long}bce` })));
   });
 });
 
-describe('hostile names', () => {
+describe('unusual names in the state directory', () => {
   const names = [
     'toString',
     '__proto__',
@@ -89,7 +89,7 @@ describe('hostile names', () => {
     'hasOwnProperty',
   ];
 
-  test.each(names)('%s is created, listed and read back like any other', async (name) => {
+  test.each(names)('an object named %s can be created, listed and read', async (name) => {
     const disk = memoryFiles();
     const manifest = cronJob('harbor', name);
     const created = await inTick(disk, [manifest], async (store) =>
@@ -103,7 +103,7 @@ describe('hostile names', () => {
     });
   });
 
-  test('in a manifest cannot leave the state directory', async () => {
+  test('a manifest name with ../ cannot escape the state directory', async () => {
     const disk = memoryFiles();
     const manifests = ['../../x', '..', '/etc/passwd'].map((name) => cronJob('../up', name));
     await inTick(disk, manifests, async (store) => {
@@ -116,7 +116,7 @@ describe('hostile names', () => {
     for (const path of disk.texts().keys()) expect(path.startsWith('/var/state/')).toBe(true);
   });
 
-  test('as keys of labels and status come back as they were', async () => {
+  test('label and status keys such as __proto__ are preserved', async () => {
     const disk = memoryFiles();
     const labels: Record<string, string> = JSON.parse('{"__proto__":"a","toString":"b"}');
     const manifest = {

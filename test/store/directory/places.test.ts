@@ -19,7 +19,7 @@ async function used(manifest = nightly()): Promise<MemoryFiles> {
   return disk;
 }
 
-/** The one object of a kind where the manifest says of every field that it stands in `in.yaml`. */
+/** Lists the only object of a kind. Every field of its manifest is positioned in `in.yaml`. */
 async function found(
   disk: MemoryFiles,
   { type = CRON_JOB, object = nightly(), prepare = false } = {},
@@ -41,13 +41,13 @@ function lineAt(disk: MemoryFiles, { file, line, column }: Place): string | unde
     [line - 1]?.slice(column - 1);
 }
 
-describe('the place of a field', () => {
+describe('the source position', () => {
   test.each<readonly [string, FieldPath, string]>([
     ['status', ['status', 'lastScheduleTime'], '"2026-06-10T03:00:00Z"'],
     ['uid', ['metadata', 'uid'], '"'],
     ['creationTimestamp', ['metadata', 'creationTimestamp'], '"2026-05-28T20:26:40Z"'],
-    ['an absent field of the status', ['status', 'active'], '"status": {'],
-  ])('that was recorded is in the state file: %s', async (_case, path, start) => {
+    ['an absent status field', ['status', 'active'], '"status": {'],
+  ])('is in the state file for a recorded field: %s', async (_case, path, start) => {
     const disk = await used();
     const place = (await found(disk)).placeOf?.(path);
     expect(place?.file).toBe(FILE);
@@ -63,12 +63,12 @@ describe('the place of a field', () => {
     ['annotations', ['metadata', 'annotations', 'a']],
     ['the object', []],
     ['metadata', ['metadata']],
-    ['what neither has', ['metadata', 'deletionTimestamp']],
-  ])('that Git says is in the manifest: %s', async (_case, path) => {
+    ['an absent metadata field', ['metadata', 'deletionTimestamp']],
+  ])('is in the manifest for %s', async (_case, path) => {
     expect((await found(await used())).placeOf?.(path).file).toBe('in.yaml');
   });
 
-  test('that is an annotation is in the state file if it was set there, else in the manifest', async () => {
+  test('of an annotation is in the state file if the store set it, and otherwise in the manifest', async () => {
     const disk = await used();
     const object = withMetadata(nightly(), { annotations: { given: 'by Git', both: 'as Git says' } });
     await inTick(disk, [object], async (store) => {
@@ -91,20 +91,20 @@ describe('the place of a field', () => {
     expect(['own', 'both'].map((name) => text(after, name))).toEqual(['"set here"', 'in.yaml']);
   });
 
-  test('is in the manifest alone while nothing was recorded of the object', async () => {
+  test('is in the manifest for a status field of a new object', async () => {
     const object = { ...nightly(), status: { lastScheduleTime: 'soon' } };
     const source = await found(memoryFiles(), { object, prepare: true });
     expect(source.placeOf?.(['status', 'lastScheduleTime']).file).toBe('in.yaml');
   });
 
-  test('is where it stands after the tick recorded what Git changed', async () => {
+  test('stays correct after a manifest change rewrites the state file', async () => {
     const disk = await used();
     const object: KubeObject = { ...nightly(), spec: { schedule: '0 4 * * *', a: 1, b: [1, 2, 3] } };
     const place = (await found(disk, { object, prepare: true })).placeOf?.(['status', 'lastScheduleTime']);
     expect(place === undefined ? '' : lineAt(disk, place)).toMatch(/^"2026-06-10T03:00:00Z"/);
   });
 
-  test('is the line of a file that a person wrote in their own way', async () => {
+  test('stays correct in a manually reformatted state file', async () => {
     const disk = await used();
     const value = JSON.parse(disk.texts().get(FILE) ?? '');
     await disk.files.remove(FILE);
@@ -114,7 +114,7 @@ describe('the place of a field', () => {
     expect(place === undefined ? '' : lineAt(disk, place)).toMatch(/^"2026-06-10T03:00:00Z"/);
   });
 
-  test('of an object that only the state directory holds is in its state file', async () => {
+  test('is in the state file for an object without a manifest', async () => {
     const disk = await used();
     const place = (await found(disk, { type: JOB })).placeOf?.(['spec', 'template', 'spec', 'restartPolicy']);
     expect(place?.file).toBe(`${STATE}/batch/job/harbor/run.json`);
@@ -126,7 +126,7 @@ describe('the place of a field', () => {
     ['./state', './state/'],
     ['../b/state//', '../b/state/'],
     ['/a/b/state', '/a/b/state/'],
-  ])('begins with the folder as it was given: %s', async (state, start) => {
+  ])('starts with the --state path as it was given: %s', async (state, start) => {
     const disk = memoryFiles();
     const where = { state, cwd: '/a/b', now: NOW };
     await inTick(disk, [nightly()], (store) => listed(store, CRON_JOB), where);

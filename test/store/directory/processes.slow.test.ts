@@ -28,7 +28,7 @@ beforeAll(async () => {
 
 afterAll(() => rm(base, { recursive: true, force: true }));
 
-/** The holder that a process of this machine had which ended. */
+/** The lock holder ID of a process on this machine that has exited. */
 async function deadHolder(): Promise<string> {
   const child = spawn(execPath, ['--version'], { stdio: 'ignore' });
   await once(child, 'exit');
@@ -39,7 +39,7 @@ function lockText(holder: string, seconds: number): string {
   return JSON.stringify({ holder, expires: formatInstant(instant(Date.now() / 1000 + seconds)) });
 }
 
-describe('processes that race for the lock', () => {
+describe('five processes that race for the lock', () => {
   interface Contender {
     readonly child: ChildProcess;
     readonly ask: (order: string) => Promise<string>;
@@ -64,11 +64,11 @@ describe('processes that race for the lock', () => {
   });
 
   test.each([
-    ['nobody has', async () => undefined],
-    ['ran out', async () => lockText(`${hostname()} 1 other`, -1)],
-    ['a dead process of this machine has', async () => lockText(await deadHolder(), 40)],
-    ['was torn', async () => ''],
-  ])('get one that %s once in each of 25 rounds', async (_case, makeLock) => {
+    ['is free', async () => undefined],
+    ['has expired', async () => lockText(`${hostname()} 1 other`, -1)],
+    ['has a dead holder on this machine', async () => lockText(await deadHolder(), 40)],
+    ['is an empty file', async () => ''],
+  ])('have exactly one winner in each of 25 rounds if the lock %s', async (_case, makeLock) => {
     for (let round = 0; round < 25; round += 1) {
       const state = await mkdtemp(join(base, 'race-'));
       const lock = await makeLock();
@@ -82,39 +82,39 @@ describe('processes that race for the lock', () => {
   });
 });
 
-describe('a holder of the lock', () => {
-  test('that runs is not dead', () => {
+describe('a lock holder', () => {
+  test('that is running is not dead', () => {
     expect(isHolderDead(lockHolder(), lockHolder())).toBe(false);
   });
 
-  test('that ended on this machine is dead', async () => {
+  test('that exited on this machine is dead', async () => {
     expect(isHolderDead(await deadHolder(), lockHolder())).toBe(true);
   });
 
   test.each([
     ['on another machine', (holder: string) => `elsewhere${holder}`],
-    ['of another making', () => 'somebody'],
+    ['with an unknown ID format', () => 'somebody'],
     ['with process id 0', (holder: string) => holder.replace(/ \d+ /, ' 0 ')],
     ['with a negative process id', (holder: string) => holder.replace(/ \d+ /, ' -1 ')],
-  ])('%s may be alive', async (_case, change) => {
+  ])('%s is assumed to be alive', async (_case, change) => {
     expect(isHolderDead(change(await deadHolder()), lockHolder())).toBe(false);
   });
 });
 
-describe('a process that is killed', () => {
+describe('a tick killed with SIGKILL', () => {
   async function killAfter(state: string, operations: number): Promise<void> {
     const child = spawn(execPath, [script('tick-child.ts'), state], { stdio: ['ignore', 'pipe', 'inherit'] });
     let heard = 0;
     for await (const chunk of child.stdout) {
       heard += chunk.length;
-      // Before the pipe is closed: a child that cannot speak any more would end by itself.
+      // Kill before closing the pipe, because a child with a closed stdout would exit by itself.
       if (heard >= operations && child.kill('SIGKILL')) break;
     }
     if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
     expect(child.signalCode).toBe('SIGKILL');
   }
 
-  test('at any moment leaves a state that the next process takes over at once and goes on with', async () => {
+  test('at any point leaves a state that the next tick can use immediately', async () => {
     const state = join(base, 'killed');
     let last = 0;
     for (let round = 0; round < 16; round += 1) {
@@ -126,18 +126,18 @@ describe('a process that is killed', () => {
       const files = await readdir(state, { recursive: true });
       expect(files.filter((file) => file.includes('.tmp') || file.includes('lock'))).toEqual([]);
     }
-    // Thirty-two processes on a machine that may be busy with others.
+    // This starts 32 processes, possibly on a busy machine.
   }, 60_000);
 });
 
-describe('a folder that this user may not write', () => {
+describe('without write permission', () => {
   async function prepareAsNobody(state: string): Promise<{ prepared: unknown; listing: unknown }> {
     const user = getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
     const { stdout } = await promisify(execFile)(execPath, [script('prepare-child.ts'), state], user);
     return JSON.parse(stdout);
   }
 
-  test('around the state directory makes it unusable, naming it', async () => {
+  test('on the parent directory, prepare fails and names the path', async () => {
     const parent = join(base, 'read-only');
     await mkdir(parent, { mode: 0o555 });
     const state = join(parent, 'state');
@@ -153,7 +153,7 @@ describe('a folder that this user may not write', () => {
     expect(await readdir(parent)).toEqual([]);
   });
 
-  test('as the state directory is unusable for writing, and readable still', async () => {
+  test('on the state directory, prepare fails but lists still work', async () => {
     const state = join(base, 'mine');
     await runTick({ state, holder: lockHolder() });
     await chmod(state, 0o555);

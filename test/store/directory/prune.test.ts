@@ -11,7 +11,7 @@ const WEEKLY = cronJob('harbor', 'weekly');
 const PRUNE = { isDry: false, isUnfinished: ({ metadata }: KubeObject) => metadata.name.endsWith('-run') };
 const DRY = { ...PRUNE, isDry: true };
 
-/** Two schedules from Git with a run each, and a run of nobody. */
+/** A state with two manifest schedules that each have a run, and one run without an owner. */
 async function used(more: Partial<KubeObject['metadata']> = {}): Promise<MemoryFiles> {
   const disk = memoryFiles();
   await inTick(disk, [withMetadata(nightly(), more), WEEKLY], async (store) => {
@@ -35,7 +35,7 @@ async function prune(
   );
 }
 
-async function told(store: DirectoryStore): Promise<readonly Diagnostic[]> {
+async function reported(store: DirectoryStore): Promise<readonly Diagnostic[]> {
   await listed(store, CRON_JOB);
   return store.diagnostics();
 }
@@ -50,8 +50,8 @@ const ALL = [
   'job/weekly-run',
 ];
 
-describe('prune', () => {
-  test('removes objects whose manifest is gone, with all that they control, and nothing else', async () => {
+describe('pruning the state directory', () => {
+  test('removes only objects without a manifest and their dependents', async () => {
     expect(await prune(await used(), [WEEKLY])).toEqual([
       'cronjob/weekly',
       'job/of-nobody',
@@ -60,18 +60,18 @@ describe('prune', () => {
     ]);
   });
 
-  test('keeps everything while all manifests are there', async () => {
+  test('keeps everything if all manifests exist', async () => {
     expect(await prune(await used(), [nightly(), WEEKLY])).toEqual(ALL);
   });
 
-  test('keeps everything while some manifest cannot be read', async () => {
+  test('keeps everything if some manifest is unreadable', async () => {
     expect(await prune(await used(), [WEEKLY], { complete: false })).toEqual(ALL);
   });
 
-  test('keeps everything while no manifests were read, and says so', async () => {
+  test('keeps everything and adds a note if no manifests were read', async () => {
     const disk = await used();
     expect(await prune(disk, [])).toEqual(ALL);
-    const notes = await inTick(disk, [], told, { prune: PRUNE });
+    const notes = await inTick(disk, [], reported, { prune: PRUNE });
     expect(notes).toMatchObject([
       {
         code: 'ManifestGone',
@@ -81,8 +81,8 @@ describe('prune', () => {
     ]);
   });
 
-  test('tells each object that went, with what it controlled, and what it left for want of a manifest', async () => {
-    expect(await inTick(await used(), [WEEKLY], told, { prune: PRUNE })).toEqual([
+  test('reports each removed object with its dependents, or why nothing was pruned', async () => {
+    expect(await inTick(await used(), [WEEKLY], reported, { prune: PRUNE })).toEqual([
       {
         code: 'Pruned',
         severity: 'note',
@@ -91,18 +91,18 @@ describe('prune', () => {
         why: 'its manifest was removed, and --prune is set',
       },
     ]);
-    expect(await inTick(await used(), [WEEKLY], told, { prune: PRUNE, complete: false })).toMatchObject([
+    expect(await inTick(await used(), [WEEKLY], reported, { prune: PRUNE, complete: false })).toMatchObject([
       { code: 'ManifestGone', fix: 'nothing was pruned, because a manifest could not be read' },
     ]);
   });
 
-  test('tells in the order of names, whatever order the files have', async () => {
+  test('reports objects sorted by name, regardless of file order', async () => {
     const disk = memoryFiles();
     const manifests = ['c', 'a', 'b'].map((name) => cronJob('harbor', name));
     await inTick(disk, manifests, (store) => listed(store, CRON_JOB));
     const reversed = async (path: string): ReturnType<typeof disk.files.list> =>
       [...(await disk.files.list(path))].reverse();
-    const notes = await inTick(disk, [WEEKLY], told, {
+    const notes = await inTick(disk, [WEEKLY], reported, {
       prune: PRUNE,
       files: { ...disk.files, list: reversed },
     });
@@ -111,30 +111,30 @@ describe('prune', () => {
     );
   });
 
-  test('tells what a schedule controlled once, also where its run was a manifest itself', async () => {
+  test('reports a dependent once even if it had its own manifest', async () => {
     const disk = memoryFiles();
     const owner = withMetadata(nightly(), { uid: 'uid-1' });
     await inTick(disk, [owner, job('harbor', 'run', owner), WEEKLY], (store) => listed(store, JOB));
     await inTick(disk, [owner, job('harbor', 'run', owner), WEEKLY], (store) => listed(store, CRON_JOB));
-    const notes = await inTick(disk, [WEEKLY], told, { prune: PRUNE });
+    const notes = await inTick(disk, [WEEKLY], reported, { prune: PRUNE });
     expect(notes.map(({ what }) => what)).toEqual([
       'CronJob harbor/nightly was removed from the state, with one object that it controlled: Job harbor/run',
     ]);
   });
 
-  test('names all of many that went along', async () => {
+  test('names all 13 dependents of a removed schedule', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly(), WEEKLY], async (store) => {
       const owner = (await listed(store, CRON_JOB))[0];
       for (let run = 10; run < 23; run += 1)
         accepted(await store.create(JOB, job('harbor', `r${run}`, owner)));
     });
-    const [note] = await inTick(disk, [WEEKLY], told, { prune: PRUNE });
+    const [note] = await inTick(disk, [WEEKLY], reported, { prune: PRUNE });
     const names = Array.from({ length: 13 }, (_, run) => `Job harbor/r${run + 10}`);
     expect(note?.what).toMatch(new RegExp(`13 objects that it controlled: ${names.join(', ')}$`));
   });
 
-  test('tells what is gone when the disk fails in the middle', async () => {
+  test('reports what was already removed if a disk error interrupts it', async () => {
     const disk = await used();
     const store = await openOn(disk, [WEEKLY], {
       prune: PRUNE,
@@ -155,7 +155,7 @@ describe('prune', () => {
     ]);
   });
 
-  test('only told, names the same, changes nothing, and lists are read without it', async () => {
+  test('in a dry run reports the same objects and hides them from lists, but changes no file', async () => {
     const disk = await used();
     const before = disk.texts();
     const store = await openOn(disk, [WEEKLY], { prune: DRY });
@@ -181,7 +181,7 @@ describe('prune', () => {
   test.each([
     ['no manifests were read', [], true],
     ['a manifest could not be read', [WEEKLY], false],
-  ])('only told, says why nothing would go: %s', async (why, manifests, complete) => {
+  ])('in a dry run explains that nothing would be pruned because %s', async (why, manifests, complete) => {
     const store = await openOn(await used(), manifests, { prune: DRY, complete });
     await listed(store, CRON_JOB);
     expect(store.diagnostics()).toMatchObject([
@@ -189,7 +189,7 @@ describe('prune', () => {
     ]);
   });
 
-  test('only told, says what finalizers would keep', async () => {
+  test('in a dry run names the finalizers that would keep an object', async () => {
     const disk = await used({ finalizers: ['example.com/hold'] });
     const before = disk.texts();
     const store = await openOn(disk, [WEEKLY], { prune: DRY });
@@ -199,25 +199,25 @@ describe('prune', () => {
     expect(disk.texts()).toEqual(before);
   });
 
-  test('is off unless it is asked for', async () => {
+  test('is off by default', async () => {
     expect(await prune(await used(), [WEEKLY], { prune: undefined })).toEqual(ALL);
   });
 
-  test('knows a manifest without namespace before its kind was listed', async () => {
+  test('keeps an object whose manifest has no namespace', async () => {
     const disk = memoryFiles();
     const { namespace: _namespace, ...metadata } = nightly().metadata;
     await inTick(disk, [{ ...nightly(), metadata }], (store) => listed(store, CRON_JOB));
-    const notes = await inTick(disk, [{ ...nightly(), metadata }], told, { prune: PRUNE });
+    const notes = await inTick(disk, [{ ...nightly(), metadata }], reported, { prune: PRUNE });
     expect(notes).toEqual([]);
     expect(objectPaths(disk)).toEqual(['batch/cronjob/default/nightly.json']);
   });
 
-  test('marks an object with finalizers, once, and keeps what it controls', async () => {
+  test('marks an object with finalizers as deleted once, and keeps its dependents', async () => {
     const disk = await used({ finalizers: ['example.com/hold'] });
     expect(await prune(disk, [WEEKLY])).toEqual(ALL);
     const before = disk.texts();
     expect([...before.values()].filter((text) => text.includes('deletionTimestamp'))).toHaveLength(1);
-    expect(await inTick(disk, [WEEKLY], told, { prune: PRUNE })).toMatchObject([
+    expect(await inTick(disk, [WEEKLY], reported, { prune: PRUNE })).toMatchObject([
       {
         code: 'Pruned',
         what: 'CronJob harbor/nightly is marked as deleted and stays in the state until its finalizers are gone: example.com/hold',

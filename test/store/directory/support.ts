@@ -11,7 +11,7 @@ export const NOW = instant(1_780_000_000);
 
 let processes = 0;
 
-/** A store on a disk in memory, opened by a process of its own; not prepared. */
+/** Opens an unprepared store on an in-memory disk, with a new lock holder ID. */
 export function openOn(
   disk: MemoryFiles,
   manifests: readonly KubeObject[],
@@ -42,7 +42,7 @@ export async function openPrepared(
   return store;
 }
 
-/** Runs something in a tick of its own, from prepare to close. */
+/** Prepares a store, runs the callback and closes the store. */
 export async function inTick<T>(
   disk: MemoryFiles,
   manifests: readonly KubeObject[],
@@ -65,13 +65,13 @@ export function nightly(schedule = '0 3 * * *'): KubeObject {
   return cronJob('harbor', 'nightly', { spec: { schedule } });
 }
 
-/** Paths of a disk below the state directory, without what every used folder has. */
+/** The paths in the state directory, excluding `meta.json` and the lock. */
 export function objectPaths(disk: MemoryFiles): readonly string[] {
   const paths = [...disk.texts().keys()].map((path) => path.slice(STATE.length + 1));
   return paths.filter((path) => path !== 'meta.json' && path !== 'lock').sort();
 }
 
-/** The one object of a kind; throws when there are several, or none. */
+/** The only object of a kind. Throws if there are none or several. */
 export async function only(store: Store, type = CRON_JOB): Promise<KubeObject> {
   const [object, ...others] = await listed(store, type);
   if (object === undefined || others.length > 0) throw new Error(`${others.length + 1} objects or none`);

@@ -36,7 +36,7 @@ async function buried(manifest = RUN): Promise<MemoryFiles> {
   return disk;
 }
 
-describe('a run that a manifest spells out', () => {
+describe('a deleted run that has a manifest', () => {
   test('stays deleted', async () => {
     const disk = await buried();
     expect(objectPaths(disk)).toEqual([TOMB]);
@@ -45,7 +45,7 @@ describe('a run that a manifest spells out', () => {
     expect(objectPaths(disk)).toEqual([TOMB]);
   });
 
-  test('stays deleted when its manifest spells out its uid', async () => {
+  test('stays deleted if its manifest declares a UID', async () => {
     const disk = await buried(withMetadata(RUN, { uid: 'uid-1' }));
     expect(await names(disk, [withMetadata(RUN, { uid: 'uid-1' })])).toEqual([]);
   });
@@ -53,26 +53,26 @@ describe('a run that a manifest spells out', () => {
   test.each([
     ['another uid', withMetadata(RUN, { uid: 'uid-2' })],
     ['another creation time', withMetadata(RUN, { creationTimestamp: '2026-07-01T00:00:00Z' })],
-  ])('is another one with %s, and its tombstone goes', async (_case, manifest) => {
+  ])('reappears and loses its tombstone if the manifest has %s', async (_case, manifest) => {
     const disk = await buried();
     expect(await names(disk, [manifest])).toEqual(['run']);
     expect(objectPaths(disk)).toEqual([FILE]);
   });
 
-  test('has no tombstone left once its manifest is gone, so that it may come back', async () => {
+  test('loses its tombstone when the manifest is removed, so it can be added again', async () => {
     const disk = await buried();
     expect(await names(disk, [])).toEqual([]);
     expect(objectPaths(disk)).toEqual([]);
     expect(await names(disk, [RUN])).toEqual(['run']);
   });
 
-  test('keeps its tombstone while some manifest cannot be read', async () => {
+  test('keeps its tombstone if some manifest is unreadable', async () => {
     const disk = await buried();
     await names(disk, [], false);
     expect(objectPaths(disk)).toEqual([TOMB]);
   });
 
-  test('leaves its name to a new run, whose deletion does not bring the old one back', async () => {
+  test('frees its name, and does not reappear when the new run is deleted', async () => {
     const disk = await buried();
     await inTick(disk, [RUN], async (store) => accepted(await store.create(JOB, RUN)));
     expect(await names(disk, [RUN])).toEqual(['run']);
@@ -81,7 +81,7 @@ describe('a run that a manifest spells out', () => {
   });
 
   test.each([true, false])(
-    'stays deleted when a crash left its file beside the tombstone (complete: %s)',
+    'stays deleted if a crash left both its file and its tombstone (complete: %s)',
     async (complete) => {
       const disk = memoryFiles();
       await inTick(disk, [RUN], (store) => listed(store, JOB));
@@ -96,7 +96,7 @@ describe('a run that a manifest spells out', () => {
     },
   );
 
-  test('stays deleted when the tombstone cannot be read', async () => {
+  test('stays deleted if its tombstone is damaged', async () => {
     const disk = await buried();
     await disk.files.remove(`${STATE}/${TOMB}`);
     await disk.files.writeNew(`${STATE}/${TOMB}`, '{"uid":', true);
@@ -104,7 +104,7 @@ describe('a run that a manifest spells out', () => {
   });
 });
 
-describe('a run that only the state directory holds', () => {
+describe('a deleted run without a manifest', () => {
   test('leaves no tombstone', async () => {
     const disk = memoryFiles();
     await inTick(disk, [], async (store) => accepted(await store.create(JOB, RUN)));

@@ -38,7 +38,7 @@ test.each([
   ['an intermediate authority', trusting(INTERMEDIATE), {}],
   ['a root in SSL_CERT_FILE', {}, SYSTEM],
   ['insecure-skip-tls-verify', { 'insecure-skip-tls-verify': true }, {}],
-])('connects with %s', async (_title, cluster, env) => {
+])('the bundled client connects with %s', async (_title, cluster, env) => {
   expect(await connect({ token: 't' }, cluster, env)).toEqual([0, 'Bearer t']);
 });
 
@@ -50,7 +50,7 @@ test.each([
     SYSTEM,
   ],
   ['another server name', { ...trusting(ROOT), 'tls-server-name': 'other' }, {}],
-])('sends nothing with %s', async (_title, cluster, env) => {
+])('the bundled client sends no request with %s', async (_title, cluster, env) => {
   expect(await connect({ token: 't' }, cluster, env)).toEqual([1, undefined]);
 });
 
@@ -61,7 +61,7 @@ test.each([
   ['azure', { 'auth-provider': { name: 'azure', config: { 'access-token': JWT } } }],
   ['gcp', { 'auth-provider': { name: 'gcp', config: { 'access-token': JWT } } }],
   ['oidc', { 'auth-provider': { name: 'oidc', config: { 'id-token': JWT } } }],
-])('%s needs none of the omitted packages', async (_title, user) => {
+])('%s authentication works in the bundled client', async (_title, user) => {
   expect(await connect(user, trusting(ROOT))).toEqual([0, `Bearer ${JWT}`]);
 });
 

@@ -9,11 +9,11 @@ import { onLoopback } from '#test/support/on-loopback.ts';
 interface Server {
   readonly url: string;
   readonly ca: string;
-  /** Connections so far. */
+  /** The number of connections so far. */
   readonly met: () => number;
 }
 
-/** An API server without objects, whose certificate is its own authority. */
+/** Starts an API server with no objects and a self-signed certificate. */
 async function secureServer(): Promise<Server> {
   const own = selfSigned('server');
   const server = createServer({ cert: own.cert, key: own.key }, (_, response) => {
@@ -27,9 +27,9 @@ async function secureServer(): Promise<Server> {
   return { url: `https://${await onLoopback(server)}`, ca: own.cert, met: () => met };
 }
 
-const nobody = async (): Promise<Readonly<Record<string, string>>> => ({});
+const anonymous = async (): Promise<Readonly<Record<string, string>>> => ({});
 
-/** One list, and the pauses that were made between its tries. */
+/** Lists one type, and returns the result with the delays between attempts. */
 async function listBy(connection: Omit<Connection, 'description'>) {
   const pauses: number[] = [];
   const store = openClusterStore({
@@ -44,17 +44,17 @@ async function listBy(connection: Omit<Connection, 'description'>) {
   return { listing, pauses };
 }
 
-describe('a server that is not trusted', () => {
-  test('is read where its authority is known', async () => {
+describe('a server with a self-signed certificate', () => {
+  test('is read if its CA is configured', async () => {
     const { url, ca } = await secureServer();
-    const { listing } = await listBy({ server: url, tls: { ca }, credentials: nobody });
+    const { listing } = await listBy({ server: url, tls: { ca }, credentials: anonymous });
     expect(listing.state).toBe('read');
   });
 
-  test('is asked once: no second try makes a certificate good', async () => {
+  test('fails without a retry if another CA is configured', async () => {
     const { url, met } = await secureServer();
     const tls = { ca: selfSigned('another').cert };
-    const { listing, pauses } = await listBy({ server: url, tls, credentials: nobody });
+    const { listing, pauses } = await listBy({ server: url, tls, credentials: anonymous });
     expect(listing).toMatchObject({
       state: 'unreadable',
       reason: expect.stringContaining('self-signed certificate'),
@@ -68,22 +68,22 @@ describe('a request that cannot be sent', () => {
   const tls = { cert: 'no certificate', key: 'no key' };
   test.each<readonly [string, Partial<Connection>, RegExp]>([
     [
-      'with a header over two lines',
+      'because a header contains a newline',
       { credentials: async () => ({ Authorization: 'a\nb' }) },
       /Invalid character/,
     ],
-    ['with a certificate that is none', { tls }, /PEM/],
-  ])('%s is a failure without a second try', async (_name, parts, reason) => {
+    ['because the client certificate is not PEM', { tls }, /PEM/],
+  ])('%s fails without a retry', async (_name, parts, reason) => {
     const { url, ca, met } = await secureServer();
-    const connection = { server: url, tls: { ca }, credentials: nobody, ...parts };
+    const connection = { server: url, tls: { ca }, credentials: anonymous, ...parts };
     const { listing, pauses } = await listBy(connection);
     expect(listing).toMatchObject({ state: 'unreadable', reason: expect.stringMatching(reason) });
     expect([met(), pauses]).toEqual([0, []]);
   });
 });
 
-test('a server that is not there is asked again', async () => {
-  const { listing, pauses } = await listBy({ server: 'http://127.0.0.1:1', tls: {}, credentials: nobody });
+test('a refused connection is retried', async () => {
+  const { listing, pauses } = await listBy({ server: 'http://127.0.0.1:1', tls: {}, credentials: anonymous });
   expect(listing.state).toBe('unreadable');
   expect(pauses.length).toBeGreaterThan(1);
 });

@@ -46,24 +46,24 @@ function connect(request: KubeconfigRequest, env: Environment): Promise<Connecti
   return connectTo(request, { env, timeoutMs: 10_000, stop: new AbortController().signal, clock: Date.now });
 }
 
-/** Server and headers of a connection. */
+/** The server URL and request headers of a connection. */
 async function seen(connection: Connection): Promise<readonly [string, Readonly<Record<string, unknown>>]> {
   return [connection.server, await connection.credentials(false)];
 }
 
 async function connectIn(
   files: Readonly<Record<string, string>>,
-  request: (folder: string) => KubeconfigRequest,
-  env: (folder: string) => Readonly<Record<string, string>> = () => ({}),
+  request: (directory: string) => KubeconfigRequest,
+  env: (directory: string) => Readonly<Record<string, string>> = () => ({}),
 ): Promise<Connection> {
-  const folder = await temporaryFolder(files);
-  return connect(request(folder), env(folder));
+  const directory = await temporaryFolder(files);
+  return connect(request(directory), env(directory));
 }
 
-const named = (folder: string): KubeconfigRequest => ({ kubeconfig: join(folder, 'config') });
+const named = (directory: string): KubeconfigRequest => ({ kubeconfig: join(directory, 'config') });
 
 describe('a kubeconfig', () => {
-  test('gives server and credentials of its current context', async () => {
+  test('uses the server and credentials of its current context', async () => {
     const connection = await connectIn({ config: STAGE }, named);
     expect(await seen(connection)).toEqual([
       'https://stage.example:6443',
@@ -72,10 +72,10 @@ describe('a kubeconfig', () => {
     expect(connection.description).toBe('cluster https://stage.example:6443');
   });
 
-  test('gives those of another context, cluster or user', async () => {
+  test('uses another context, cluster or user if one is requested', async () => {
     const basic = { Authorization: `Basic ${btoa('bob:secret')}` };
     const ask = async (more: KubeconfigRequest) =>
-      seen(await connectIn({ config: STAGE }, (folder) => ({ ...named(folder), ...more })));
+      seen(await connectIn({ config: STAGE }, (directory) => ({ ...named(directory), ...more })));
     expect(await ask({ context: 'prod' })).toEqual(['https://prod.example:6443', basic]);
     expect(await ask({ cluster: 'prod' })).toEqual([
       'https://prod.example:6443',
@@ -84,25 +84,28 @@ describe('a kubeconfig', () => {
     expect(await ask({ user: 'bob' })).toEqual(['https://stage.example:6443', basic]);
   });
 
-  test('acts as somebody else', async () => {
+  test('sends Impersonate-User for --as', async () => {
     const [, headers] = await seen(
-      await connectIn({ config: STAGE }, (folder) => ({ ...named(folder), as: 'system:serviceaccount:a:b' })),
+      await connectIn({ config: STAGE }, (directory) => ({
+        ...named(directory),
+        as: 'system:serviceaccount:a:b',
+      })),
     );
     expect(headers).toMatchObject({ 'Impersonate-User': 'system:serviceaccount:a:b' });
   });
 
-  test('reads a token that was replaced meanwhile', async () => {
-    const folder = await temporaryFolder({ config: STAGE });
-    const connection = await connect(named(folder), {});
-    await writeFile(join(folder, 'config'), STAGE.replace('token-of-ann', 'newer-token'));
+  test('rereads a rotated token when credentials are refreshed', async () => {
+    const directory = await temporaryFolder({ config: STAGE });
+    const connection = await connect(named(directory), {});
+    await writeFile(join(directory, 'config'), STAGE.replace('token-of-ann', 'newer-token'));
     expect(await connection.credentials(false)).toEqual({ Authorization: 'Bearer token-of-ann' });
     expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer newer-token' });
   });
 
   test('keeps its credentials if the current context moves to another server', async () => {
-    const folder = await temporaryFolder({ config: STAGE });
-    const connection = await connect(named(folder), {});
-    await writeFile(join(folder, 'config'), STAGE.replace('-context":"stage', '-context":"prod'));
+    const directory = await temporaryFolder({ config: STAGE });
+    const connection = await connect(named(directory), {});
+    await writeFile(join(directory, 'config'), STAGE.replace('-context":"stage', '-context":"prod'));
     expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer token-of-ann' });
   });
 
@@ -115,11 +118,14 @@ describe('a kubeconfig', () => {
 
   test('sends impersonation headers but no credentials over plain HTTP', async () => {
     const plain = STAGE.replace('https://stage.example:6443/', 'http://127.0.0.1:8001');
-    const connection = await connectIn({ config: plain }, (folder) => ({ ...named(folder), as: 'bea' }));
+    const connection = await connectIn({ config: plain }, (directory) => ({
+      ...named(directory),
+      as: 'bea',
+    }));
     expect(await seen(connection)).toEqual(['http://127.0.0.1:8001', { 'Impersonate-User': 'bea' }]);
   });
 
-  test('is found in a list: of two entries of one name the first counts, and a missing file is no fault', async () => {
+  test('is merged from a KUBECONFIG list: the first entry wins, and missing files are ignored', async () => {
     const second = kubeconfig({
       clusters: [
         { name: 'stage', cluster: { server: 'https://other.example' } },
@@ -128,8 +134,8 @@ describe('a kubeconfig', () => {
       contexts: [{ name: 'more', context: { cluster: 'more', user: 'ann' } }],
       current: 'more',
     });
-    const env = (folder: string) => ({
-      KUBECONFIG: ['missing', 'config', 'second'].map((name) => join(folder, name)).join(':'),
+    const env = (directory: string) => ({
+      KUBECONFIG: ['missing', 'config', 'second'].map((name) => join(directory, name)).join(':'),
     });
     const files = { config: STAGE, second };
     expect((await seen(await connectIn(files, () => ({}), env)))[0]).toBe('https://stage.example:6443');
@@ -139,18 +145,18 @@ describe('a kubeconfig', () => {
     ]);
   });
 
-  test('is not looked for in the working directory of a process without a home', () => {
+  test('is not searched for if HOME is unset or empty', () => {
     expect(kubeconfigFiles({}, {})).toEqual([]);
     expect(kubeconfigFiles({}, { HOME: '' })).toEqual([]);
   });
 
-  test('is found at home', async () => {
-    const folder = await temporaryFolder({ '.kube/config': STAGE });
-    expect((await seen(await connect({}, { HOME: folder })))[0]).toBe('https://stage.example:6443');
+  test('is found at ~/.kube/config', async () => {
+    const directory = await temporaryFolder({ '.kube/config': STAGE });
+    expect((await seen(await connect({}, { HOME: directory })))[0]).toBe('https://stage.example:6443');
   });
 });
 
-describe('a kubeconfig that cannot be used says what is wrong', () => {
+describe('an unusable kubeconfig', () => {
   const noContext = kubeconfig({ contexts: [{ name: 'a', context: { cluster: 'a', user: 'a' } }] });
   const rows: readonly (readonly [string, string, KubeconfigRequest, string])[] = [
     ['an unknown context', STAGE, { context: 'test' }, 'no context named "test"; it has stage, prod'],
@@ -158,10 +164,10 @@ describe('a kubeconfig that cannot be used says what is wrong', () => {
     ['an unknown user', STAGE, { user: 'eve' }, 'no user named "eve"; it has ann, bob'],
     ['no current context', noContext, {}, 'no current context (it has a); choose one with --context'],
     ['an empty file', '', {}, 'no current context (it has none)'],
-    ['no kubeconfig', '[]', {}, 'cannot be used: it must be a mapping'],
+    ['a file that is not a mapping', '[]', {}, 'cannot be used: it must be a mapping'],
   ];
-  test.each(rows)('%s', async (_name, config, request, message) => {
-    const connecting = connectIn({ config }, (folder) => ({ ...named(folder), ...request }));
+  test.each(rows)('is rejected with a specific message for %s', async (_name, config, request, message) => {
+    const connecting = connectIn({ config }, (directory) => ({ ...named(directory), ...request }));
     await expect(connecting).rejects.toThrow(message);
   });
 
@@ -174,7 +180,7 @@ describe('a kubeconfig that cannot be used says what is wrong', () => {
     ['https:', 'use https://HOST:PORT'],
     ['https://foo bar', 'use https://HOST:PORT'],
     ['https://foo:999999', 'use https://HOST:PORT'],
-  ])('a server that is no URL: %s', async (server, fix) => {
+  ])('is rejected with a fix if the server is %s', async (server, fix) => {
     const config = kubeconfig({
       clusters: [{ name: 'test', cluster: { server } }],
       contexts: [{ name: 'test', context: { cluster: 'test' } }],
@@ -197,62 +203,62 @@ describe('a kubeconfig that cannot be used says what is wrong', () => {
     ['a: &b &c 1\n', ':1:7 cannot be read: multiple anchors'],
     ['a: "b\nc: 1\n', ':3:1 cannot be read: a quote is not closed'],
     ['a:\n\tb: 1\n', ':2:1 cannot be read: a tab is used for indentation'],
-  ])('no YAML, in one line with its place and none of its contents: %j', async (config, message) => {
-    const folder = await temporaryFolder({ config });
-    const file = join(folder, 'config');
+  ])('is rejected with a position and no file contents for the invalid YAML %j', async (config, message) => {
+    const directory = await temporaryFolder({ config });
+    const file = join(directory, 'config');
     await expect(connect({ kubeconfig: file }, {})).rejects.toThrow(
       new ConnectionError(`the kubeconfig ${file}${message}`),
     );
   });
 
-  test('a file that is not there', async () => {
+  test('reports ENOENT for a missing file', async () => {
     await expect(connectIn({}, named)).rejects.toThrow('cannot be read: ENOENT');
   });
 
-  test('none at all', async () => {
+  test('reports "no cluster to read" if no file is found', async () => {
     await expect(connect({}, { HOME: '/nowhere' })).rejects.toThrow('no cluster to read');
   });
 });
 
-describe('a pod', () => {
+describe('the in-cluster connection', () => {
   const ENV = { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' };
 
-  test('is known by what the kubelet puts into its environment', () => {
+  test('is detected from the KUBERNETES_SERVICE_* variables', () => {
     expect([isInCluster(ENV), isInCluster({})]).toEqual([true, false]);
   });
 
-  test('speaks with the token of its service account, also with a newer one', async () => {
-    const folder = await temporaryFolder({ token: 'first\n', 'ca.crt': 'the authority' });
-    const connection = inClusterConnection(ENV, folder);
+  test('uses the service account token, and rereads it on refresh', async () => {
+    const directory = await temporaryFolder({ token: 'first\n', 'ca.crt': 'the authority' });
+    const connection = inClusterConnection(ENV, directory);
     expect(await seen(connection)).toEqual(['https://10.0.0.1:443', { Authorization: 'Bearer first' }]);
     expect(connection.tls).toEqual({ ca: 'the authority' });
-    await writeFile(join(folder, 'token'), 'second');
+    await writeFile(join(directory, 'token'), 'second');
     expect(await connection.credentials(false)).toEqual({ Authorization: 'Bearer first' });
     expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer second' });
   });
 
   test('writes an IPv6 address in brackets', async () => {
-    const folder = await temporaryFolder({ token: 't', 'ca.crt': 'ca' });
+    const directory = await temporaryFolder({ token: 't', 'ca.crt': 'ca' });
     const env = { ...ENV, KUBERNETES_SERVICE_HOST: 'fd00::1' };
-    expect(inClusterConnection(env, folder).server).toBe('https://[fd00::1]:443');
+    expect(inClusterConnection(env, directory).server).toBe('https://[fd00::1]:443');
   });
 
-  test('without a mounted token says what is missing', async () => {
-    const folder = await temporaryFolder({});
-    expect(() => inClusterConnection(ENV, folder)).toThrow('automountServiceAccountToken: true');
+  test('suggests automountServiceAccountToken if no token is mounted', async () => {
+    const directory = await temporaryFolder({});
+    expect(() => inClusterConnection(ENV, directory)).toThrow('automountServiceAccountToken: true');
   });
 
-  test('obeys a kubeconfig at home, as kubectl does', async () => {
-    const folder = await temporaryFolder({ '.kube/config': STAGE });
-    const connection = await connect({}, { ...ENV, HOME: folder });
+  test('is not used if ~/.kube/config exists, as in kubectl', async () => {
+    const directory = await temporaryFolder({ '.kube/config': STAGE });
+    const connection = await connect({}, { ...ENV, HOME: directory });
     expect(connection.server).toBe('https://stage.example:6443');
   });
 
-  test('is no place where flags choose a context', async () => {
+  test('is not used if --context is given', async () => {
     await expect(connect({ context: 'prod' }, { ...ENV, HOME: '/nowhere' })).rejects.toThrow('no cluster');
   });
 
-  test('obeys a kubeconfig that is named', async () => {
+  test('is not used if --kubeconfig is given', async () => {
     const connection = await connectIn({ config: STAGE }, named, () => ENV);
     expect(connection.server).toBe('https://stage.example:6443');
   });

@@ -22,12 +22,12 @@ export interface Case extends Partial<ConnectContext> {
   readonly request?: KubeconfigRequest;
 }
 
-/** Connects by a kubeconfig in a folder of its own, with these files beside it. */
+/** Connects with a kubeconfig in a new temporary directory that also contains `files`. */
 export async function connectBy(config: string, more: Case = {}): Promise<Connection> {
   const { files = {}, request = {}, ...context } = more;
-  const folder = await temporaryFolder({ ...files, config });
+  const directory = await temporaryFolder({ ...files, config });
   return connect(
-    { kubeconfig: join(folder, 'config'), ...request },
+    { kubeconfig: join(directory, 'config'), ...request },
     {
       env: {},
       timeoutMs: 10_000,
@@ -38,7 +38,7 @@ export async function connectBy(config: string, more: Case = {}): Promise<Connec
   );
 }
 
-/** What a person is told; any other fault than one of the connection is one of the program. */
+/** The message of the expected `ConnectionError`. Any other error is a bug and is rethrown. */
 export async function faultOf(connecting: Promise<unknown>): Promise<string> {
   try {
     await connecting;
@@ -55,7 +55,7 @@ export async function authorizationOf(connection: Connection): Promise<string | 
 
 export const V1 = 'client.authentication.k8s.io/v1';
 
-/** A plugin that is a script of this Node. */
+/** A kubeconfig user whose credential plugin runs the script in this Node. */
 export function plugin(script: string, more: object = {}): object {
   return {
     exec: {
@@ -68,7 +68,7 @@ export function plugin(script: string, more: object = {}): object {
   };
 }
 
-/** Prints what is given. */
+/** A kubeconfig user whose credential plugin prints `output`. */
 export function printing(output: unknown, more: object = {}): object {
   const text = typeof output === 'string' ? output : JSON.stringify(output);
   return plugin(`process.stdout.write(${JSON.stringify(text)})`, more);

@@ -4,25 +4,29 @@ import { selfSigned } from '#test/support/certificate.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { connectBy, faultOf, kubeconfigOf } from './kubeconfig-case.ts';
 
-const SOUND = kubeconfigOf({});
+const VALID = kubeconfigOf({});
 const CLUSTER = 'the kubeconfig\'s cluster "stage"';
 const USER = 'the kubeconfig\'s user "ann"';
 
 function changed(change: (config: Record<string, unknown>) => void): string {
-  const config = JSON.parse(SOUND);
+  const config = JSON.parse(VALID);
   change(config);
   return JSON.stringify(config);
 }
 
-describe('a kubeconfig of the wrong shape is told by its place', () => {
+describe('a kubeconfig with a field of the wrong type', () => {
   test.each<readonly [string, string, string]>([
-    ['text', 'hello', 'it must be a mapping'],
+    ['a document that is a string', 'hello', 'it must be a mapping'],
     [
       'a context that is null',
       changed((config) => (config['contexts'] = [null])),
       'contexts[0] must be a mapping',
     ],
-    ['lists that are mappings', changed((config) => (config['users'] = { ann: {} })), 'users must be a list'],
+    [
+      'a users list that is a mapping',
+      changed((config) => (config['users'] = { ann: {} })),
+      'users must be a list',
+    ],
     [
       'a user without a name',
       changed((config) => (config['users'] = [{ user: {} }])),
@@ -30,7 +34,7 @@ describe('a kubeconfig of the wrong shape is told by its place', () => {
     ],
     [
       'a name that is a number',
-      SOUND.replace('"name":"ann"', '"name":7'),
+      VALID.replace('"name":"ann"', '"name":7'),
       'users[0].name must be a string; quote it',
     ],
     [
@@ -44,13 +48,13 @@ describe('a kubeconfig of the wrong shape is told by its place', () => {
       'clusters[0].cluster.server must be a string',
     ],
     [
-      'a switch that is text',
+      'a boolean that is a string',
       kubeconfigOf({}, { 'insecure-skip-tls-verify': 'yes' }),
       'must be true or false',
     ],
-    ['an exec that is text', kubeconfigOf({ exec: 'aws' }), 'users[0].user.exec must be a mapping'],
+    ['an exec that is a string', kubeconfigOf({ exec: 'aws' }), 'users[0].user.exec must be a mapping'],
     [
-      'arguments that are text',
+      'args that are a string',
       kubeconfigOf({ exec: { args: 'eks' } }),
       'users[0].user.exec.args must be a list',
     ],
@@ -59,7 +63,7 @@ describe('a kubeconfig of the wrong shape is told by its place', () => {
       kubeconfigOf({ exec: { env: { A: '1' } } }),
       'exec.env must be a list',
     ],
-  ])('%s', async (_name, config, fault) => {
+  ])("is rejected with the field's path: %s", async (_name, config, fault) => {
     expect(await faultOf(connectBy(config))).toMatch(
       /^the kubeconfig \S+\/config cannot be used: \S+ must be /,
     );
@@ -67,60 +71,68 @@ describe('a kubeconfig of the wrong shape is told by its place', () => {
   });
 });
 
-test('lists that are null are lists without entries, as for kubectl', async () => {
+test('null lists in a kubeconfig count as empty, as in kubectl', async () => {
   const config = changed((all) =>
     Object.assign(all, { users: null, contexts: null, 'current-context': null }),
   );
   expect(await faultOf(connectBy(config))).toContain('has no current context (it has none)');
 });
 
-test('fields that are not used pass, whatever they hold', async () => {
+test('unused kubeconfig fields may have any type', async () => {
   const config = changed((all) => Object.assign(all, { preferences: 7, extensions: 'x', kind: null }));
   expect((await connectBy(config)).server).toBe('https://stage.example:6443');
 });
 
-describe('a cluster that cannot be used is told by its name', () => {
+describe('a kubeconfig cluster', () => {
   const { cert } = selfSigned('stage');
   test.each<readonly [string, object, string]>([
     ['without a server', { server: null }, `${CLUSTER} has no server; use https://HOST:PORT`],
     [
-      'with credentials in its address',
+      'with credentials in its server URL',
       { server: 'https://a:b@c' },
       `${CLUSTER} has server "https://…@c", with`,
     ],
-    ['with a proxy that is no URL', { 'proxy-url': 'proxy:3128' }, `${CLUSTER} has an invalid proxy-url`],
-    ['with a proxy of no port', { 'proxy-url': 'http://proxy:99999' }, `${CLUSTER} has an invalid proxy-url`],
     [
-      'with a proxy of an unknown kind',
+      'with a proxy-url that has no scheme',
+      { 'proxy-url': 'proxy:3128' },
+      `${CLUSTER} has an invalid proxy-url`,
+    ],
+    [
+      'with an out-of-range proxy port',
+      { 'proxy-url': 'http://proxy:99999' },
+      `${CLUSTER} has an invalid proxy-url`,
+    ],
+    [
+      'with an unsupported proxy scheme',
       { 'proxy-url': 'ssh://proxy' },
       `${CLUSTER} has an invalid proxy-url`,
     ],
     [
-      'with data that are not valid base64',
+      'with CA data that is not base64',
       { 'certificate-authority-data': cert },
       `certificate-authority-data of ${CLUSTER} is not valid base64`,
     ],
     [
-      'with data that are no certificate',
+      'with CA data that is not a certificate',
       { 'certificate-authority-data': btoa('hello') },
       `certificate-authority-data of ${CLUSTER} is not a PEM certificate`,
     ],
     [
-      'with a file that is not there',
+      'with a missing CA file',
       { 'certificate-authority': 'no.crt' },
       `certificate-authority of ${CLUSTER} cannot be read: ENOENT`,
     ],
-  ])('%s', async (_name, cluster, fault) => {
+  ])('%s is rejected by name', async (_name, cluster, fault) => {
     expect(await faultOf(connectBy(kubeconfigOf({}, cluster)))).toContain(fault);
   });
 });
 
-describe('the files of a kubeconfig', () => {
+describe('certificate files in a kubeconfig', () => {
   const ann = selfSigned('ann');
   const files = { 'pki/ca.crt': ann.cert, 'pki/ann.crt': ann.cert, 'pki/ann.key': ann.key };
   const fields = { 'client-certificate': 'pki/ann.crt', 'client-key': 'pki/ann.key' };
 
-  test('are found from its folder', async () => {
+  test('are resolved relative to the kubeconfig', async () => {
     const config = kubeconfigOf(fields, { 'certificate-authority': 'pki/ca.crt' });
     const { tls } = await connectBy(config, { files });
     expect(tls).toEqual({
@@ -130,7 +142,7 @@ describe('the files of a kubeconfig', () => {
     });
   });
 
-  test('stand back behind data', async () => {
+  test('are overridden by the inline *-data fields', async () => {
     const other = selfSigned('other');
     const data = { 'client-certificate-data': btoa(other.cert), 'client-key-data': btoa(other.key) };
     const { tls } = await connectBy(kubeconfigOf({ ...fields, ...data }), { files });
@@ -139,65 +151,69 @@ describe('the files of a kubeconfig', () => {
 
   test.each<readonly [string, object, string]>([
     [
-      'a certificate alone',
+      'a certificate without a key',
       { 'client-certificate': 'pki/ann.crt' },
       `${USER} has a client-certificate and no`,
     ],
-    ['a key alone', { 'client-key': 'pki/ann.key' }, `${USER} has a client-key and no client-certificate`],
     [
-      'a file that is not there',
+      'a key without a certificate',
+      { 'client-key': 'pki/ann.key' },
+      `${USER} has a client-key and no client-certificate`,
+    ],
+    [
+      'a missing key file',
       { ...fields, 'client-key': 'no.key' },
       `client-key of ${USER} cannot be read: ENOENT`,
     ],
     [
-      'a certificate that is a key',
+      'a key in place of the certificate',
       { ...fields, 'client-certificate': 'pki/ann.key' },
       'is not a PEM certificate',
     ],
     [
-      'a key that is a certificate',
+      'a certificate in place of the key',
       { ...fields, 'client-key': 'pki/ann.crt' },
       'is not an unencrypted PEM private key',
     ],
     [
-      'a key of somebody else',
+      'a key that does not match the certificate',
       { ...fields, 'client-key-data': btoa(selfSigned('eve').key) },
       `client-key-data of ${USER} does not match its certificate`,
     ],
-  ])('%s', async (_name, user, fault) => {
+  ])('cause an error for %s', async (_name, user, fault) => {
     expect(await faultOf(connectBy(kubeconfigOf(user), { files }))).toContain(fault);
   });
 });
 
-test('a name to act as that no header can carry is told', async () => {
-  const told = await faultOf(connectBy(kubeconfigOf({}), { request: { as: 'ann\nbob' } }));
-  expect(told).toContain('the name to impersonate has a character that is not allowed in');
+test('rejects an impersonated user name that contains a newline', async () => {
+  const reported = await faultOf(connectBy(kubeconfigOf({}), { request: { as: 'ann\nbob' } }));
+  expect(reported).toContain('the name to impersonate has a character that is not allowed in');
 });
 
-test('a proxy that is one is used', async () => {
+test('accepts an http, https or socks5 proxy-url', async () => {
   for (const url of ['http://proxy:3128', 'https://ann:secret@proxy', 'socks5://proxy:1080']) {
     const connection = await connectBy(kubeconfigOf({}, { 'proxy-url': url }));
     expect(connection.agent).toBeDefined();
   }
 });
 
-describe('a pod whose credentials cannot be used', () => {
+describe('the in-cluster connection', () => {
   const ENV = { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' };
   test.each([
     ['an empty token', '\n', "the service account's token is empty"],
     [
-      'a token over two lines',
+      'a token that contains a newline',
       'one\ntwo',
       "the service account's token has a character that is not allowed in",
     ],
-  ])('%s', async (_name, token, fault) => {
-    const folder = await temporaryFolder({ token, 'ca.crt': 'ca' });
-    expect(() => inClusterConnection(ENV, folder)).toThrow(fault);
+  ])('rejects %s', async (_name, token, fault) => {
+    const directory = await temporaryFolder({ token, 'ca.crt': 'ca' });
+    expect(() => inClusterConnection(ENV, directory)).toThrow(fault);
   });
 
-  test('a port that is none', async () => {
-    const folder = await temporaryFolder({ token: 't', 'ca.crt': 'ca' });
-    expect(() => inClusterConnection({ ...ENV, KUBERNETES_SERVICE_PORT: 'tcp' }, folder)).toThrow(
+  test('rejects a non-numeric KUBERNETES_SERVICE_PORT', async () => {
+    const directory = await temporaryFolder({ token: 't', 'ca.crt': 'ca' });
+    expect(() => inClusterConnection({ ...ENV, KUBERNETES_SERVICE_PORT: 'tcp' }, directory)).toThrow(
       'are not a valid host and port',
     );
   });

@@ -44,7 +44,7 @@ describe('an expired OIDC token', () => {
   test.each([
     ['header', (data: unknown) => `# my clusters\n${stringify(data, { indentSeq: false })}`],
     ['form', (data: unknown) => `${JSON.stringify(data, null, 2)}\n`],
-  ] as const)('is refreshed once and stored, with the client in the %s', async (clientIn, write) => {
+  ] as const)('is refreshed once and stored, with the client ID in the %s', async (clientIn, write) => {
     const config = write(parse(await oidcKubeconfig('first', clientIn)));
     const kubeconfig = join(await temporaryFolder({ config }), 'config');
     await chmod(kubeconfig, 0o600);

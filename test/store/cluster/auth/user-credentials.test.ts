@@ -15,17 +15,17 @@ import {
 describe('a tokenFile', () => {
   const RELATIVE = kubeconfigOf({ tokenFile: 'secrets/token' });
 
-  test('is found from the folder of the kubeconfig, and trimmed', async () => {
+  test('is resolved relative to the kubeconfig, and trimmed', async () => {
     const connection = await connectBy(RELATIVE, { files: { 'secrets/token': '  from-the-file\n' } });
     expect(await authorizationOf(connection)).toBe('Bearer from-the-file');
   });
 
-  test('wins over a token beside it', async () => {
+  test('takes precedence over an inline token', async () => {
     const config = kubeconfigOf({ token: 'written', tokenFile: 'token' });
     expect(await authorizationOf(await connectBy(config, { files: { token: 'read' } }))).toBe('Bearer read');
   });
 
-  test('is read anew when the server refuses its token, and an unreadable one leaves the old token', async () => {
+  test('is reread when the server rejects the token, and the old token is kept if that read fails', async () => {
     const file = join(await temporaryFolder({ token: 'first' }), 'token');
     const connection = await connectBy(kubeconfigOf({ tokenFile: file }));
     await writeFile(file, 'second');
@@ -39,12 +39,12 @@ describe('a tokenFile', () => {
   test.each([
     ['missing', undefined, 'cannot be read: ENOENT'],
     ['empty', ' \n', 'is empty'],
-    ['broken over two lines', 'one\ntwo', 'has a character that is not allowed in'],
-  ])('that is %s is named', async (_name, text, fault) => {
+    ['split over two lines', 'one\ntwo', 'has a character that is not allowed in'],
+  ])('that is %s is named in the error', async (_name, text, fault) => {
     const files = text === undefined ? {} : { 'secrets/token': text };
-    const told = await faultOf(connectBy(RELATIVE, { files }));
-    expect(told).toMatch(/^the tokenFile \S+\/secrets\/token of the kubeconfig's user "ann" /);
-    expect(told).toContain(fault);
+    const reported = await faultOf(connectBy(RELATIVE, { files }));
+    expect(reported).toMatch(/^the tokenFile \S+\/secrets\/token of the kubeconfig's user "ann" /);
+    expect(reported).toContain(fault);
   });
 });
 
@@ -53,47 +53,47 @@ test('a username and a password are sent as basic authentication, in UTF-8', asy
   expect(await authorizationOf(connection)).toBe(`Basic ${Buffer.from('ann:schön').toString('base64')}`);
 });
 
-test('a username without a password is sent without one', async () => {
+test('a username without a password is sent with an empty password', async () => {
   const connection = await connectBy(kubeconfigOf({ username: 'ann' }));
   expect(await authorizationOf(connection)).toBe(`Basic ${Buffer.from('ann:').toString('base64')}`);
 });
 
-test('a user acts as another where its entry says so, and --as wins', async () => {
+test("the user's `as` field sets Impersonate-User, and --as overrides it", async () => {
   const config = kubeconfigOf({ token: 't', as: 'eve' });
   const headersWith = async (request: object) => (await connectBy(config, { request })).credentials(false);
   expect(await headersWith({})).toMatchObject({ 'Impersonate-User': 'eve' });
   expect(await headersWith({ as: 'bob' })).toMatchObject({ 'Impersonate-User': 'bob' });
 });
 
-test('a plugin is not asked where a token is written down', async () => {
+test('a credential plugin is not run if the user has an inline token', async () => {
   const config = kubeconfigOf({ token: 'written', ...plugin('process.exit(1)') });
   expect(await authorizationOf(await connectBy(config))).toBe('Bearer written');
 });
 
-describe('nobody is who asks', () => {
+describe('requests are anonymous', () => {
   test.each([
     ['a user with no fields', {}],
     ['a user that is null', null],
-    ['a user that only acts as another', { as: 'eve' }],
-  ])('%s', async (_name, user) => {
+    ['a user with only an `as` field', { as: 'eve' }],
+  ])('for %s', async (_name, user) => {
     expect(await authorizationOf(await connectBy(kubeconfigOf(user)))).toBeUndefined();
   });
 
-  test('a context without a user', async () => {
+  test('for a context without a user', async () => {
     const config = kubeconfigOf({}).replace('"user":"ann"', '"user":""');
     expect(await (await connectBy(config)).credentials(false)).toEqual({});
   });
 });
 
-describe('credentials that are named and cannot be had are an error, never anonymity', () => {
+describe('unusable credentials', () => {
   const expired = { name: 'azure', config: { 'access-token': 'old', expiry: '2020-01-01T00:00:00Z' } };
   test.each<readonly [string, unknown, string]>([
     ['a token that is null', { token: null }, 'has no credentials: token has no value'],
     ['a token that is empty', { token: '' }, 'has no credentials: token has no value'],
     ['a tokenFile that is null', { tokenFile: null }, 'has no credentials: tokenFile has no value'],
     ['an exec that is null', { exec: null }, 'has no credentials: exec has no value'],
-    ['fields that are not known', { 'token-file': '/token' }, 'has no credentials: its fields are not known'],
-    ['a user that is text', 'ann', 'users[0].user must be a mapping'],
+    ['only unknown fields', { 'token-file': '/token' }, 'has no credentials: its fields are not known'],
+    ['a user that is a string', 'ann', 'users[0].user must be a mapping'],
     ['a token that is a number', { token: 12345 }, 'users[0].user.token must be a string; quote it'],
     ['a plugin that prints null', printing('null'), 'printed no ExecCredential in JSON'],
     ['a plugin that prints nothing', printing(''), 'printed no ExecCredential in JSON'],
@@ -107,7 +107,7 @@ describe('credentials that are named and cannot be had are an error, never anony
       'returned no valid token; log in',
     ],
     [
-      'an auth-provider that says nothing',
+      'an auth-provider with an empty config',
       { 'auth-provider': { name: 'oidc', config: {} } },
       'no valid token',
     ],
@@ -124,26 +124,26 @@ describe('credentials that are named and cannot be had are an error, never anony
       { ...plugin(''), 'auth-provider': expired },
       'both exec and auth-provider',
     ],
-  ])('%s', async (_name, user, fault) => {
+  ])('are an error, not an anonymous request: %s', async (_name, user, fault) => {
     expect(await faultOf(connectBy(kubeconfigOf(user)))).toContain(fault);
   });
 });
 
-test('the token of an auth-provider that is still good is sent', async () => {
+test('an unexpired auth-provider token is sent', async () => {
   const config = { 'access-token': 'good', expiry: '2099-01-01T00:00:00Z' };
   const connection = await connectBy(kubeconfigOf({ 'auth-provider': { name: 'azure', config } }));
   expect(await authorizationOf(connection)).toBe('Bearer good');
 });
 
-test('a command of an auth-provider is not run', async () => {
-  const folder = await temporaryFolder();
+test('the cmd-path of an auth-provider is never run', async () => {
+  const directory = await temporaryFolder();
   const config = {
     'cmd-path': '/usr/bin/touch',
-    'cmd-args': join(folder, 'ran'),
+    'cmd-args': join(directory, 'ran'),
     'access-token': 'old',
     expiry: '2020-01-01',
   };
-  const told = await faultOf(connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })));
-  expect(told).toContain('returned no valid token');
-  await expect(rm(join(folder, 'ran'))).rejects.toThrow('ENOENT');
+  const reported = await faultOf(connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })));
+  expect(reported).toContain('returned no valid token');
+  await expect(rm(join(directory, 'ran'))).rejects.toThrow('ENOENT');
 });

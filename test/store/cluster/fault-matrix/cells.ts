@@ -3,14 +3,14 @@ import { TROUBLES } from './troubles.ts';
 
 export const ALL_TROUBLES = Object.entries(TROUBLES);
 
-/** One trouble at one write of a tick; `write` counts from 1. */
+/** One fault injected at one write of a tick. `write` counts from 1. */
 export interface Cell<Run> {
   readonly run: Run;
   readonly write: number;
   readonly trouble: string;
 }
 
-/** Every trouble at every write of every tick. */
+/** Every combination of fault, write and tick. */
 export function cellsOf<Run extends { readonly writes: number }>(runs: readonly Run[]): readonly Cell<Run>[] {
   return runs.flatMap((run) =>
     Array.from({ length: run.writes }, (_, index) => index + 1).flatMap((write) =>
@@ -19,7 +19,7 @@ export function cellsOf<Run extends { readonly writes: number }>(runs: readonly 
   );
 }
 
-/** What was played of the matrix, for whoever reads the output of the tests. */
+/** A summary of how much of the matrix ran, for the test output. */
 export function playedText(
   name: string,
   played: number,

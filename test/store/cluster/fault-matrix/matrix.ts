@@ -5,18 +5,18 @@ import type { Scene } from './scene.ts';
 import { playTick, type Stage, setScene, settle } from './stage.ts';
 import type { Trouble } from './troubles.ts';
 
-/** Milliseconds that a request may take where it never ends: short, and longer where the machine is too busy for it. */
+/** Timeouts in milliseconds for a request that hangs. The longer ones are fallbacks for a busy machine. */
 const PATIENCE_MS = [40, 400, 4_000];
 
-/** Objects of a page, more than any list has. */
+/** A page size larger than any list. */
 const WHOLE = 500;
 
-/** What an undisturbed run of a scene comes to, and how many writes its tick has. */
+/** The result of a scene without faults, and the number of writes in its tick. */
 export interface Undisturbed {
   readonly scene: Scene;
   readonly writes: number;
   readonly outcomes: readonly Outcome[];
-  /** How many clean ticks behind it still changed something: what budgets and deletes leave for later. */
+  /** How many later ticks still made changes, such as those that a budget deferred. */
   readonly ticks: number;
   readonly before: Outcome['objects'];
 }
@@ -31,7 +31,8 @@ export async function undisturbed(stage: Stage, scene: Scene): Promise<Undisturb
   const { meanwhile, refuse } = scene.tick;
   if (Object.keys({ ...meanwhile, ...refuse }).length === 0)
     return { scene, writes, outcomes: [outcome], ticks, before };
-  // What others do, and what is refused, is for this tick: one that wrote nothing leaves all of it to the next.
+  // Concurrent edits and rejections apply to the first tick only. If it writes nothing, later ticks do it
+  // all.
   setScene(stage, scene);
   disturb(stage.server, scene.tick.meanwhile);
   const later = await settle(stage, scene);
@@ -39,8 +40,8 @@ export async function undisturbed(stage: Stage, scene: Scene): Promise<Undisturb
   return { scene, writes, outcomes, ticks: Math.max(ticks, later), before };
 }
 
-/** The tick with the trouble at one write; false where it did not come to that write. */
-async function playTrouble(stage: Stage, scene: Scene, write: number, trouble: Trouble): Promise<boolean> {
+/** Runs the tick with the fault at one write. Returns false if the tick never reached that write. */
+async function runWithFault(stage: Stage, scene: Scene, write: number, trouble: Trouble): Promise<boolean> {
   const { isEndless, retryBudgetMs, fault, repeat } = trouble;
   const rule: FaultRule = { when: nthWrite(write), fault, ...(repeat === undefined ? {} : { repeat }) };
   const budget = retryBudgetMs === undefined ? {} : { retryBudgetMs };
@@ -56,7 +57,7 @@ async function playTrouble(stage: Stage, scene: Scene, write: number, trouble: T
   return false;
 }
 
-/** What is not as it should be after clean ticks. */
+/** Runs fault-free ticks and returns the remaining differences from the expected outcome. */
 async function afterwards(
   stage: Stage,
   { scene, outcomes, ticks, before }: Undisturbed,
@@ -64,7 +65,7 @@ async function afterwards(
 ): Promise<readonly string[]> {
   try {
     const later = await settle(stage, scene);
-    // The first of them makes good what the trouble spoilt.
+    // One extra tick is allowed, to recover from the fault.
     const late = later > ticks + 1 ? [`it took ${later} clean ticks, not ${ticks + 1}`] : [];
     return [...late, ...differences(before, outcomes, outcomeOf(stage.server), unjudged)];
   } catch (error) {
@@ -72,18 +73,21 @@ async function afterwards(
   }
 }
 
-/** One cell: the trouble at one write, then clean ticks. */
+/** Runs one cell of the matrix: the fault at one write, then fault-free ticks. */
 export async function playCell(
   stage: Stage,
   run: Undisturbed,
   write: number,
   trouble: Trouble,
 ): Promise<readonly string[]> {
-  if (!(await playTrouble(stage, run.scene, write, trouble))) return ['the write never came'];
+  if (!(await runWithFault(stage, run.scene, write, trouble))) return ['the write never came'];
   return afterwards(stage, run);
 }
 
-/** Lists of a page for each object, of which a second page is too late; undefined where no list has two objects. */
+/**
+ * Runs a tick with one object per page and an expired continue token. Returns undefined if no list has two
+ * pages.
+ */
 export async function playExpiring(
   stage: Stage,
   run: Undisturbed,
@@ -94,7 +98,7 @@ export async function playExpiring(
   setScene(stage, run.scene);
   await playTick(stage, run.scene, { rules: [repeat === undefined ? rule : { ...rule, repeat }] });
   stage.server.configure({ pageSize: WHOLE });
-  // A list that cannot be read is told in these meanwhile, and the time of that stays.
+  // These conditions report an unreadable list, and their transition times outlast the fault.
   const unjudged = repeat === undefined ? undefined : ['Ready', 'Reconciling'];
   return stage.proxy.met() === 0 ? undefined : afterwards(stage, run, unjudged);
 }

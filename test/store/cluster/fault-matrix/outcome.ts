@@ -6,7 +6,7 @@ import { EVENT } from '#core/object/resource.ts';
 import type { FakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { sortedConditions } from './sorted-conditions.ts';
 
-/** What a tick and those that followed it came to. */
+/** The result of a tick and the ticks that followed it. */
 export interface Outcome {
   readonly objects: readonly KubeObject[];
   /** `METHOD path name` of every run that was created. */
@@ -28,10 +28,10 @@ export function outcomeOf(server: FakeApiServer): Outcome {
   };
 }
 
-/** Different each time, or when a write comes through later. */
+/** Fields that differ between runs, or when a write is delayed. */
 const PASSING = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'time']);
 
-/** @param unjudged types of conditions that do not matter */
+/** @param unjudged condition types to ignore */
 function lasting(object: KubeObject, unjudged: readonly string[] | undefined): JsonObject {
   return JSON.parse(JSON.stringify(sortedConditions(object, unjudged)), (key, value) =>
     PASSING.has(key) ? undefined : value,
@@ -42,7 +42,7 @@ function byId(objects: readonly KubeObject[]): ReadonlyMap<string, KubeObject> {
   return new Map(objects.map((object) => [keyId(keyOf(object)), object]));
 }
 
-/** Of one object: how it differs from what an undisturbed run made of it. */
+/** Describes how one object differs from its state after a run without faults. */
 function difference(
   before: KubeObject | undefined,
   wanted: KubeObject | undefined,
@@ -73,9 +73,8 @@ function twice(created: readonly string[]): readonly string[] {
 }
 
 /**
- * Where a disturbed run came to something else than undisturbed ones: nothing where all is well.
- * @param wanted several where others act while the tick is at work: it may come before them or behind
- * @param unjudged types of conditions that do not matter
+ * The differences between a run with a fault and the runs without one. `wanted` has several outcomes if other
+ * clients write during the tick, because either order is valid. `unjudged` lists condition types to ignore.
  */
 export function differences(
   before: readonly KubeObject[],

@@ -6,19 +6,19 @@ import { loadScenario, scenarioNames, type TickPlan } from '#test/system/scenari
 import { disturb, openStore, readAll, refusing } from '#test/system/scenarios/support/scenario-store.ts';
 import { withOwners } from './with-owners.ts';
 
-/** One tick of a scenario, as it finds its objects. */
+/** One tick of a scenario, with the objects that it starts from. */
 export interface Scene {
   readonly name: string;
   readonly tick: TickPlan;
   readonly objects: readonly KubeObject[];
 }
 
-/** Some scenarios are of objects that a server would not take in: their names. */
+/** Some scenarios have object names that an API server would reject. */
 function mayExist({ metadata }: KubeObject): boolean {
   return nameProblem({ group: '', kind: '' }, metadata.name) === undefined;
 }
 
-/** Every tick of a scenario, each on what the one before left. */
+/** Every tick of a scenario, each starting from the objects that the previous one left. */
 export async function scenesOf(name: string): Promise<readonly Scene[]> {
   const scenario = loadScenario(name);
   const scenes: Scene[] = [];
@@ -36,7 +36,6 @@ export async function scenesOf(name: string): Promise<readonly Scene[]> {
   return scenes;
 }
 
-/** All ticks of all scenarios. */
 export async function allScenes(): Promise<readonly Scene[]> {
   const scenes: Scene[] = [];
   for (const name of scenarioNames()) scenes.push(...(await scenesOf(name)));

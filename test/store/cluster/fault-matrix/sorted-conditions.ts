@@ -6,7 +6,7 @@ function typeOf(condition: Json): string {
   return isObject(condition) ? String(condition['type']) : '';
 }
 
-/** An object with its conditions by type, in which no order means anything, and without those of some types. */
+/** The object with its conditions sorted by type, excluding the types in `leftOut`. */
 export function sortedConditions(object: KubeObject, leftOut: readonly string[] = []): KubeObject {
   const { status } = object;
   const conditions = isObject(status) ? status['conditions'] : undefined;

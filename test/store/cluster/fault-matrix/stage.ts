@@ -7,7 +7,7 @@ import { decide } from '#test/system/scenarios/support/run-scenario.ts';
 import { disturb, readAll, refusing, TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 import type { Scene } from './scene.ts';
 
-/** A server with a proxy before it, on which one scene after the other is played. */
+/** A fake API server behind a fault proxy, reused for every scene. */
 export interface Stage {
   readonly server: FakeApiServer;
   readonly proxy: FaultProxy;
@@ -37,13 +37,13 @@ export function setScene({ server }: Stage, { tick, objects }: Scene): void {
 
 export interface Disturbance {
   readonly rules: readonly FaultRule[];
-  /** Milliseconds of a request, real ones. */
+  /** The request timeout, in real milliseconds. */
   readonly timeoutMs?: number;
-  /** Milliseconds of repeating, which only seem to pass. */
+  /** The retry budget, in simulated milliseconds. */
   readonly retryBudgetMs?: number;
 }
 
-/** The tick of a scene, with whatever goes wrong on the way to the server. */
+/** Runs the scene's tick through the proxy with the given faults. */
 export async function playTick(
   { server, proxy }: Stage,
   { tick }: Scene,
@@ -64,13 +64,10 @@ export async function playTick(
   await store.close();
 }
 
-/** Budgets leave work for later ticks, and what was deleted in one may set another schedule free. */
+/** Budgets defer changes to later ticks, and a delete in one tick can unblock another schedule. */
 const MOST_TICKS = 12;
 
-/**
- * Clean ticks at the same time until nothing changes any more.
- * @returns how many of them changed something
- */
+/** Repeats fault-free ticks at the same time until nothing changes. Returns how many made changes. */
 export async function settle({ server }: Stage, { tick }: Scene): Promise<number> {
   const store = openOn(server.url);
   try {

@@ -1,14 +1,14 @@
 import { type FaultRule, faults } from '#test/support/fault-proxy.ts';
 
-/** Two or three tries, where each of them fails. */
+/** Enough for two or three failed attempts. */
 const SHORT_BUDGET_MS = 250;
-/** No answer comes before anybody has lost patience. */
+/** A response so slow that every request times out. */
 const CRAWL = faults.dribble(40, 250);
 
 export interface Trouble extends Omit<FaultRule, 'when'> {
-  /** Milliseconds of repeating. */
+  /** The retry budget in milliseconds. */
   readonly retryBudgetMs?: number;
-  /** Ends only when the request runs out of time. */
+  /** The request ends only by timing out. */
   readonly isEndless?: true;
 }
 
@@ -24,30 +24,30 @@ function endless(trouble: Trouble): Trouble {
   return { ...trouble, isEndless: true };
 }
 
-/** What may become of a write, in the words of a test. */
+/** The faults of a write, keyed by the end of their test title. */
 export const TROUBLES: Readonly<Record<string, Trouble>> = {
   'is cut off before it arrives': once(faults.cutBefore),
   'is cut off after it arrived': once(faults.cutAfter),
   'is a conflict': once(faults.conflict),
-  'is throttled, with seconds': once(faults.tooMany('1')),
-  'is throttled, with a date': once(faults.tooMany('Wed, 21 Oct 2015 07:28:00 GMT')),
-  'is an internal error': once(faults.serverError(500)),
-  'is unavailable': once(faults.serverError(503)),
+  'is throttled with Retry-After in seconds': once(faults.tooMany('1')),
+  'is throttled with Retry-After as a date': once(faults.tooMany('Wed, 21 Oct 2015 07:28:00 GMT')),
+  'gets a 500': once(faults.serverError(500)),
+  'gets a 503': once(faults.serverError(503)),
   'hangs before it arrives': endless(once(faults.hang)),
   'hangs after it arrived': endless(once(faults.hangAfter)),
-  'is answered with a page': once(faults.page(200)),
-  'arrives and is answered with a page': once(faults.pageAfter(502)),
-  'has an answer that is reset': once(faults.reset),
-  'has an answer that ends early': once(faults.truncate),
-  'has a slow answer': once(faults.dribble(4, 1)),
-  'has an answer that is too slow': endless(once(CRAWL)),
+  'gets an HTML page': once(faults.page(200)),
+  'is applied but gets an HTML error page': once(faults.pageAfter(502)),
+  'has its response reset': once(faults.reset),
+  'gets a truncated response': once(faults.truncate),
+  'gets a slow response': once(faults.dribble(4, 1)),
+  'times out during the response': endless(once(CRAWL)),
   'never gets through': stubborn(faults.cutBefore),
-  'gets through and its answer never': stubborn(faults.cutAfter),
+  'is applied but every response is lost': stubborn(faults.cutAfter),
   'is throttled every time': stubborn(faults.tooMany('1')),
-  'is an internal error every time': stubborn(faults.serverError(500)),
-  'is answered with a page every time': stubborn(faults.page(200)),
-  'has an answer that is reset every time': stubborn(faults.reset),
+  'gets a 500 every time': stubborn(faults.serverError(500)),
+  'gets an HTML page every time': stubborn(faults.page(200)),
+  'has its response reset every time': stubborn(faults.reset),
   'hangs every time': endless(stubborn(faults.hangAfter)),
-  'is the first that does not get through, nor does any other': stubborn(faults.cutBefore, 'all'),
-  'is the last that gets through, without an answer': stubborn(faults.cutAfter, 'all'),
+  'and all later writes never reach the server': stubborn(faults.cutBefore, 'all'),
+  'and all later writes lose their responses': stubborn(faults.cutAfter, 'all'),
 };

@@ -9,8 +9,8 @@ function marksOf(fields: readonly string[]): JsonObject {
 }
 
 /**
- * With the owners that the fields of a schedule have in a cluster: what we write is ours, the rest an operator's.
- * Without any entry a server would take all of it for somebody else's.
+ * Adds the managedFields that a schedule has in a cluster: Minutehand owns the status fields that it writes,
+ * and an operator owns the rest. Without them, the server would attribute every field to another manager.
  */
 export function withOwners(object: KubeObject): KubeObject {
   const { group, kind: name } = keyOf(object);

@@ -14,7 +14,7 @@ function listText(): string {
   return JSON.stringify({ kind: 'CronJobList', apiVersion: 'batch/v1', metadata: {}, items });
 }
 
-/** A server that compresses for whoever takes that; each answer is made of what it would be. */
+/** Starts a server that requires gzip. Each function in `answers` transforms one compressed response. */
 async function compressing(...answers: readonly ((whole: Buffer) => Buffer)[]): Promise<string> {
   const left = [...answers];
   const server = createServer(({ headers }, reply) => {
@@ -25,8 +25,8 @@ async function compressing(...answers: readonly ((whole: Buffer) => Buffer)[]): 
   return `http://${await onLoopback(server)}`;
 }
 
-describe('a list that the server compresses', () => {
-  test('is read as it is', async () => {
+describe('a gzip-compressed list', () => {
+  test('is decompressed', async () => {
     const store = openOn(await compressing());
     const listing = await store.list(CRON_JOB);
     const names = listing.state === 'read' ? listing.objects.map(({ object }) => object.metadata.name) : [];
@@ -35,10 +35,10 @@ describe('a list that the server compresses', () => {
   });
 
   test.each([
-    ['is cut off', (whole: Buffer) => whole.subarray(0, whole.length / 2)],
-    ['is something else', () => Buffer.from(listText())],
-    ['has another checksum', (whole: Buffer) => Buffer.concat([whole.subarray(0, -8), Buffer.alloc(8)])],
-  ])('and that %s is asked for again, else unreadable', async (_name, spoil) => {
+    ['is truncated', (whole: Buffer) => whole.subarray(0, whole.length / 2)],
+    ['is not gzip', () => Buffer.from(listText())],
+    ['has a wrong checksum', (whole: Buffer) => Buffer.concat([whole.subarray(0, -8), Buffer.alloc(8)])],
+  ])('that %s is retried, or unreadable without a retry budget', async (_name, spoil) => {
     const again = openOn(await compressing(spoil));
     expect(await again.list(CRON_JOB)).toMatchObject({ state: 'read' });
     await again.close();

@@ -4,7 +4,7 @@ import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { answering, openOn } from '#test/store/cluster/support.ts';
 import { deadAddress } from '#test/support/receiver.ts';
 
-/** Only what was sent at all. */
+/** The non-zero request counts, and the number of retries. */
 function shown({ sent, retries }: Requests): Readonly<Record<string, number>> {
   const counts = REQUEST_VERBS.flatMap((verb) =>
     ANSWER_CLASSES.map((answer) => [`${verb} ${answer}`, sent[verb][answer]] as const),
@@ -14,22 +14,22 @@ function shown({ sent, retries }: Requests): Readonly<Record<string, number>> {
 
 const RUN = { apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'r', namespace: 'n', uid: 'u' } };
 
-describe('a store on a cluster counts what it sends', () => {
+describe("the cluster store's request counters", () => {
   const rows: readonly (readonly [string, readonly number[], Readonly<Record<string, number>>])[] = [
-    ['a list', [200], { 'GET 2xx': 1, retries: 0 }],
-    ['one that is throttled', [429, 429, 200], { 'GET 2xx': 1, 'GET 429': 2, retries: 2 }],
-    ['one behind a fault of the server', [503, 200], { 'GET 2xx': 1, 'GET 5xx': 1, retries: 1 }],
-    ['one that is refused', [403], { 'GET 4xx': 1, retries: 0 }],
-    ['one with a token that ran out', [401, 200], { 'GET 2xx': 1, 'GET 4xx': 1, retries: 0 }],
+    ['a successful list', [200], { 'GET 2xx': 1, retries: 0 }],
+    ['a throttled list', [429, 429, 200], { 'GET 2xx': 1, 'GET 429': 2, retries: 2 }],
+    ['a list retried after a 503', [503, 200], { 'GET 2xx': 1, 'GET 5xx': 1, retries: 1 }],
+    ['a forbidden list', [403], { 'GET 4xx': 1, retries: 0 }],
+    ['a list repeated after a 401', [401, 200], { 'GET 2xx': 1, 'GET 4xx': 1, retries: 0 }],
   ];
-  test.each(rows)('%s', async (_name, codes, want) => {
+  test.each(rows)('count %s', async (_name, codes, want) => {
     const store = openOn(await answering(...codes));
     await store.list(CRON_JOB);
     expect(shown(store.requests())).toEqual(want);
     await store.close();
   });
 
-  test('nothing at the start, and each verb by itself', async () => {
+  test('start at zero and count each HTTP method separately', async () => {
     const store = openOn(await answering(200, 409, 409));
     expect(shown(store.requests())).toEqual({ retries: 0 });
     await store.list(CRON_JOB);
@@ -38,7 +38,7 @@ describe('a store on a cluster counts what it sends', () => {
     await store.close();
   });
 
-  test('what nobody answered', async () => {
+  test('count a request that got no response', async () => {
     const url = await deadAddress();
     const store = openOn(url, { retryBudgetMs: 0 });
     await store.list(CRON_JOB);

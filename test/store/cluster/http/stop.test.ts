@@ -16,7 +16,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 const ROOT = resolve(import.meta.dirname, '../../../..');
 const NOW = '2026-11-30T03:00:20Z';
 
-/** More of them than are written side by side. */
+/** The number of schedules that a tick writes concurrently. `NAMES` has more. */
 const AT_ONCE = 16;
 const NAMES = Array.from({ length: AT_ONCE + 4 }, (_, index) => `p-${String(index).padStart(2, '0')}`);
 
@@ -29,10 +29,7 @@ function policy(name: string): KubeObject {
   };
 }
 
-/**
- * Stands before the server; a request is answered once `hold` has settled.
- * @returns its URL
- */
+/** Starts a proxy that forwards each request once `hold` resolves, and returns its URL. */
 async function gate(upstream: string, hold: (request: IncomingMessage) => Promise<void>): Promise<string> {
   const forward = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const parts: Buffer[] = [];
@@ -59,7 +56,7 @@ interface Ended {
   readonly stderr: string;
 }
 
-/** One tick as a process of its own, which is told to end when the first request that is meant arrives. */
+/** Runs a tick in a child process, and sends it SIGTERM when the first matching request arrives. */
 async function stoppedAt(
   isMeant: (request: IncomingMessage) => boolean,
   answered: boolean,
@@ -75,14 +72,14 @@ async function stoppedAt(
   const before = await gate(server.url, async (request) => {
     if (!isMeant(request)) return;
     if (taken === undefined) stop();
-    // Answered only after the signal was taken, or never.
+    // The response comes after the signal is handled, or never.
     taken ??= answered ? new Promise((settle) => setTimeout(settle, 500)) : ended;
     await taken;
   });
-  const folder = await temporaryFolder({
+  const directory = await temporaryFolder({
     config: plainKubeconfig(before),
   });
-  const args = ['src/main.ts', 'reconcile', '--kubeconfig', join(folder, 'config'), '--now', NOW];
+  const args = ['src/main.ts', 'reconcile', '--kubeconfig', join(directory, 'config'), '--now', NOW];
   const child = spawn(process.execPath, args, { cwd: ROOT });
   stop = () => child.kill('SIGTERM');
   const text = { stdout: '', stderr: '' };
@@ -99,8 +96,8 @@ async function stoppedAt(
   return { code, ...text, objects: left };
 }
 
-describe('a tick that is told to end', () => {
-  test('finishes the writes that are under way, says what it left, and exits', async () => {
+describe('a tick that receives SIGTERM', () => {
+  test('finishes the writes in flight, reports the skipped ones and exits 3', async () => {
     const { code, stdout, stderr, objects } = await stoppedAt(({ method }) => method === 'POST', true);
     expect(code).toBe(3);
     const runs = objects.filter(({ kind }) => kind === 'EtcdDefrag').map(({ metadata }) => metadata.name);
@@ -110,7 +107,7 @@ describe('a tick that is told to end', () => {
     expect(stderr).not.toContain('internal error');
   });
 
-  test('gives up what it is reading, and has written nothing', async () => {
+  test('abandons a pending list and writes nothing', async () => {
     const isList = ({ method, url }: IncomingMessage): boolean =>
       method === 'GET' && (url ?? '').includes('/etcddefrags');
     const { code, stdout, objects } = await stoppedAt(isList, false);
@@ -120,13 +117,13 @@ describe('a tick that is told to end', () => {
   });
 
   test('does not wait for a credential plugin that hangs', async () => {
-    const folder = await temporaryFolder();
-    const started = join(folder, 'started');
+    const directory = await temporaryFolder();
+    const started = join(directory, 'started');
     const script = `require('node:fs').writeFileSync(${JSON.stringify(started)}, 'x'); setInterval(() => {}, 1000)`;
-    const config = join(folder, 'config');
+    const config = join(directory, 'config');
     await writeFile(config, kubeconfigOf(plugin(script)));
     // The timeout is longer than the test's, so only the signal can end the plugin.
-    const settings = join(folder, 'settings.yaml');
+    const settings = join(directory, 'settings.yaml');
     await writeFile(settings, 'retries: {timeout: 5m}');
     const args = ['src/main.ts', 'reconcile', '--kubeconfig', config, '--config', settings, '--now', NOW];
     const child = spawn(process.execPath, args, { cwd: ROOT });

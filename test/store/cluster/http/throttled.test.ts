@@ -7,14 +7,16 @@ test.each([
   [0, []],
   [1, ['note Throttled: the server throttled a request (429 Too Many Requests)']],
   [3, ['note Throttled: the server throttled 3 requests (429 Too Many Requests)']],
-])('%i requests that the server puts off are tried again, and counted', async (times, told) => {
+])('%i requests throttled with 429 are retried and counted', async (times, reported) => {
   const store = openOn(await answering(...Array(times).fill(429), 200));
   expect(await store.list(SCHEDULE)).toMatchObject({ state: 'read' });
   await store.close();
-  expect(store.diagnostics().map(({ code, severity, what }) => `${severity} ${code}: ${what}`)).toEqual(told);
+  expect(store.diagnostics().map(({ code, severity, what }) => `${severity} ${code}: ${what}`)).toEqual(
+    reported,
+  );
 });
 
-test('requests that wait side by side lose the time of a tick once', () => {
+test('concurrent waits use up the retry budget only once', () => {
   const budget: RetryBudget = { leftMs: 1000, spentUntil: 0 };
   for (let lane = 0; lane < 16; lane++) expect(spend(budget, 5000, 5400)).toBe(true);
   expect(budget.leftMs).toBe(600);

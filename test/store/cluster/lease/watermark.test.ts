@@ -15,11 +15,11 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-describeWatermarkContract('memory', async () => memoryWatermark());
+describeWatermarkContract('in-memory Lease', async () => memoryWatermark());
 
 const KEY = { group: LEASE.group, kind: LEASE.kind, ...LEASE_OF_TEST };
 
-/** Until no request is under way any more. */
+/** Waits until no more requests arrive. */
 async function settle(): Promise<void> {
   let before = -1;
   while (before !== server.requests().length) {
@@ -35,7 +35,7 @@ function withRecord(text: string): (lease: KubeObject) => KubeObject {
   });
 }
 
-describeWatermarkContract('a Lease, on a fake of its API', async () => {
+describeWatermarkContract('cluster Lease (fake API server)', async () => {
   server.reset([]);
   server.configure({ isForbidden: () => false });
   return clusterWatermarkWorld(
@@ -61,7 +61,7 @@ function take(holder = 'vm/1/2 3 4') {
 }
 
 describe('a Lease', () => {
-  test('has times of exactly six digits, and a watermark in an annotation', async () => {
+  test('has microsecond timestamps, and records the last completed tick in an annotation', async () => {
     server.reset([]);
     const taken = await take();
     const [lease] = server.objects();
@@ -78,37 +78,37 @@ describe('a Lease', () => {
     expect(left?.spec).not.toHaveProperty('holderIdentity');
   });
 
-  const REFUSED: readonly (readonly [what: string, lease: KubeObject, message: string])[] = [
+  const REJECTED: readonly (readonly [what: string, lease: KubeObject, message: string])[] = [
     [
-      'of somebody else',
+      'of another application',
       { ...HELD, metadata: { ...HELD.metadata, labels: {} }, spec: {} },
       'it belongs to another application',
     ],
     [
-      'whose holder renewed it nobody knows when',
+      'with an invalid renewTime',
       { ...HELD, spec: { holderIdentity: 'x', leaseDurationSeconds: 15, renewTime: 'soon' } },
       'it has a holder but no expiry time',
     ],
     [
-      'that is held for nobody knows how long',
+      'with a holder but no duration',
       { ...HELD, spec: { holderIdentity: 'x', renewTime: '2026-06-10T03:00:10.000000Z' } },
       'it has a holder but no expiry time',
     ],
   ];
 
-  test.each(REFUSED)('%s is left alone', async (_, lease, message) => {
+  test.each(REJECTED)('%s is not acquired or modified', async (_, lease, message) => {
     server.reset([lease]);
     const before = server.objects();
     expect(await take()).toMatchObject({ state: 'failed', message, fix: expect.any(String) });
     expect(server.objects()).toEqual(before);
   });
 
-  test('that is there and free is taken, and holds an empty name for nobody', async () => {
+  test('with an empty holderIdentity is acquired', async () => {
     server.reset([{ ...HELD, spec: { holderIdentity: '' } }]);
     expect((await take()).state).toBe('taken');
   });
 
-  test('that may not be asked for is told with the role that is missing', async () => {
+  test('that is forbidden gives an error that names the missing Role', async () => {
     server.reset([]);
     server.configure({ isForbidden: ({ resource }) => resource === 'leases' });
     const taken = await take();

@@ -14,7 +14,7 @@ function typeOf(kind: string, plural: string, more: Partial<ResourceType> = {}):
   return { group: GROUP, version: 'v1', kind, plural, singular, shortNames: [], namespaced: true, ...more };
 }
 
-/** No plural of these can be guessed. */
+/** Irregular plurals such as `indices` can only come from discovery. */
 const INDEX = typeOf('Index', 'indices');
 const KAFKA = typeOf('Kafka', 'kafkas');
 const OLD = typeOf('Relic', 'relics', { version: 'v1beta1' });
@@ -54,7 +54,7 @@ afterAll(async () => {
   await server.close();
 });
 
-/** Waiting takes no time, as far as the store can tell. */
+/** Opens a store through the proxy with a simulated clock, so that retries take no real time. */
 function open(rules: readonly FaultRule[] = [], options: Partial<ClusterOptions> = {}): ClusterStore {
   proxy.set(rules);
   let passed = 0;
@@ -75,7 +75,7 @@ function at(wanted: string): FaultRule['when'] {
   return ({ path }) => path === wanted;
 }
 
-/** An answer that is whole and says something else. */
+/** A fault that returns a 200 response with this body. */
 function says(body: object): FaultRule['fault'] {
   const answer = { code: 200, contentType: 'application/json', body: JSON.stringify(body) };
   return { fault: 'answer', answer, forwarded: false };
@@ -85,13 +85,13 @@ function resourceList(...resources: readonly object[]): FaultRule['fault'] {
   return says({ kind: 'APIResourceList', apiVersion: 'v1', groupVersion: `${GROUP}/v1`, resources });
 }
 
-describe('what is asked for', () => {
-  test('the group, its preferred version and the object, in this order', async () => {
+describe('find on a cluster', () => {
+  test('requests the group, its preferred version and then the object', async () => {
     expect(await open().find(WANTED)).toMatchObject({ state: 'found', object: { spec: { replicas: 2 } } });
     expect(asked()).toEqual([GROUP_PATH, VERSION_PATH, OBJECT_PATH]);
   });
 
-  test('each document once in the life of a store, also by those who ask together', async () => {
+  test('requests each discovery document once, even for concurrent lookups', async () => {
     const store = open();
     const references = [WANTED, { ...WANTED, kind: 'Kafka' }, { ...WANTED, kind: 'Nothing' }];
     const found = await Promise.all(references.map((reference) => store.find(reference)));
@@ -101,7 +101,7 @@ describe('what is asked for', () => {
     expect(documents).toEqual([GROUP_PATH, VERSION_PATH, `${GROUP_PATH}/v1beta1`]);
   });
 
-  test('the other versions where the preferred one lacks the kind', async () => {
+  test('tries other versions if the preferred one lacks the kind', async () => {
     expect(await open().find({ ...WANTED, kind: 'Relic' })).toMatchObject({
       state: 'found',
       object: { apiVersion: `${GROUP}/v1beta1`, kind: 'Relic' },
@@ -109,33 +109,36 @@ describe('what is asked for', () => {
     expect(asked().at(-1)).toBe(`${GROUP_PATH}/v1beta1/namespaces/harbor/relics/search`);
   });
 
-  test('no more than the group where nobody serves it', async () => {
+  test('stops after the group request if the group is not served', async () => {
     expect(await open().find({ ...WANTED, group: 'absent.dev' })).toEqual({ state: 'unserved' });
     expect(asked()).toEqual(['/apis/absent.dev']);
   });
 
   test.each(['', '.', '..', '../../../regions/eu', 'search/status', 'search%2Fstatus'])(
-    'no object where a name such as %j would lead to another place',
+    'does not request an object with the path-altering name %j',
     async (name) => {
       expect(await open().find({ ...WANTED, name })).toEqual({ state: 'missing' });
       expect(asked()).toEqual([GROUP_PATH, VERSION_PATH]);
     },
   );
 
-  test.each(['.', '..', '../api', `${GROUP}/v1`])('nothing for a group such as %j', async (group) => {
-    expect(await open().find({ ...WANTED, group })).toEqual({ state: 'unserved' });
-    expect(asked()).toEqual([]);
-  });
+  test.each(['.', '..', '../api', `${GROUP}/v1`])(
+    'sends no request for the invalid group %j',
+    async (group) => {
+      expect(await open().find({ ...WANTED, group })).toEqual({ state: 'unserved' });
+      expect(asked()).toEqual([]);
+    },
+  );
 });
 
-describe('a kind is not served', () => {
-  test('where its objects are in no namespace', async () => {
+describe('find reports a kind as unserved', () => {
+  test('if it is cluster-scoped', async () => {
     expect(await open().find({ ...WANTED, kind: 'Region' })).toEqual({ state: 'unserved' });
   });
 
   test.each([
-    ['where only a subresource has it', { name: 'indices/scale', verbs: ['get'] }],
-    ['where its objects cannot be read', { name: 'indices', verbs: ['create'] }],
+    ['if only a subresource has that kind', { name: 'indices/scale', verbs: ['get'] }],
+    ['if it does not support get', { name: 'indices', verbs: ['create'] }],
   ])('%s', async (_where, resource) => {
     const list = resourceList({ kind: 'Index', namespaced: true, ...resource });
     const found = await open([{ when: at(VERSION_PATH), fault: list }]).find(WANTED);
@@ -144,48 +147,48 @@ describe('a kind is not served', () => {
 });
 
 const DOWN: readonly (readonly [string, FaultRule['fault']])[] = [
-  ['is not there for the moment', faults.serverError(503)],
+  ['gets a 503', faults.serverError(503)],
   ['fails', faults.serverError(500)],
-  ['is a page', faults.page(404)],
-  ['cuts the connection', faults.cutBefore],
+  ['gets an HTML 404 page', faults.page(404)],
+  ['loses its connection', faults.cutBefore],
   ['throttles', faults.tooMany('1')],
 ];
 
 describe.each([
-  ['the document of the group', GROUP_PATH],
-  ['the document of the version', VERSION_PATH],
+  ["the group's discovery document", GROUP_PATH],
+  ["the version's discovery document", VERSION_PATH],
   ['the object', OBJECT_PATH],
-])('where %s', (_what, path) => {
-  test.each(DOWN)('%s every time, nobody can tell', async (_how, fault) => {
+])('when the request for %s', (_what, path) => {
+  test.each(DOWN)('%s every time, find fails after retries', async (_how, fault) => {
     const store = open([{ when: at(path), fault, repeat: 'each' }]);
     expect(await store.find(WANTED)).toEqual({ state: 'failed', reason: expect.stringMatching(/.../) });
     expect(proxy.met()).toBeGreaterThan(1);
   });
 
-  test.each(DOWN)('%s once, it is asked for again', async (_how, fault) => {
+  test.each(DOWN)('%s once, find retries and succeeds', async (_how, fault) => {
     expect(await open([{ when: at(path), fault }]).find(WANTED)).toMatchObject({ state: 'found' });
     expect(proxy.met()).toBe(1);
   });
 });
 
-test('an API that is down costs its patience once, whatever is looked for in it', async () => {
+test('find retries an unavailable API version only once for all kinds in its group', async () => {
   const store = open([{ when: at(VERSION_PATH), fault: faults.serverError(503), repeat: 'each' }]);
   const first = await store.find(WANTED);
   const tries = proxy.met();
   expect(first).toMatchObject({ reason: expect.stringContaining(VERSION_PATH) });
-  // The kind may be in the version that does not answer.
+  // The kind might be served by the unavailable version.
   for (const kind of ['Kafka', 'Relic']) expect(await store.find({ ...WANTED, kind })).toEqual(first);
   expect(proxy.met()).toBe(tries);
 });
 
-test('a right that is missing is named as a role would grant it', async () => {
+test('find names the missing RBAC verb and resource after a 403', async () => {
   server.configure({ isForbidden: ({ verb, resource }) => verb === 'get' && resource === 'indices' });
   const found = await open().find(WANTED);
   const right = `lacks permission to get indices.${GROUP} in the namespace harbor`;
   expect(found).toEqual({ state: 'failed', reason: expect.stringContaining(right) });
 });
 
-test('an answer that is no object is none', async () => {
+test('find fails if the response is not a Kubernetes object', async () => {
   const found = await open([{ when: at(OBJECT_PATH), fault: says({}) }]).find(WANTED);
   expect(found).toEqual({ state: 'failed', reason: 'the response is not a Kubernetes object' });
 });

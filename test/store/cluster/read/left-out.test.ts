@@ -26,13 +26,13 @@ let server: FakeApiServer | undefined;
 afterEach(() => server?.close());
 
 interface Scene {
-  /** Whether the definition declares the field. */
+  /** Whether the CRD declares `status.phase` as a selectable field. */
   readonly selectable: boolean;
   readonly reach?: Reach;
   readonly isForbidden?: (access: Access) => boolean;
 }
 
-/** What is known of each namespace, and one line for each request. */
+/** Lists BackupJobs without the succeeded ones, and returns the result with one line per request. */
 async function listed({ selectable, reach = ALL, isForbidden = () => false }: Scene) {
   const kind = { type: BACKUP_JOB, selectableFields: selectable ? ['.status.phase'] : [] };
   server = await fakeApiServer({ kinds: [kind], objects: OBJECTS, isForbidden, pageSize: 2 });
@@ -42,7 +42,7 @@ async function listed({ selectable, reach = ALL, isForbidden = () => false }: Sc
     const [, namespace = 'all'] = /namespaces\/([^/]+)/.exec(path) ?? [];
     return `${namespace} ${query['fieldSelector'] ?? 'whole'} ${status}`;
   });
-  // Lists have several pages.
+  // Each page of a list repeats the same line.
   const asked = [...new Set(lines)];
   const diagnostics = store.diagnostics().map(({ code }) => code);
   await store.close();
@@ -58,8 +58,8 @@ function phasesOf(namespaces: readonly string[], ...phases: readonly string[]): 
 
 const SELECTED = 'status.phase!=Succeeded';
 
-describe('a list without what is over', () => {
-  test('leaves it out where the definition lets it be selected, and says so', async () => {
+describe('a list that excludes succeeded BackupJobs', () => {
+  test('uses a field selector if the CRD supports it, and is marked as filtered', async () => {
     expect(await listed({ selectable: true })).toEqual({
       phases: phasesOf(NAMESPACES, 'failed', 'running'),
       whole: [],
@@ -69,7 +69,7 @@ describe('a list without what is over', () => {
     });
   });
 
-  test('is the whole list elsewhere, which is nothing to tell', async () => {
+  test('falls back to the full list without a diagnostic if the CRD does not', async () => {
     expect(await listed({ selectable: false })).toEqual({
       phases: phasesOf(NAMESPACES, 'failed', 'running', 'succeeded'),
       whole: NAMESPACES,
@@ -81,13 +81,13 @@ describe('a list without what is over', () => {
 
   const isAcross = ({ namespace }: Access): boolean => namespace === '';
   test.each<[what: string, scene: Omit<Scene, 'selectable'>, first: readonly string[]]>([
-    ['that are named', { reach: { namespaces: ['blue', 'green'], fallback: [] } }, []],
+    ['configured', { reach: { namespaces: ['blue', 'green'], fallback: [] } }, []],
     [
-      'that are read instead of all',
+      'fallback',
       { reach: { namespaces: [], fallback: ['blue', 'green'] }, isForbidden: isAcross },
       [`all ${SELECTED} 403`],
     ],
-  ])('of namespaces %s asks only the first one in vain', async (_what, scene, first) => {
+  ])('probes field selector support only in the first of the %s namespaces', async (_what, scene, first) => {
     expect(await listed({ ...scene, selectable: true })).toEqual({
       phases: phasesOf(['blue', 'green'], 'failed', 'running'),
       whole: [],
@@ -105,7 +105,7 @@ describe('a list without what is over', () => {
     });
   });
 
-  test('is incomplete where one of the namespaces is forbidden', async () => {
+  test('is incomplete if one namespace is forbidden', async () => {
     const scene = { reach: { namespaces: ['blue', 'green'], fallback: [] }, selectable: true };
     const found = await listed({ ...scene, isForbidden: ({ namespace }) => namespace === 'green' });
     expect(found).toMatchObject({
@@ -116,7 +116,7 @@ describe('a list without what is over', () => {
     expect(found.diagnostics).toEqual(['ListUnreadable']);
   });
 
-  test('that was incomplete is told behind a list of other namespaces as well, until it is read', async () => {
+  test('keeps reporting a forbidden namespace until that namespace is read', async () => {
     const kind = { type: BACKUP_JOB, selectableFields: ['.status.phase'] };
     server = await fakeApiServer({
       kinds: [kind],
@@ -124,17 +124,17 @@ describe('a list without what is over', () => {
       isForbidden: ({ namespace }) => namespace === 'green',
     });
     const store = openOn(server.url, { reach: { namespaces: ['blue', 'green'], fallback: [] } });
-    const told = () => store.diagnostics().map(({ what }) => what.split(' could ', 1)[0]);
+    const reported = () => store.diagnostics().map(({ what }) => what.split(' could ', 1)[0]);
     await store.list(BACKUP_JOB, { without: OVER });
     await store.list(BACKUP_JOB, { namespaces: ['blue'] });
-    expect(told()).toEqual(['backupjobs of namespace green']);
+    expect(reported()).toEqual(['backupjobs of namespace green']);
     server.configure({ isForbidden: () => false });
     await store.list(BACKUP_JOB, { namespaces: ['green'] });
-    expect(told()).toEqual([]);
+    expect(reported()).toEqual([]);
     await store.close();
   });
 
-  test('cannot be read where the whole one cannot', async () => {
+  test('is unreadable if every list is forbidden', async () => {
     const found = await listed({ selectable: false, isForbidden: () => true });
     expect(found).toMatchObject({ state: 'unreadable', asked: [`all ${SELECTED} 403`] });
   });

@@ -42,19 +42,19 @@ function namesIn(listing: Listing): readonly string[] {
   return listing.state === 'read' ? listing.objects.map(({ object }) => object.metadata.name) : [];
 }
 
-test('all pages are asked for, each by the labels and in the namespace', async () => {
+test('listLabelled requests every page with the namespace and label selector', async () => {
   expect(namesIn(await openOn(server.url).listLabelled(REFERENCE))).toEqual(NAMES);
   const seen = server.requests().map(({ path, query }) => [path, query['labelSelector']]);
   const page = ['/api/v1/namespaces/harbor/configmaps', 'example.com/tier=one,empty='];
   expect(seen).toEqual([page, page, page]);
 });
 
-test('the namespaces that a store is confined to are no limit: a reference names its own', async () => {
+test("listLabelled can read a namespace outside the store's configured ones", async () => {
   const store = openOn(server.url, { reach: { namespaces: ['harbor'], fallback: [] } });
   expect(namesIn(await store.listLabelled({ ...REFERENCE, namespace: 'orchard' }))).toEqual(['f']);
 });
 
-test('a list that expires starts again, and one that breaks off is unreadable, never short', async () => {
+test('listLabelled restarts an expired list, and is unreadable if a later page fails', async () => {
   const store = openOn(proxy.url, { sleep: async () => {} });
   proxy.set([{ when: isNextPage, fault: faults.expired }]);
   expect(namesIn(await store.listLabelled(REFERENCE))).toEqual(NAMES);
@@ -62,14 +62,14 @@ test('a list that expires starts again, and one that breaks off is unreadable, n
   expect((await store.listLabelled(REFERENCE)).state).toBe('unreadable');
 });
 
-test('a right that is missing makes it unreadable and is named', async () => {
+test('listLabelled is unreadable after a 403, and names the missing permission', async () => {
   server.configure({ isForbidden: ({ verb }) => verb === 'list' });
   const listing = await openOn(server.url).listLabelled(REFERENCE);
   const reason = expect.stringContaining('cannot list resource "configmaps"');
   expect(listing).toMatchObject({ state: 'unreadable', reason });
 });
 
-test('a kind that is not served is absent, and nothing is said of it', async () => {
+test('listLabelled reports an unserved kind as absent, without a diagnostic', async () => {
   const type: ResourceType = { ...CONFIG_MAP, group: 'absent.dev' };
   const store = openOn(server.url);
   expect(await store.listLabelled({ ...REFERENCE, type })).toEqual({ state: 'absent' });

@@ -8,13 +8,13 @@ import { CRASH_WORLD } from '#test/system/properties/support/crash-worlds.ts';
 import { CRASH_WORLDS as SNAPSHOT_WORLDS } from '#test/system/properties/support/snapshot/crash-worlds.ts';
 import type { Tick } from '#test/system/properties/support/tick.ts';
 
-/** Schedules of every kind, each with much to write; the clock of both parts is the same. */
+/** Schedules of every kind, each with many pending writes. Both fixtures use the same clock. */
 export const READ_WORLD: readonly KubeObject[] = [
   ...CRASH_WORLD,
   ...(SNAPSHOT_WORLDS['a fan-out that replaces runs with Jobs and trims history and retention'] ?? []),
 ].map(withOwners);
 
-/** What each schedule had done, as `Kind namespace/name` → one line a change. */
+/** The changes of each schedule, keyed by `Kind namespace/name`, with one line per change. */
 export type Done = ReadonlyMap<string, readonly string[]>;
 
 export function doneIn({ report }: Tick): Done {
@@ -24,7 +24,7 @@ export function doneIn({ report }: Tick): Done {
       ...report.retention.map(({ owner: { key }, applied }) => [key, applied] as const),
     ].map(([key, applied]) => [
       keyText(key),
-      // On a busy machine a write may come through only the second time.
+      // On a busy machine a write may succeed only on its retry.
       applied.map(
         ({ change, state }) =>
           `${change.verb} ${keyText(change.key)} ${state === 'unnecessary' ? 'done' : state}`,
@@ -33,17 +33,17 @@ export function doneIn({ report }: Tick): Done {
   );
 }
 
-/** What is started and what is taken away. */
+/** Only the creates and deletes. */
 function runsIn(lines: readonly string[] = []): readonly string[] {
   return lines.filter((line) => /^(create|delete) /.test(line));
 }
 
 type Dependence = 'none' | 'referent' | 'essential';
 
-/** What a list means to a schedule of this kind. */
+/** How much a schedule of this kind depends on a list of this type. */
 function dependence(scheduleKind: string, type: ResourceType): Dependence {
   const kind = KINDS.find(({ resource }) => resource.kind === scheduleKind);
-  // A policy that says how many runs are kept is no schedule: its runs are those of schedules.
+  // A retention policy is not a schedule kind: it acts on the runs of schedules.
   if (kind === undefined) return 'referent';
   const id = typeId(type);
   if ([kind.resource, kind.run].some((one) => typeId(one) === id)) return 'essential';
@@ -69,7 +69,7 @@ function misdeedsOf(
   }
 }
 
-/** Where a tick that could not read a list did what it should not, or left what it should have done. */
+/** The changes that a tick wrongly made or omitted while it could not read a list. */
 export function misdeeds(type: ResourceType, wanted: Done, found: Done): readonly string[] {
   const names = new Set([...wanted.keys(), ...found.keys()]);
   return [...names].flatMap((name) => misdeedsOf(name, type, wanted.get(name) ?? [], found.get(name) ?? []));

@@ -11,13 +11,13 @@ import { runTick } from '#test/system/properties/support/tick.ts';
 import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 import { type Done, doneIn, misdeeds, READ_WORLD } from './read-world.ts';
 
-/** So short that most lists have several. */
+/** Small enough that most lists have several pages. */
 const PAGE = 3;
-/** Real time, so that it is short; a busy machine must come through in it all the same. */
+/** A real timeout: short, but long enough for a healthy request on a busy machine. */
 const IMPATIENT_MS = 150;
-/** Four tries. */
+/** Enough for four attempts. */
 const BUDGET_MS = 1_100;
-/** Two tries, where each of them takes real time. */
+/** Enough for two attempts, for faults that take real time. */
 const SHORT_BUDGET_MS = 100;
 
 let stage: Stage;
@@ -32,12 +32,12 @@ beforeAll(async () => {
 beforeEach(() => stage.server.reset(READ_WORLD));
 afterAll(() => stage.close());
 
-/** What happens to a list, and what the list is when it happens each time that it is asked for. */
+/** A fault of a list request, and the list's state if every attempt has that fault. */
 interface Trouble {
   readonly what: string;
   readonly fault: FaultRule['fault'];
   readonly state: 'unreadable' | 'absent';
-  /** Where the fault is that it never ends. */
+  /** Set for faults that end only by timing out. */
   readonly timeoutMs?: number;
 }
 
@@ -54,33 +54,33 @@ const notFound: FaultRule['fault'] = {
   forwarded: false,
 };
 
-/** Every API server serves its own types: one that does not is something else. */
+/** Built-in types are always served, so a 404 for one means unreadable, not absent. */
 function stateOf({ group }: ResourceType, { state }: Trouble): Trouble['state'] {
   return group.includes('.') && !group.endsWith('.k8s.io') ? state : 'unreadable';
 }
 
-/** What a second try makes good. */
+/** Transient faults, which a retry resolves. */
 const PASSING: readonly Trouble[] = [
   { what: 'is cut off', fault: faults.cutAfter, state: 'unreadable' },
   { what: 'hangs', fault: faults.hang, state: 'unreadable', timeoutMs: IMPATIENT_MS },
   { what: 'expires', fault: faults.expired, state: 'unreadable' },
   { what: 'is throttled', fault: faults.tooMany('1'), state: 'unreadable' },
-  { what: 'is an internal error', fault: faults.serverError(500), state: 'unreadable' },
-  { what: 'is a page with 200', fault: faults.page(200), state: 'unreadable' },
-  { what: 'is a page with 502', fault: faults.page(502), state: 'unreadable' },
+  { what: 'gets a 500', fault: faults.serverError(500), state: 'unreadable' },
+  { what: 'gets an HTML page with status 200', fault: faults.page(200), state: 'unreadable' },
+  { what: 'gets an HTML page with status 502', fault: faults.page(502), state: 'unreadable' },
   { what: 'is reset in the middle', fault: faults.reset, state: 'unreadable' },
-  { what: 'ends early', fault: faults.truncate, state: 'unreadable' },
+  { what: 'is truncated', fault: faults.truncate, state: 'unreadable' },
   { what: 'is too slow', fault: faults.dribble(40, 20), state: 'unreadable', timeoutMs: IMPATIENT_MS },
 ];
 const LASTING: readonly Trouble[] = [
   ...PASSING,
   { what: 'is forbidden', fault: refusal(403), state: 'unreadable' },
-  { what: 'is a page with 404', fault: faults.page(404), state: 'unreadable' },
+  { what: 'gets an HTML page with status 404', fault: faults.page(404), state: 'unreadable' },
   { what: 'is not served', fault: refusal(404), state: 'absent' },
-  { what: 'is not served, nor its group', fault: notFound, state: 'absent' },
+  { what: 'has no API group', fault: notFound, state: 'absent' },
 ];
 
-/** Repeating takes no time, as far as the store can tell. */
+/** Opens a store through the proxy with a simulated clock, so that retries take no real time. */
 function open({ fault, timeoutMs }: Trouble, rule: Omit<FaultRule, 'fault'>): Store {
   stage.proxy.set([{ ...rule, fault }]);
   let passed = NOW * 1000;
@@ -100,7 +100,7 @@ function isListOf({ group, version, plural }: ResourceType): FaultRule['when'] {
   return ({ method, path }) => method === 'GET' && path === place;
 }
 
-/** On one page. */
+/** Whether the list fits on one page. */
 function isShort(listing: Listing): boolean {
   return listing.state === 'read' && listing.objects.length <= PAGE;
 }
@@ -110,42 +110,45 @@ describe.each(TYPES.map((type) => [type.kind, type] as const))('a list of %s', (
   const isLater: FaultRule['when'] = (request) => isList(request) && isNextPage(request);
   const whole = (): Promise<Listing> => openOn(stage.server.url).list(type);
 
-  test.each(LASTING)('that $what every time is not read, and costs nobody else anything', async (trouble) => {
-    const impatient = open(trouble, { when: isList, repeat: 'each' });
-    // On a busy machine every request may take longer than the short time that one is given to hang.
-    const store = trouble.timeoutMs === undefined ? impatient : openOn(stage.server.url);
-    const states: string[] = [];
-    const list: Store['list'] = async (asked) => {
-      const listing = await (asked === type ? impatient : store).list(asked);
-      states.push(asked === type ? listing.state : `other ${listing.state}`);
-      return listing;
-    };
-    const tick = await runTick({ ...store, list }, NOW, MANAGING);
-    expect(misdeeds(type, undisturbed, doneIn(tick))).toEqual([]);
-    const others = TYPES.slice(1).map(() => 'other read');
-    expect(states.toSorted()).toEqual([...others, stateOf(type, trouble)].toSorted());
-  });
+  test.each(LASTING)(
+    'that $what every time is not read, and unrelated schedules are unaffected',
+    async (trouble) => {
+      const impatient = open(trouble, { when: isList, repeat: 'each' });
+      // Only the faulty list gets the short timeout, which healthy requests could exceed on a busy machine.
+      const store = trouble.timeoutMs === undefined ? impatient : openOn(stage.server.url);
+      const states: string[] = [];
+      const list: Store['list'] = async (asked) => {
+        const listing = await (asked === type ? impatient : store).list(asked);
+        states.push(asked === type ? listing.state : `other ${listing.state}`);
+        return listing;
+      };
+      const tick = await runTick({ ...store, list }, NOW, MANAGING);
+      expect(misdeeds(type, undisturbed, doneIn(tick))).toEqual([]);
+      const others = TYPES.slice(1).map(() => 'other read');
+      expect(states.toSorted()).toEqual([...others, stateOf(type, trouble)].toSorted());
+    },
+  );
 
-  test.each(PASSING)('that $what once is read whole', async (trouble) => {
+  test.each(PASSING)('that $what once is retried and read in full', async (trouble) => {
     const wanted = await whole();
     expect(await open(trouble, { when: isList }).list(type)).toEqual(wanted);
     expect(stage.proxy.met()).toBe(1);
   });
 
-  test.each(LASTING)('of which a later page $what every time is not read', async (trouble) => {
+  test.each(LASTING)('whose later page $what every time is unreadable', async (trouble) => {
     const wanted = await whole();
     const listing = await open(trouble, { when: isLater, repeat: 'each' }).list(type);
     if (isShort(wanted)) expect(listing).toEqual(wanted);
     else expect(listing.state).toBe('unreadable');
   });
 
-  test.each(PASSING)('of which a later page $what once is read whole', async (trouble) => {
+  test.each(PASSING)('whose later page $what once is read in full', async (trouble) => {
     const wanted = await whole();
     expect(await open(trouble, { when: isLater }).list(type)).toEqual(wanted);
   });
 });
 
-test('most lists have several pages, or the tests of later pages would prove nothing', async () => {
+test("the fixture's main lists have several pages, so the pagination tests apply", async () => {
   const store = openOn(stage.server.url);
   const long: string[] = [];
   for (const type of TYPES) if (!isShort(await store.list(type))) long.push(type.kind);
@@ -153,7 +156,7 @@ test('most lists have several pages, or the tests of later pages would prove not
   expect(long).toEqual(expect.arrayContaining(wanted));
 });
 
-test('events are asked for by their writer, everything else whole, and nothing of a certain version', async () => {
+test('only the Event list uses a field selector, and no list sets a resourceVersion', async () => {
   const store = openOn(stage.server.url);
   for (const type of TYPES) await store.list(type);
   const queries = stage.server.requests().map(({ query }) => query);
@@ -164,7 +167,7 @@ test('events are asked for by their writer, everything else whole, and nothing o
   );
 });
 
-test('a list that expires goes on with no token of the refusal', async () => {
+test('an expired list restarts from the first page, not from the token in the 410 response', async () => {
   const jobs = TYPES.find(({ kind }) => kind === 'Job');
   if (jobs === undefined) throw new Error('Jobs are not read');
   const rule: FaultRule = {

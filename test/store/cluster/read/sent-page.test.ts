@@ -17,21 +17,21 @@ function custom(token: string | undefined): string {
   return JSON.stringify({ apiVersion: 'v1', items: [DECOY], kind: 'L', metadata: { continue: token } });
 }
 
-describe('the token of the next page, as the text of a page has it', () => {
+describe('tokenIn', () => {
   test.each([
-    ['before the items', builtIn('abc'), 'abc'],
-    ['behind the items', custom('abc'), 'abc'],
-    ['in neither place, of the last page', builtIn(undefined), undefined],
-    ['nor behind the items of a last one', custom(undefined), undefined],
-    ['empty of the last page', builtIn(''), undefined],
-    ['of an empty list', '{"items":[],"metadata":{}}', undefined],
-    ['of no list at all', 'not found', undefined],
-  ])('%s', (_where, text, token) => {
+    ['the continue token before the items', builtIn('abc'), 'abc'],
+    ['the continue token after the items', custom('abc'), 'abc'],
+    ['no token on a last page with metadata first', builtIn(undefined), undefined],
+    ['no token on a last page with metadata last', custom(undefined), undefined],
+    ['no token if continue is empty', builtIn(''), undefined],
+    ['no token in an empty list', '{"items":[],"metadata":{}}', undefined],
+    ['no token in text that is not a list', 'not found', undefined],
+  ])('finds %s', (_where, text, token) => {
     expect(tokenIn(text)).toBe(token);
   });
 });
 
-test('the next page is asked for before one is read, and is the one that it names', async () => {
+test('the next page is requested before the current one is parsed', async () => {
   const texts = new Map([
     ['/list', custom('two')],
     ['/list?two', custom('three')],
@@ -62,7 +62,7 @@ test('the next page is asked for before one is read, and is the one that it name
   expect(log.filter((line) => line.startsWith('asked'))).toHaveLength(3);
 });
 
-test('nothing is asked for ahead once nobody waits', async () => {
+test('no page is prefetched once the list is abandoned', async () => {
   const client = {
     send: async (_request: unknown, atOnce?: (text: string) => Promise<void>) => {
       await atOnce?.(custom('two'));

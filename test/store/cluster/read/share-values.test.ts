@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shareValues } from '#store/cluster/read/share-values.ts';
 
-test('shares equal parts', () => {
+test('shareValues reuses equal subtrees of the previous object', () => {
   const [previous, value] = ['a', 'b'].map((name) => ({ name, spec: { ports: [80] } }));
   shareValues(value, previous);
   expect(value?.spec).toBe(previous?.spec);
 });
 
-test('changes no value', () => {
+test('shareValues never changes the value', () => {
   const part = fc.constantFrom<unknown>(
     null,
     1,

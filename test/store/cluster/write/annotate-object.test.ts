@@ -26,7 +26,7 @@ beforeEach(() => {
 });
 afterAll(() => stage.close());
 
-/** What a patch comes to that was made for the object as it was listed. */
+/** Lists the object, runs `meanwhile`, then annotates it with the listed version as precondition. */
 async function annotate(meanwhile: () => void) {
   const store = openOn(stage.server.url);
   const listing = await store.list(SNAPSHOT);
@@ -36,7 +36,7 @@ async function annotate(meanwhile: () => void) {
   return store.annotate(SNAPSHOT, KEY, { uid, resourceVersion }, MARKS);
 }
 
-test('an object that changed since it was listed is a conflict', async () => {
+test('annotate is a conflict if the object changed after it was listed', async () => {
   const result = await annotate(() => {
     stage.server.edit(KEY, (object) => ({ ...object, spec: { policyRef: { name: 'barn' } } }));
   });
@@ -44,7 +44,7 @@ test('an object that changed since it was listed is a conflict', async () => {
   expect(result).toEqual({ ok: false, failure: { kind: 'conflict', message } });
 });
 
-test('a webhook that refuses without a cause is told in its own words', async () => {
+test("annotate returns a webhook's rejection message unchanged", async () => {
   const message = 'admission webhook "runs.example" denied the request: Snapshots stay';
   const result = await annotate(() => {
     stage.server.configure({ admit: () => failure({ code: 422, message }) });

@@ -16,7 +16,7 @@ const NIGHTLY: KubeObject = {
   spec: { policyRef: { name: 'tank' }, schedule: { cron: '0 3 * * *' } },
 };
 
-/** A run of one slot of that schedule. */
+/** A run of one slot of `NIGHTLY`. */
 function run(spec: JsonObject, annotations: Readonly<Record<string, string>> = {}): KubeObject {
   return {
     apiVersion: API_VERSION,
@@ -36,7 +36,7 @@ function run(spec: JsonObject, annotations: Readonly<Record<string, string>> = {
 
 const WANTED = run({ policyRef: { name: 'tank' } });
 
-/** What a driver makes is of an order, and of no slot. */
+/** Objects that a driver creates for an order have no slot annotation. */
 function withoutSlot(object: KubeObject): KubeObject {
   const { 'minutehand.dev/slot': _slot, ...annotations } = object.metadata.annotations ?? {};
   return { ...object, metadata: { ...object.metadata, annotations } };
@@ -61,32 +61,32 @@ function preconditionOf(object: KubeObject): { readonly uid: string; readonly re
   return { uid, resourceVersion };
 }
 
-/** What the only write of a store came to, the first answer to it being lost. */
+/** Ways to lose the first response to a write that the server has applied. */
 const LOST: readonly (readonly [string, FaultRule['fault']])[] = [
   ['was cut off', faults.cutAfter],
-  ['broke off', faults.reset],
-  ['became a page', faults.pageAfter(502)],
+  ['was reset', faults.reset],
+  ['was an HTML error page', faults.pageAfter(502)],
 ];
 
-describe.each(LOST)('a write whose first answer %s', (_what, fault) => {
+describe.each(LOST)('a write whose first response %s', (_what, fault) => {
   function open() {
     stage.proxy.set([{ when: nthWrite(1), fault }]);
     return openOn(stage.proxy.url, { sleep: async () => {} });
   }
 
-  test('is known for our own where it was a create, and is not done twice', async () => {
+  test('succeeds as a create without making a duplicate', async () => {
     const result = await open().create(SNAPSHOT, WANTED);
     expect(result).toEqual({ ok: true, object: stored(WANTED) });
     const codes = stage.server.requests().map(({ method, status }) => `${method} ${status}`);
     expect(codes).toEqual(['POST 201', 'POST 409', 'GET 200']);
   });
 
-  test('is known for our own where what it created is of an order and of no slot', async () => {
+  test('succeeds as a create of an object with an owner UID but no slot', async () => {
     const wanted = withoutSlot(WANTED);
     expect(await open().create(SNAPSHOT, wanted)).toEqual({ ok: true, object: stored(wanted) });
   });
 
-  test('is no success where nothing says whose what it created is', async () => {
+  test('fails as a create if the object has no owner-uid annotation', async () => {
     const annotations = { 'minutehand.dev/slot': '2026-06-10T03:00:00Z' };
     const result = await open().create(SNAPSHOT, {
       ...WANTED,
@@ -98,15 +98,15 @@ describe.each(LOST)('a write whose first answer %s', (_what, fault) => {
   test.each([
     ['is for another target', run({ policyRef: { name: 'barn' } })],
     [
-      'is of another slot',
+      'is for another slot',
       run({ policyRef: { name: 'tank' } }, { 'minutehand.dev/slot': '2026-06-09T03:00:00Z' }),
     ],
-    ['is of no slot', withoutSlot(WANTED)],
+    ['has no slot', withoutSlot(WANTED)],
     [
-      'is of another schedule',
+      'belongs to another schedule',
       run({ policyRef: { name: 'tank' } }, { 'minutehand.dev/owner-uid': 'uid-weekly' }),
     ],
-  ])('is no success where the run that has the name %s', async (_difference, other) => {
+  ])('fails as a create if the existing run %s', async (_difference, other) => {
     stage.server.put(other);
     const before = stored(other);
     const result = await open().create(SNAPSHOT, WANTED);
@@ -114,27 +114,27 @@ describe.each(LOST)('a write whose first answer %s', (_what, fault) => {
     expect(stored(other)).toEqual(before);
   });
 
-  test('is known for our own where what it created has more than was sent', async () => {
+  test('succeeds as a create if the stored object has extra defaulted fields', async () => {
     stage.server.put(run({ policyRef: { name: 'tank', namespace: 'orchard' }, deletionPolicy: 'Delete' }));
     const result = await open().create(SNAPSHOT, WANTED);
     expect(result).toEqual({ ok: true, object: stored(WANTED) });
   });
 
-  test('is known for our own where it was an apply', async () => {
+  test('succeeds as a status apply', async () => {
     const fields = { observedGeneration: 1 };
     const result = await open().applyStatus(SCHEDULE, keyOf(NIGHTLY), preconditionOf(NIGHTLY), fields);
     expect(result).toEqual({ ok: true, object: stored(NIGHTLY) });
     expect(stored(NIGHTLY).status).toEqual(fields);
   });
 
-  test('is known for our own where it was a patch', async () => {
+  test('succeeds as an annotation patch', async () => {
     const marks = { 'minutehand.dev/manual': 'true' };
     const result = await open().annotate(SCHEDULE, keyOf(NIGHTLY), preconditionOf(NIGHTLY), marks);
     expect(result).toEqual({ ok: true, object: stored(NIGHTLY) });
     expect(stored(NIGHTLY).metadata.annotations).toEqual(marks);
   });
 
-  test('is known for our own where it was a delete', async () => {
+  test('succeeds as a delete', async () => {
     stage.server.put(WANTED);
     const { ok } = await open().delete(SNAPSHOT, keyOf(WANTED), preconditionOf(WANTED));
     expect(ok).toBe(true);

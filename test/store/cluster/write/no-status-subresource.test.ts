@@ -24,17 +24,17 @@ function body(kind: string): KubeObject {
   };
 }
 
-test('a definition without a status subresource keeps the status of a new object', async () => {
+test('create keeps the status if the CRD has no status subresource', async () => {
   const object = accepted(await openOn(server.url).create(PLAIN, body('Plain')));
   expect(object.status).toEqual({ phase: 'Ready' });
 });
 
-test('one with a status subresource drops it', async () => {
+test('create drops the status if the CRD has a status subresource', async () => {
   const object = accepted(await openOn(server.url).create(PROBE, body('Probe')));
   expect(object).not.toHaveProperty('status');
 });
 
-test('an apply to a status without a place of its own is answered as gone, and the object stands', async () => {
+test('applyStatus fails as gone and changes nothing if the CRD has no status subresource', async () => {
   const store = openOn(server.url);
   const object = accepted(await store.create(PLAIN, body('Plain')));
   const fields = { phase: 'Failed' };

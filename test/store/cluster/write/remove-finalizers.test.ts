@@ -52,7 +52,7 @@ async function remove(rules: readonly FaultRule[] = []): Promise<WriteResult> {
   return store.removeFinalizers(JOB, KEY, preconditionOf(stored()), [OURS]);
 }
 
-test('the patch tests uid and version, and sets what is left', async () => {
+test('removeFinalizers sends a JSON patch that tests the UID and resourceVersion', async () => {
   server.reset([held([OURS, THEIRS])]);
   const { uid, resourceVersion } = preconditionOf(stored());
   accepted(await remove());
@@ -68,13 +68,13 @@ test('the patch tests uid and version, and sets what is left', async () => {
   ]);
 });
 
-test('what is not there is not sent', async () => {
+test('removeFinalizers sends no patch if the finalizer is absent', async () => {
   server.reset([held([THEIRS])]);
   expect(await remove()).toEqual({ ok: true, object: stored() });
   expect(patches()).toEqual([]);
 });
 
-test('an object that was listed is not read again', async () => {
+test('removeFinalizers does not reread an object that was listed', async () => {
   server.reset([held([OURS])]);
   const store = openOn(server.url);
   const [object] = await listed(store, JOB);
@@ -83,7 +83,7 @@ test('an object that was listed is not read again', async () => {
   expect(server.requests().map(({ method }) => method)).toEqual(['GET', 'PATCH']);
 });
 
-test('a dry run is checked by the server and changes nothing', async () => {
+test('removeFinalizers sends dryRun=All and changes nothing in a dry run', async () => {
   server.reset([held([OURS], NOW)]);
   const before = stored();
   const store = openOn(server.url, { dryRun: true });
@@ -95,8 +95,8 @@ test('a dry run is checked by the server and changes nothing', async () => {
 test.each([
   ['cut off', faults.cutAfter],
   ['reset', faults.reset],
-  ['a page', faults.pageAfter(502)],
-])('a write whose first answer was %s is known for our own', async (_what, fault) => {
+  ['an HTML error page', faults.pageAfter(502)],
+])('removeFinalizers succeeds if its first response was %s', async (_what, fault) => {
   server.reset([held([OURS, THEIRS])]);
   expect(await remove([{ when: nthWrite(1), fault }])).toEqual({ ok: true, object: stored() });
   expect(stored().metadata.finalizers).toEqual([THEIRS]);
@@ -107,7 +107,7 @@ test.each([
   expect(server.objects()).toEqual([]);
 });
 
-test('a write that never arrived is no success where somebody else changed the object', async () => {
+test('a retried removeFinalizers is a conflict if another client changed the object', async () => {
   server.reset([held([OURS])]);
   const before = preconditionOf(stored());
   server.edit(KEY, (object) => ({ ...object, spec: { ...(object.spec as object), suspend: true } }));
@@ -117,14 +117,14 @@ test('a write that never arrived is no success where somebody else changed the o
   expect(result).toMatchObject({ ok: false, failure: { kind: 'conflict' } });
 });
 
-test('a fault that does not pass is transient', async () => {
+test('removeFinalizers reports a persistent 503 as transient', async () => {
   server.reset([held([OURS])]);
   const rule: FaultRule = { when: nthWrite(1), fault: faults.serverError(503), repeat: 'same' };
   expect(await remove([rule])).toMatchObject({ ok: false, failure: { kind: 'transient' } });
   expect(stored().metadata.finalizers).toEqual([OURS]);
 });
 
-test('a missing right and a webhook are told in the words of the server', async () => {
+test("removeFinalizers returns the server's message for a 403 or a webhook rejection", async () => {
   server.reset([held([OURS])]);
   server.configure({ isForbidden: ({ verb }) => verb === 'patch' });
   const message = expect.stringContaining('cannot patch resource "jobs"');
@@ -134,6 +134,6 @@ test('a missing right and a webhook are told in the words of the server', async 
     admit: ({ type, object }) =>
       deniedByWebhook('holds.example', `keep ${type.kind} ${object.metadata.name}`),
   });
-  const refused = expect.stringContaining('keep Job run');
-  expect(await remove()).toMatchObject({ ok: false, failure: { message: refused } });
+  const rejected = expect.stringContaining('keep Job run');
+  expect(await remove()).toMatchObject({ ok: false, failure: { message: rejected } });
 });

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { holderText } from '#core/text/holder-text.ts';
 import { lockHolder } from '#store/directory/files/holder.ts';
 
-describe('the holder of a lock in words', () => {
+describe('holderText', () => {
   test.each([
     ['vm/1a2b3c4d/4026531836 1706 0f1e2d3c4b5a', 'process 1706 on host vm'],
     ['vm 1706 0f1e2d3c4b5a', 'process 1706 on host vm'],
     ['several processes at once', 'several processes at once'],
     ['somebody', 'somebody'],
     ['vm/1a2b/40 x1706 0f1e', 'vm/1a2b/40 x1706 0f1e'],
-  ])('%s is %s', (holder, text) => {
+  ])('formats %s as %s', (holder, text) => {
     expect(holderText(holder)).toBe(text);
   });
 
-  test('names this process and never what only tells holders apart', () => {
+  test('names this process and omits the random suffix', () => {
     const holder = lockHolder();
     const text = holderText(holder);
     expect(text).toContain(`process ${process.pid} on host `);

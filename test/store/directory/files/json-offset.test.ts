@@ -5,26 +5,26 @@ import { jsonOffset } from '#store/directory/files/json-offset.ts';
 
 const TEXT = '{ "a": {"b": [1, {"c": "x,}"}, -2.5e3]},\n  "q\\"uote": null, "d": [] }';
 
-describe('the offset of a field in JSON', () => {
+describe('jsonOffset', () => {
   test.each<readonly [string, FieldPath, string]>([
-    ['the whole', [], '{ "a"'],
+    ['the root for an empty path', [], '{ "a"'],
     ['a member', ['a'], '{"b": ['],
-    ['an item', ['a', 'b', 0], '1, {'],
-    ['a member of an item', ['a', 'b', 1, 'c'], '"x,}"'],
-    ['an item behind a text with brackets', ['a', 'b', 2], '-2.5e3'],
+    ['a list item', ['a', 'b', 0], '1, {'],
+    ['a member of a list item', ['a', 'b', 1, 'c'], '"x,}"'],
+    ['an item after a string that contains a brace', ['a', 'b', 2], '-2.5e3'],
     ['a member whose key has quotes', ['q"uote'], 'null'],
-    ['an absent member: the key of its parent', ['a', 'z'], '"a": {'],
-    ['an absent member of the whole: the whole', ['z', 'y'], '{ "a"'],
-    ['an absent item: the key of its list', ['a', 'b', 9], '"b": ['],
-    ['an absent member of an item: the item', ['a', 'b', 1, 'z'], '{"c"'],
-    ['an item of an empty list: the key of the list', ['d', 0], '"d": []'],
-    ['what is below a scalar: the key of the scalar', ['q"uote', 'x'], '"q\\"uote"'],
-    ['an index into a mapping: the mapping', [0], '{ "a"'],
-  ])('is that of %s', (_case, path, start) => {
+    ["the parent's key for an absent member", ['a', 'z'], '"a": {'],
+    ['the root for an absent top-level member', ['z', 'y'], '{ "a"'],
+    ["the list's key for an absent item", ['a', 'b', 9], '"b": ['],
+    ['the item for its absent member', ['a', 'b', 1, 'z'], '{"c"'],
+    ["the list's key for an item of an empty list", ['d', 0], '"d": []'],
+    ["the scalar's key for a path below a scalar", ['q"uote', 'x'], '"q\\"uote"'],
+    ['the mapping for an index into a mapping', [0], '{ "a"'],
+  ])('points to %s', (_case, path, start) => {
     expect(TEXT.slice(jsonOffset(TEXT, path)).startsWith(start)).toBe(true);
   });
 
-  test('is where any member of any object is written, whatever stands before it', () => {
+  test('finds a generated value after any other JSON', () => {
     fc.assert(
       fc.property(
         fc.json(),

@@ -23,31 +23,31 @@ async function diskWithLock(text: string | undefined): Promise<MemoryFiles> {
   return disk;
 }
 
-describe('a lock', () => {
+describe('the state directory lock', () => {
   interface Case {
     readonly name: string;
     readonly text: string | undefined;
     readonly ok: boolean;
   }
   const cases: readonly Case[] = [
-    { name: 'that nobody has', text: undefined, ok: true },
-    { name: 'of a living process that has not run out', text: lockText('machine 9 other', 30), ok: false },
-    { name: 'that has a second left', text: lockText('machine 9 other', 1), ok: false },
-    { name: 'that ran out now', text: lockText('machine 9 other', 0), ok: true },
-    { name: 'that ran out long ago', text: lockText('machine 9 other', -3600), ok: true },
-    { name: 'of a process that is dead', text: lockText('dead', 30), ok: true },
-    { name: 'torn to nothing by a power cut', text: '', ok: true },
-    { name: 'torn in the middle', text: '{"holder":"mach', ok: true },
+    { name: 'with no lock file', text: undefined, ok: true },
+    { name: 'with a live, unexpired holder', text: lockText('machine 9 other', 30), ok: false },
+    { name: 'with one second left', text: lockText('machine 9 other', 1), ok: false },
+    { name: 'at its expiry time', text: lockText('machine 9 other', 0), ok: true },
+    { name: 'an hour after its expiry', text: lockText('machine 9 other', -3600), ok: true },
+    { name: 'with a dead holder', text: lockText('dead', 30), ok: true },
+    { name: 'with an empty lock file', text: '', ok: true },
+    { name: 'with a truncated lock file', text: '{"holder":"mach', ok: true },
     { name: 'without an expiry', text: '{"holder":"machine 9 other"}', ok: true },
     {
-      name: 'with an expiry that is no time',
+      name: 'with an invalid expiry',
       text: '{"holder":"machine 9 other","expires":"soon"}',
       ok: true,
     },
-    { name: 'that is a list', text: '[]', ok: true },
+    { name: 'with a list as its content', text: '[]', ok: true },
   ];
 
-  test.each(cases)('$name is taken: $ok', async ({ text, ok }) => {
+  test.each(cases)('$name can be acquired: $ok', async ({ text, ok }) => {
     const disk = await diskWithLock(text);
     const store = await openOn(disk, [], { isDead: (holder) => holder === 'dead' });
     expect((await store.prepare()).ok).toBe(ok);
@@ -55,7 +55,7 @@ describe('a lock', () => {
     expect(disk.texts().has(LOCK)).toBe(!ok);
   });
 
-  test('of somebody else is refused with holder, expiry and what to do', async () => {
+  test('held by another process gives an error with the holder, expiry and fix', async () => {
     const store = await openOn(await diskWithLock(lockText('machine 9 other', 30)), []);
     expect(await store.prepare()).toEqual({
       ok: false,
@@ -70,14 +70,14 @@ describe('a lock', () => {
     expect(outcome(await store.create(JOB, job('harbor', 'run')))).toBe('lost');
   });
 
-  test('says who has it and for how long', async () => {
+  test('records its holder and expiry', async () => {
     const disk = memoryFiles();
     await openPrepared(disk, [], { holder: 'machine 1 me' });
     const expires = formatInstant(instant(NOW + 50));
     expect(JSON.parse(disk.texts().get(LOCK) ?? '')).toEqual({ holder: 'machine 1 me', expires });
   });
 
-  test('that a process lost while it took another over is followed to its end', async () => {
+  test('can be acquired after a process dies in the middle of a takeover', async () => {
     const disk = await diskWithLock(lockText('dead', 30));
     const place = { root: STATE, clock: () => MS, isDead: (holder: string) => holder === 'dead' };
     let renames = 0;
@@ -118,7 +118,7 @@ describe('the lock during a tick', () => {
     return { running, store };
   }
 
-  test('is renewed by a write that finds it old, and only then', async () => {
+  test('is renewed by a write after 30 seconds, but not after 20', async () => {
     const { running, store } = await start();
     const before = running.disk.texts().get(LOCK);
     running.now += 20_000;
@@ -131,20 +131,20 @@ describe('the lock during a tick', () => {
 
   test.each([
     [
-      'ran out',
+      'has expired',
       (running: Running) => {
         running.now += 51_000;
       },
     ],
     [
-      'is another’s',
+      'was taken by another process',
       async (running: Running) => {
         await running.disk.files.remove(LOCK);
         await running.disk.files.writeNew(LOCK, lockText('machine 9 other', 30), true);
       },
     ],
-    ['is gone', (running: Running) => running.disk.files.remove(LOCK)],
-  ])('that %s stops every write, and is left alone at the end', async (_case, change) => {
+    ['was deleted', (running: Running) => running.disk.files.remove(LOCK)],
+  ])('blocks every write if it %s, and close does not modify it', async (_case, change) => {
     const { running, store } = await start();
     const created = await store.create(JOB, job('harbor', 'a'));
     const object = created.ok ? created.object : job('harbor', 'a');
@@ -163,7 +163,7 @@ describe('the lock during a tick', () => {
     expect(running.disk.texts()).toEqual(before);
   });
 
-  test('can be taken again after close', async () => {
+  test('can be acquired by another store after close', async () => {
     const { running, store } = await start();
     await store.close();
     const next = await openOn(running.disk, []);
@@ -172,7 +172,7 @@ describe('the lock during a tick', () => {
   });
 });
 
-/** The same files, each operation in an order that the scheduler chooses. */
+/** Wraps the file system so that the scheduler chooses the order of operations. */
 function interleaved(files: StateFiles, scheduler: fc.Scheduler): StateFiles {
   const turn = <A extends readonly string[], R>(run: (...args: A) => Promise<R>) => {
     return async (...args: A): Promise<R> => {
@@ -196,12 +196,12 @@ function interleaved(files: StateFiles, scheduler: fc.Scheduler): StateFiles {
   };
 }
 
-describe('several processes at once', () => {
+describe('concurrent processes', () => {
   test.each([
     ['a free lock', undefined],
-    ['a lock that ran out', lockText('machine 9 other', -1)],
-    ['a torn lock', '{'],
-  ])('get %s once, whatever the order of their operations', async (_case, text) => {
+    ['an expired lock', lockText('machine 9 other', -1)],
+    ['a truncated lock', '{'],
+  ])('exactly one acquires %s, in any order of operations', async (_case, text) => {
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), async (scheduler) => {
         const disk = await diskWithLock(text);
@@ -217,7 +217,7 @@ describe('several processes at once', () => {
     );
   });
 
-  test('one that gives the lock back while others take it leaves at most one holder', async () => {
+  test('at most one holds the lock if it is released while others acquire it', async () => {
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), async (scheduler) => {
         const disk = await diskWithLock(undefined);

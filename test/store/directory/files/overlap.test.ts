@@ -8,21 +8,21 @@ import { openOn, STATE } from '#test/store/directory/support.ts';
 import { CRON_JOB } from '#test/store/fixtures.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-describe('the state directory and what manifests are read from', () => {
+describe('overlap of the state directory with manifest paths', () => {
   const SAME = 'manifests are read from the same directory';
   test.each([
-    ['the same folder', 'deploy', ['deploy'], SAME],
-    ['the same folder by another path', './deploy/../deploy/', ['deploy'], SAME],
-    ['the same folder by a link', 'link', ['deploy'], SAME],
-    ['a folder in it', '.', ['deploy'], '/deploy'],
-    ['a file in it', 'deploy', ['deploy/a.yaml'], '/deploy/a.yaml'],
-    ['one of several', 'deploy', ['other', 'deploy/a.yaml'], '/deploy/a.yaml'],
-    ['a folder that is missing in it', 'new', ['new/a'], '/new/a'],
-    ['a missing folder in a linked one', 'link/new', ['deploy/new'], SAME],
-    ['a folder above it', 'deploy/state', ['deploy'], undefined],
-    ['a folder beside it whose name goes on', 'deploy', ['deploy-2'], undefined],
-    ['nothing', 'deploy', [], undefined],
-  ])('%s: %s', async (_case, state, sources, what) => {
+    ['is found for the same directory', 'deploy', ['deploy'], SAME],
+    ['is found for the same directory by another path', './deploy/../deploy/', ['deploy'], SAME],
+    ['is found through a symlink', 'link', ['deploy'], SAME],
+    ['is found for a manifest directory inside the state', '.', ['deploy'], '/deploy'],
+    ['is found for a manifest file inside the state', 'deploy', ['deploy/a.yaml'], '/deploy/a.yaml'],
+    ['is found for one of several paths', 'deploy', ['other', 'deploy/a.yaml'], '/deploy/a.yaml'],
+    ['is found for paths that do not exist yet', 'new', ['new/a'], '/new/a'],
+    ['is found for a missing directory under a symlink', 'link/new', ['deploy/new'], SAME],
+    ['is not found for a state inside the manifest directory', 'deploy/state', ['deploy'], undefined],
+    ['is not found for a sibling with the same prefix', 'deploy', ['deploy-2'], undefined],
+    ['is not found without manifest paths', 'deploy', [], undefined],
+  ])('%s (state: %s)', async (_case, state, sources, what) => {
     const cwd = await temporaryFolder({ 'deploy/a.yaml': '' });
     await mkdir(join(cwd, 'other'));
     await symlink('deploy', join(cwd, 'link'));
@@ -32,7 +32,7 @@ describe('the state directory and what manifests are read from', () => {
     else expect(found).toContain(what);
   });
 
-  test('that lie in it make the store refuse, before anything is made', async () => {
+  test('makes prepare fail before anything is created', async () => {
     const disk = memoryFiles();
     const store = await openOn(disk, [], { sources: [STATE] });
     expect(await store.prepare()).toMatchObject({

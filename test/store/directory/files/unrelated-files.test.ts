@@ -10,7 +10,7 @@ async function makeDirectory(disk: MemoryFiles, path: string): Promise<void> {
   await disk.files.createDirectory(path).catch(() => undefined);
 }
 
-/** A disk whose state directory holds these files, and these folders where a name ends in a slash. */
+/** A disk whose state directory has these files. Names that end in a slash are directories. */
 async function diskWith(...names: readonly string[]): Promise<MemoryFiles> {
   const disk = memoryFiles();
   for (const name of names) {
@@ -21,21 +21,21 @@ async function diskWith(...names: readonly string[]): Promise<MemoryFiles> {
   return disk;
 }
 
-describe('a folder without meta.json', () => {
+describe('a state directory without meta.json', () => {
   test.each([
-    ['a file', ['README.md'], 'README.md'],
+    ['a README', ['README.md'], 'README.md'],
     ['a manifest', ['a.yaml'], 'a.yaml'],
     ['a hidden file', ['.gitignore'], '.gitignore'],
-    ['a repository', ['.git/', 'src/'], '.git'],
-    ['an empty folder', ['src/'], 'src'],
-    ['a folder with a file at its top', ['src/main.ts'], 'src/main.ts'],
+    ['a Git repository', ['.git/', 'src/'], '.git'],
+    ['an empty subdirectory', ['src/'], 'src'],
+    ['a source directory', ['src/main.ts'], 'src/main.ts'],
     ['a tree that is too deep', ['a/b/c/d/e.json'], 'a/b/c/d'],
-    ['files as deep as ours that are none', ['apps/web/prod/deploy.json'], 'apps'],
-    ['other files as deep as ours', ['apps/web/prod/deploy.yaml'], 'apps/web/prod/deploy.yaml'],
-    ['a name that is like a temporary one', ['.0123-7.tmp'], '.0123-7.tmp'],
-    ['a lock beside it', ['lock', 'notes.txt'], 'notes.txt'],
-    ['many of them', ['a.md', 'b.md', 'c.md', 'd.md', 'e.md'], 'a.md, b.md, c.md and 2 more'],
-  ])('that holds %s is refused by reason and remedy, and not touched', async (_case, names, shown) => {
+    ['unrelated JSON at the depth of state files', ['apps/web/prod/deploy.json'], 'apps'],
+    ['YAML at the depth of state files', ['apps/web/prod/deploy.yaml'], 'apps/web/prod/deploy.yaml'],
+    ['a name that only resembles a temporary file', ['.0123-7.tmp'], '.0123-7.tmp'],
+    ['a lock and an unrelated file', ['lock', 'notes.txt'], 'notes.txt'],
+    ['five unrelated files', ['a.md', 'b.md', 'c.md', 'd.md', 'e.md'], 'a.md, b.md, c.md and 2 more'],
+  ])('is rejected and left unchanged if it contains %s', async (_case, names, shown) => {
     const disk = await diskWith(...names);
     const before = disk.texts();
     const writes = disk.operations().length;
@@ -60,11 +60,11 @@ describe('a folder without meta.json', () => {
 
   test.each([
     ['nothing', []],
-    ['lost+found of a fresh volume', ['lost+found/']],
-    ['what a first tick left that was killed', ['.lock-0123456789abcdef.tmp', '.0123456789ab-1.tmp']],
-    ['a lock that was being taken over', [`lock.${'0'.repeat(32)}`]],
-    ['a torn lock', ['lock']],
-  ])('that holds %s is a new one', async (_case, names) => {
+    ['only lost+found', ['lost+found/']],
+    ['temporary files from a killed first tick', ['.lock-0123456789abcdef.tmp', '.0123456789ab-1.tmp']],
+    ['an interrupted lock takeover', [`lock.${'0'.repeat(32)}`]],
+    ['a damaged lock', ['lock']],
+  ])('is treated as new if it contains %s', async (_case, names) => {
     const disk = await diskWith(...names);
     await inTick(disk, [nightly()], (store) => listed(store, CRON_JOB));
     expect([...disk.texts().keys()].sort()).toEqual([
@@ -73,7 +73,7 @@ describe('a folder without meta.json', () => {
     ]);
   });
 
-  test('is still ours while its objects are, also beside a damaged one', async () => {
+  test('is accepted if it contains state files, even if one is damaged', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly()], async (store) => {
       const [schedule] = await listed(store, CRON_JOB);
@@ -85,7 +85,7 @@ describe('a folder without meta.json', () => {
     await inTick(disk, [nightly()], async (store) => expect(await listed(store, JOB)).toHaveLength(1));
   });
 
-  test('that another process fills between two looks is its state directory, not that of a stranger', async () => {
+  test('is accepted if another process initialises it between two reads', async () => {
     const disk = memoryFiles();
     await inTick(disk, [nightly()], (store) => listed(store, CRON_JOB));
     let looks = 0;

@@ -5,38 +5,42 @@ import { writeWholeFile } from '#store/directory/files/write-whole-file.ts';
 import { type FileFault, memoryFiles } from '#test/fakes/memory-files.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-describe('on the disk', () => {
-  test('a file is made, and replaced as a whole', async () => {
-    const folder = await temporaryFolder({ 'old.txt': 'a long old text' });
-    await writeWholeFile(join(folder, 'new.txt'), 'new 日本\n');
-    await writeWholeFile(join(folder, 'old.txt'), 'short');
-    expect(await readFile(join(folder, 'new.txt'), 'utf8')).toBe('new 日本\n');
-    expect(await readFile(join(folder, 'old.txt'), 'utf8')).toBe('short');
-    expect((await readdir(folder)).sort()).toEqual(['new.txt', 'old.txt']);
+describe('writeWholeFile', () => {
+  test('creates a file, or replaces its whole content', async () => {
+    const directory = await temporaryFolder({ 'old.txt': 'a long old text' });
+    await writeWholeFile(join(directory, 'new.txt'), 'new 日本\n');
+    await writeWholeFile(join(directory, 'old.txt'), 'short');
+    expect(await readFile(join(directory, 'new.txt'), 'utf8')).toBe('new 日本\n');
+    expect(await readFile(join(directory, 'old.txt'), 'utf8')).toBe('short');
+    expect((await readdir(directory)).sort()).toEqual(['new.txt', 'old.txt']);
   });
 
-  test('a link is replaced, and what it points to is left alone', async () => {
-    const folder = await temporaryFolder({ 'precious.txt': 'mine' });
-    await symlink('precious.txt', join(folder, 'out.txt'));
-    await writeWholeFile(join(folder, 'out.txt'), 'report');
-    expect(await readFile(join(folder, 'precious.txt'), 'utf8')).toBe('mine');
-    expect(await readFile(join(folder, 'out.txt'), 'utf8')).toBe('report');
-    await expect(readlink(join(folder, 'out.txt'))).rejects.toMatchObject({ code: 'EINVAL' });
+  test('replaces a symlink without modifying its target', async () => {
+    const directory = await temporaryFolder({ 'precious.txt': 'mine' });
+    await symlink('precious.txt', join(directory, 'out.txt'));
+    await writeWholeFile(join(directory, 'out.txt'), 'report');
+    expect(await readFile(join(directory, 'precious.txt'), 'utf8')).toBe('mine');
+    expect(await readFile(join(directory, 'out.txt'), 'utf8')).toBe('report');
+    await expect(readlink(join(directory, 'out.txt'))).rejects.toMatchObject({ code: 'EINVAL' });
   });
 
-  test('what is no file is refused and stays', async () => {
-    const folder = await temporaryFolder({ file: '' });
-    await mkdir(join(folder, 'out'));
-    await writeFile(join(folder, 'out', 'a'), '');
-    await expect(writeWholeFile(join(folder, 'out'), 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
+  test('rejects a directory, a device and a missing parent', async () => {
+    const directory = await temporaryFolder({ file: '' });
+    await mkdir(join(directory, 'out'));
+    await writeFile(join(directory, 'out', 'a'), '');
+    await expect(writeWholeFile(join(directory, 'out'), 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
     await expect(writeWholeFile('/dev/null', 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
-    await expect(writeWholeFile(join(folder, 'no', 'such'), 'x')).rejects.toMatchObject({ code: 'ENOENT' });
-    await expect(writeWholeFile(join(folder, 'file', 'x'), 'x')).rejects.toMatchObject({ code: 'ENOTDIR' });
-    expect((await readdir(folder)).sort()).toEqual(['file', 'out']);
+    await expect(writeWholeFile(join(directory, 'no', 'such'), 'x')).rejects.toMatchObject({
+      code: 'ENOENT',
+    });
+    await expect(writeWholeFile(join(directory, 'file', 'x'), 'x')).rejects.toMatchObject({
+      code: 'ENOTDIR',
+    });
+    expect((await readdir(directory)).sort()).toEqual(['file', 'out']);
   });
 });
 
-describe('where it goes wrong in between', () => {
+describe('an interrupted writeWholeFile', () => {
   const PATH = '/minutehand-report/out.txt';
 
   async function attempt(fault: (verb: string) => FileFault): Promise<string | undefined> {
@@ -50,18 +54,21 @@ describe('where it goes wrong in between', () => {
     return disk.restart('torn').texts().get(PATH);
   }
 
-  test.each(['before', 'within'] as const)('a power cut %s the write leaves the old text', async (moment) => {
-    expect(await attempt((verb) => (verb === 'writeNew' ? moment : undefined))).toBe('old');
-  });
+  test.each(['before', 'within'] as const)(
+    'keeps the old text after a power cut %s the write',
+    async (moment) => {
+      expect(await attempt((verb) => (verb === 'writeNew' ? moment : undefined))).toBe('old');
+    },
+  );
 
-  test('a power cut around the renaming leaves one text or the other, whole', async () => {
+  test('leaves the complete old or new text after a power cut at the rename', async () => {
     expect(await attempt((verb) => (verb === 'rename' ? 'before' : undefined))).toBe('old');
     expect(['old', 'the new text']).toContain(
       await attempt((verb) => (verb === 'rename' ? 'after' : undefined)),
     );
   });
 
-  test('a full disk is told, leaves the old text and no other file', async () => {
+  test('throws ENOSPC on a full disk, and leaves only the old file', async () => {
     const disk = memoryFiles((operation) =>
       operation.verb === 'rename' && operation.nth > 5 ? { code: 'ENOSPC' } : undefined,
     );

@@ -4,7 +4,7 @@ import { lockHolder } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { CRON_JOB, cronJob } from '#test/store/fixtures.ts';
 
-/** Prepares a state directory and lists, and prints both answers as JSON. */
+/** Prepares a state directory, lists CronJobs and prints both results as JSON. */
 const store = await openDirectoryStore({
   manifests: [{ object: cronJob('harbor', 'nightly') }],
   complete: true,

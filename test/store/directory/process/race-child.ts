@@ -5,7 +5,7 @@ import { lockHolder } from '#store/directory/files/holder.ts';
 import type { DirectoryStore } from '#store/directory/open-directory-store.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 
-/** Takes orders, one a line: `open FOLDER`, `take`, `give`; answers each with one line. */
+/** Reads one command per line (`open DIR`, `take` or `give`) and prints one line for each. */
 let store: DirectoryStore | undefined;
 
 async function obey(line: string): Promise<string> {

@@ -14,7 +14,7 @@ function must(result: WriteResult): KubeObject {
   return result.ok ? result.object : cronJob('harbor', 'nightly');
 }
 
-/** The minute that a schedule was last run for, counted from the first; 0 before it. */
+/** The minute of the schedule's last run, counted from `START`, or 0 if it has not run. */
 function minuteOf(schedule: KubeObject): number {
   const { status } = schedule;
   const text =
@@ -25,7 +25,9 @@ function minuteOf(schedule: KubeObject): number {
   return at === undefined ? 0 : (at - START) / 60;
 }
 
-/** One tick that runs the minute after the last: create, status, deletion of the run before, event. Returns the minute. */
+/**
+ * Runs the next minute's tick: create, status, deletion of the previous run and event. Returns the minute.
+ */
 export async function runTick(
   options: Pick<DirectoryOptions, 'state' | 'holder'> & Partial<DirectoryOptions>,
 ): Promise<number> {

@@ -4,7 +4,9 @@ import type { StateFiles } from '#store/directory/files/state-files.ts';
 import { machineFiles } from '#store/directory/files/state-files.ts';
 import { runTick } from '#test/store/directory/process/run-tick.ts';
 
-/** Says one character before each operation on a file, so that the parent can choose when to kill. */
+/**
+ * Prints one character before each file operation, so that the parent can choose when to kill the process.
+ */
 function audible(files: StateFiles): StateFiles {
   function say<A extends readonly unknown[], R>(run: (...args: A) => Promise<R>): (...args: A) => Promise<R> {
     return (...args) => {
