@@ -23,7 +23,7 @@ import { contendedQuota, deniedByPolicy, deniedByWebhook, exceededQuota } from '
 
 const ROWS = API_CASES.map((one) => [one.row, one] as const);
 
-describe('the fake API server answers', () => {
+describe('the fake API server', () => {
   let server: FakeApiServer;
 
   beforeAll(async () => {
@@ -46,10 +46,10 @@ describe('the fake API server answers', () => {
     return { code, text, warning: Array.isArray(warning) ? warning.join(', ') : warning };
   };
 
-  test.each(ROWS)('%s', (_row, one) => runApiCase(askFake, one));
+  test.each(ROWS)('gives the expected responses: %s', (_row, one) => runApiCase(askFake, one));
 });
 
-describeOnServer('a real API server answers the same', () => {
+describeOnServer('a real API server', () => {
   const askServer: Ask = async ({ want: _want, method, path, ...body }) => {
     const { status, text, headers } = await ask(await sharedServer(), method, path, body);
     const { warning } = headers;
@@ -58,9 +58,9 @@ describeOnServer('a real API server answers the same', () => {
 
   beforeAll(() => installProbes(askServer));
 
-  test.each(ROWS)('%s', (_row, one) => runApiCase(askServer, one));
+  test.each(ROWS)('gives the expected responses: %s', (_row, one) => runApiCase(askServer, one));
 
-  test('also through a proxy that speaks TLS to it', async () => {
+  test('is reachable through the fault proxy over TLS', async () => {
     const { url, ca, adminToken } = await sharedServer();
     const proxy = await faultProxy({ upstream: url, tls: { ca } });
     onTestFinished(() => proxy.close());
@@ -93,15 +93,15 @@ function metadataIn(text: string): Readonly<Record<string, string>> {
   return JSON.parse(text).metadata;
 }
 
-describe('what a test can arrange', () => {
-  test('a right that is missing is 403, across the cluster alone as well, and before a 404', async () => {
+describe("the fake API server's test controls", () => {
+  test('isForbidden gives 403, can apply to cluster-wide lists only and takes precedence over 404', async () => {
     const server = await started({
       objects: [job('harbor', 'run')],
       isForbidden: ({ verb, namespace, resource }) =>
         resource === 'nothings' || (verb === 'list' && namespace === ''),
     });
-    const refused = await reply(server.url, { path: ALL_JOBS });
-    expect([refused.code, refused.text]).toEqual([
+    const rejected = await reply(server.url, { path: ALL_JOBS });
+    expect([rejected.code, rejected.text]).toEqual([
       403,
       expect.stringContaining(
         'cannot list resource \\"jobs\\" in API group \\"batch\\" at the cluster scope',
@@ -111,14 +111,14 @@ describe('what a test can arrange', () => {
     expect((await reply(server.url, { path: '/apis/absent.dev/v1/nothings' })).code).toBe(403);
   });
 
-  test('a namespace that goes away takes nothing new, and gives everything', async () => {
+  test('a terminating namespace rejects creates but allows lists', async () => {
     const server = await started({ objects: [job('harbor', 'run')], terminating: ['harbor'] });
     const [code, text] = await postJob(server, 'late');
     expect([code, text]).toEqual([403, expect.stringContaining('"reason":"NamespaceTerminating"')]);
     expect(names(await reply(server.url, { path: JOBS }))).toEqual(['run']);
   });
 
-  test('what stands at the gate may refuse a write in its own words, and is asked about writes alone', async () => {
+  test('admit can reject a write with its own response, and is not called for reads', async () => {
     const asked: string[] = [];
     const server = await started({
       admit: ({ access, type, object: { metadata } }) => {
@@ -146,7 +146,7 @@ describe('what a test can arrange', () => {
     expect(server.objects().map(({ metadata }) => metadata.name)).toEqual(['good']);
   });
 
-  test('a token that is not known any more is 401', async () => {
+  test('isKnown gives 401 for an unknown token', async () => {
     const server = await started({ isKnown: (authorization) => authorization === 'Bearer old' });
     const old = { path: ALL_JOBS, headers: { authorization: 'Bearer old' } };
     expect((await reply(server.url, old)).code).toBe(200);
@@ -154,13 +154,13 @@ describe('what a test can arrange', () => {
     expect((await reply(server.url, old)).code).toBe(401);
   });
 
-  test('warnings go with the answer', async () => {
+  test('warnings are sent in the Warning header', async () => {
     const server = await started({ warnings: ({ verb }) => (verb === 'list' ? ['old "version"', 'b'] : []) });
     const { headers } = await reply(server.url, { path: ALL_JOBS });
     expect(headers['warning']).toBe('299 - "old \\"version\\"", 299 - "b"');
   });
 
-  test('pages are as short as a test needs them, and expire', async () => {
+  test('pageSize limits pages, and expireLists gives 410 for a continue token', async () => {
     const server = await started({ objects: ['a', 'b', 'c'].map((id) => job('harbor', id)), pageSize: 2 });
     const first = await reply(server.url, { path: `${ALL_JOBS}?limit=500` });
     expect([names(first), JSON.parse(first.text).metadata.remainingItemCount]).toEqual([['a', 'b'], 1]);
@@ -178,7 +178,7 @@ describe('what a test can arrange', () => {
     expect(names(await reply(server.url, { path: `${ALL_JOBS}?continue=${rest}` }))).toEqual(['b', 'bb']);
   });
 
-  test('what an object controls goes with it', async () => {
+  test('a delete cascades to controlled objects', async () => {
     const server = await started({ objects: [cronJob('harbor', 'nightly')] });
     const [owner = cronJob('', '')] = server.objects();
     await reply(server.url, { method: 'POST', path: JOBS, body: job('harbor', 'run', owner) });
@@ -187,7 +187,7 @@ describe('what a test can arrange', () => {
     expect(server.objects().map(({ metadata }) => metadata.name)).toEqual(['other']);
   });
 
-  test('requests are written down with what was answered', async () => {
+  test('requests() records each request with its status code', async () => {
     const server = await started();
     await postJob(server, 'run');
     await reply(server.url, { path: `${ALL_JOBS}?limit=5` });
@@ -200,7 +200,7 @@ describe('what a test can arrange', () => {
     ]);
   });
 
-  test('an edit from outside is a new version; a reset forgets everything', async () => {
+  test('edit changes the resourceVersion, and reset clears objects and requests', async () => {
     const server = await started({ objects: [job('harbor', 'run')] });
     const before = metadataIn((await reply(server.url, { path: `${JOBS}/run` })).text);
     const key = { group: 'batch', kind: 'Job', namespace: 'harbor', name: 'run' };
@@ -212,9 +212,9 @@ describe('what a test can arrange', () => {
   });
 
   test.each([
-    ['a set of labels', { path: `${ALL_JOBS}?labelSelector=a+notin+(b)` }],
+    ['a notin label selector', { path: `${ALL_JOBS}?labelSelector=a+notin+(b)` }],
     ['orphans', { method: 'DELETE', path: `${JOBS}/run`, body: { propagationPolicy: 'Orphan' } }],
-  ])('what it does not do, it says: %s', async (_what, asked) => {
+  ])('an unimplemented feature gives 501: %s', async (_what, asked) => {
     const server = await started({ objects: [job('harbor', 'run')] });
     expect((await reply(server.url, asked)).code).toBe(501);
   });

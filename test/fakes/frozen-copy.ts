@@ -1,4 +1,4 @@
-/** As over the wire: nobody shares a value with the store, and nobody can change one that it gave out. */
+/** A deeply frozen JSON copy, so that callers can neither share nor mutate the store's values. */
 export function frozenCopy<T>(value: T): T {
   const copy: T = JSON.parse(JSON.stringify(value));
   return deepFreeze(copy);

@@ -1,11 +1,11 @@
 import type { DirectoryEntry, StateFiles } from '#store/directory/files/state-files.ts';
 
-/** The machine went away in the middle of an operation. Nothing answers after it. */
+/** Simulates a power cut during an operation. Every later operation fails too. */
 export class PowerCut extends Error {}
 
 /**
- * What a restart finds. `killed`: all that was done · `cut`: only what was synced, files and names each ·
- * `torn`: every name, but files without the bytes that were not synced.
+ * What survives a restart. `killed`: every completed operation. `cut`: only synced contents and synced names.
+ * `torn`: every name, but only synced contents.
  */
 export type Loss = 'killed' | 'cut' | 'torn';
 
@@ -16,7 +16,7 @@ export interface FileOperation {
   readonly path: string;
 }
 
-/** What becomes of an operation: a system error code, or the end before, within or after it. */
+/** An injected fault: a system error code, or a power cut before, within or after the operation. */
 export type FileFault = { readonly code: string } | 'before' | 'within' | 'after' | undefined;
 
 interface MemoryFile {
@@ -32,7 +32,7 @@ export interface MemoryFiles {
   readonly operations: () => readonly FileOperation[];
   /** Every file with its text, by path. */
   readonly texts: () => ReadonlyMap<string, string>;
-  /** The same disk after a restart, with no faults. */
+  /** The same disk after a restart, with only the given fault. */
   readonly restart: (loss: Loss, fault?: (operation: FileOperation) => FileFault) => MemoryFiles;
 }
 
@@ -47,45 +47,46 @@ function directoryOf(path: string): string {
 interface Disk {
   /** Paths as a running system sees them. */
   readonly live: Names;
-  /** Paths that a power cut leaves. */
+  /** Paths that survive a power cut. */
   readonly durable: Names;
 }
 
 function requireFile(disk: Disk, path: string): MemoryFile {
-  requireFolder(disk, directoryOf(path), path);
+  requireDirectory(disk, directoryOf(path), path);
   const node = disk.live.get(path);
   if (node === undefined) throw systemError('ENOENT', path);
   if (node === 'folder') throw systemError('EISDIR', path);
   return node;
 }
 
-/** @param asked the path that an error names */
-function requireFolder(disk: Disk, path: string, asked = path): void {
+/** @param asked the path to name in an error */
+function requireDirectory(disk: Disk, path: string, asked = path): void {
   if (path === '/') return;
-  requireFolder(disk, directoryOf(path), asked);
+  requireDirectory(disk, directoryOf(path), asked);
   const node = disk.live.get(path);
   if (node === undefined) throw systemError('ENOENT', asked);
   if (node !== 'folder') throw systemError('ENOTDIR', asked);
 }
 
-function childrenOf(names: Names, folder: string): string[] {
-  return [...names.keys()].filter((path) => directoryOf(path) === folder);
+function childrenOf(names: Names, directory: string): string[] {
+  return [...names.keys()].filter((path) => directoryOf(path) === directory);
 }
 
 function requireFree(disk: Disk, path: string): void {
-  requireFolder(disk, directoryOf(path), path);
+  requireDirectory(disk, directoryOf(path), path);
   if (disk.live.has(path)) throw systemError('EEXIST', path);
 }
 
-function syncDirectory(disk: Disk, folder: string): void {
-  requireFolder(disk, folder);
-  for (const path of childrenOf(disk.durable, folder)) if (!disk.live.has(path)) disk.durable.delete(path);
-  for (const path of childrenOf(disk.live, folder)) disk.durable.set(path, disk.live.get(path) ?? 'folder');
+function syncDirectory(disk: Disk, directory: string): void {
+  requireDirectory(disk, directory);
+  for (const path of childrenOf(disk.durable, directory)) if (!disk.live.has(path)) disk.durable.delete(path);
+  for (const path of childrenOf(disk.live, directory))
+    disk.durable.set(path, disk.live.get(path) ?? 'folder');
 }
 
 function isReachable(names: Names, path: string): boolean {
-  const folder = directoryOf(path);
-  return folder === '/' || (names.get(folder) === 'folder' && isReachable(names, folder));
+  const directory = directoryOf(path);
+  return directory === '/' || (names.get(directory) === 'folder' && isReachable(names, directory));
 }
 
 function afterLoss(disk: Disk, loss: Loss): Names {
@@ -103,10 +104,10 @@ function copyOf(text: string): MemoryFile {
   return { text, synced: text };
 }
 
-function listDirectory(disk: Disk, folder: string): DirectoryEntry[] {
-  requireFolder(disk, folder);
-  const prefix = folder === '/' ? 1 : folder.length + 1;
-  return childrenOf(disk.live, folder).map((path) => ({
+function listDirectory(disk: Disk, directory: string): DirectoryEntry[] {
+  requireDirectory(disk, directory);
+  const prefix = directory === '/' ? 1 : directory.length + 1;
+  return childrenOf(disk.live, directory).map((path) => ({
     name: path.slice(prefix),
     folder: disk.live.get(path) === 'folder',
   }));
@@ -119,7 +120,7 @@ function filesOn(disk: Disk, gate: Gate): StateFiles {
     read: (path) => gate('read', path, () => requireFile(disk, path).text),
     realPath: (path) =>
       gate('realPath', path, () => {
-        requireFolder(disk, directoryOf(path), path);
+        requireDirectory(disk, directoryOf(path), path);
         if (path !== '/' && !disk.live.has(path)) throw systemError('ENOENT', path);
         return path;
       }),
@@ -140,7 +141,7 @@ function filesOn(disk: Disk, gate: Gate): StateFiles {
     rename: (from, to) =>
       gate('rename', to, () => {
         const file = requireFile(disk, from);
-        requireFolder(disk, directoryOf(to));
+        requireDirectory(disk, directoryOf(to));
         if (disk.live.get(to) === 'folder') throw systemError('EISDIR', to);
         disk.live.delete(from);
         disk.live.set(to, file);
@@ -175,7 +176,7 @@ function memoryDisk(names: Names, fault: (operation: FileOperation) => FileFault
     operations.push(operation);
     const what = fault(operation);
     if (typeof what === 'object') {
-      // A full disk often takes half of a file before it says so.
+      // A full disk often accepts part of a file before it fails.
       within?.();
       throw systemError(what.code, path);
     }
@@ -196,7 +197,7 @@ function memoryDisk(names: Names, fault: (operation: FileOperation) => FileFault
   };
 }
 
-/** An empty disk that knows the difference between written and synced. */
+/** An empty in-memory disk that distinguishes written data from synced data. */
 export function memoryFiles(fault: (operation: FileOperation) => FileFault = () => undefined): MemoryFiles {
   return memoryDisk(new Map(), fault);
 }

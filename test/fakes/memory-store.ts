@@ -22,7 +22,7 @@ import {
   type World,
 } from '#test/fakes/memory-world.ts';
 
-/** What a tick that dies at a write looks like to its caller. */
+/** Thrown by a write to simulate a crash of the tick. */
 export class Crash extends Error {}
 
 export interface MemoryWrite {
@@ -33,42 +33,42 @@ export interface MemoryWrite {
   readonly precondition?: Precondition;
   /** Absent when the write crashed before it was done. */
   readonly result?: WriteResult;
-  /** Whether anything is different afterwards. */
+  /** Whether the write changed the store. */
   readonly changed: boolean;
 }
 
 export interface MemoryStoreOptions {
   readonly objects?: readonly (KubeObject | SourcedObject)[];
-  /** Creation time of what nobody dated; 2026-01-01T00:00:00Z when absent. */
+  /** The creation time of undated objects. Defaults to 2026-01-01T00:00:00Z. */
   readonly now?: Instant;
   /** 1 when absent. */
   readonly writesAtOnce?: number;
 }
 
-/** Writes are counted from 1, whatever became of them. */
+/** A store with fault injection. Writes are counted from 1, including failed ones. */
 export interface MemoryStore extends Store {
   readonly writes: () => readonly MemoryWrite[];
   /** Every object, sorted. */
   readonly objects: () => readonly KubeObject[];
-  /** The nth write is answered so and not done. */
+  /** Fails the nth write without applying it. */
   readonly failWrite: (nth: number, failure: WriteFailure) => void;
-  /** The tick dies instead of the nth write. */
+  /** Crashes before applying the nth write. */
   readonly crashBeforeWrite: (nth: number) => void;
-  /** The nth write is done, then the tick dies. */
+  /** Crashes after applying the nth write. */
   readonly crashAfterWrite: (nth: number) => void;
-  /** The nth write is done, but its answer is a transient failure. */
+  /** Applies the nth write but returns a transient failure. */
   readonly loseReply: (nth: number) => void;
-  /** Somebody else acts just before the nth write. */
+  /** Runs `act` just before the nth write, to simulate another client. */
   readonly beforeWrite: (nth: number, act: () => void) => void;
   readonly setListing: (
     type: ResourceType,
     listing: Exclude<Listing, { state: 'read' }> | 'readable',
   ) => void;
-  /** From outside: an object is put as it is, under a new resource version. */
+  /** Stores an object directly, with a new resourceVersion. */
   readonly put: (object: KubeObject) => void;
-  /** From outside: an object is changed. Throws when there is none. */
+  /** Changes an object directly. Throws if it is missing. */
   readonly edit: (key: ObjectKey, change: (object: KubeObject) => KubeObject) => void;
-  /** From outside: an object vanishes, without any precondition. */
+  /** Removes an object directly, without preconditions. */
   readonly remove: (key: ObjectKey) => void;
 }
 
@@ -79,7 +79,7 @@ interface Fault {
   readonly lost?: boolean;
 }
 
-/** With what a test arranged, and what was asked of it. */
+/** The stored objects, the injected faults and the recorded writes. */
 interface Scene extends World {
   readonly listings: Map<string, Listing>;
   readonly faults: Map<number, Fault>;
@@ -98,14 +98,14 @@ function listType(scene: Scene, type: ResourceType): Listing {
   return { state: 'read', objects };
 }
 
-/** As a server does that can select by any field. */
+/** Filters a list like a server that supports every field selector. */
 function leavingOut(listing: Listing, without: FieldValue | undefined): Listing {
   if (listing.state !== 'read' || without === undefined) return listing;
   const objects = listing.objects.filter(({ object }) => !hasFieldValue(object, without));
   return { ...listing, objects, scope: { namespaces: new Set(), reason: NOT_IN_THIS_TICK, without } };
 }
 
-/** Whoever refers to an object of a namespace knows that its kind has them. */
+/** Finds an object by reference. A reference with a namespace implies a namespaced kind. */
 function findLive(scene: Scene, { group, kind, namespace, name }: LiveReference): LiveObject {
   if (namespace === 'default') settleNamespaces(scene, { group, kind, namespaced: true });
   const object = scene.entries.get(keyId({ group, kind, namespace, name }))?.object;
@@ -124,7 +124,7 @@ function listLabelled(scene: Scene, { type, namespace, labels }: LabelledReferen
   return { ...listing, objects };
 }
 
-/** One write with whatever was arranged for it. */
+/** Runs one write with its injected faults, and records it. */
 function attempt(
   scene: Scene,
   write: Omit<MemoryWrite, 'result' | 'changed'>,
@@ -180,7 +180,7 @@ function knobsOf(scene: Scene): Knobs {
   };
 }
 
-/** A store without any disk or server, for tests; it passes the same contract as the others. */
+/** An in-memory store that passes the same contract tests as the real ones. */
 export function memoryStore(options: MemoryStoreOptions = {}): MemoryStore {
   const now = options.now ?? DEFAULT_NOW;
   const scene: Scene = {

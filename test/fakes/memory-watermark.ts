@@ -37,7 +37,7 @@ function tenureIn(place: Place, holder: string): AcquiredLease {
   };
 }
 
-/** A watermark without any server, for tests; it passes the same contract as that of a cluster. */
+/** An in-memory Lease that passes the same contract tests as a cluster's. */
 export function memoryWatermark(startMs = 0): WatermarkWorld {
   const place: Place = {
     now: startMs,

@@ -20,7 +20,7 @@ import { applyOwnedStatus } from '#store/directory/owned-status.ts';
 import type { FailureKind, WriteResult } from '#store/port.ts';
 import { frozenCopy } from '#test/fakes/frozen-copy.ts';
 
-/** The objects of an API server, and what it does to them. */
+/** The state of a simulated API server. */
 export interface World {
   readonly now: Instant;
   readonly entries: Map<string, SourcedObject>;
@@ -47,7 +47,7 @@ export function save(world: World, object: KubeObject, placeOf?: SourcedObject['
   return saved;
 }
 
-/** What an API server adds to an object that it did not know. */
+/** Stores an object with the metadata that an API server would add. */
 export function seed(world: World, given: KubeObject | SourcedObject): void {
   const isSourced = (value: KubeObject | SourcedObject): value is SourcedObject => 'object' in value;
   const object = isSourced(given) ? given.object : given;
@@ -58,7 +58,9 @@ export function seed(world: World, given: KubeObject | SourcedObject): void {
   save(world, seeded, isSourced(given) ? given.placeOf : undefined);
 }
 
-/** Objects that were seeded without a namespace are in `default` once their kind is known to have namespaces. */
+/**
+ * Moves objects that were seeded without a namespace to `default`, once their kind is known to be namespaced.
+ */
 export function settleNamespaces(
   world: World,
   type: Pick<ResourceType, 'group' | 'kind' | 'namespaced'>,
@@ -72,7 +74,7 @@ export function settleNamespaces(
   }
 }
 
-/** A body as it stands once the server has taken it in; not saved yet. */
+/** The object that a server would store for a create. It is not saved yet. */
 export function newObject(world: World, type: ResourceType, body: KubeObject): KubeObject {
   const { status: _status, ...rest } = body;
   const { uid: _uid, managedFields: _fields, deletionTimestamp: _deletion, ...kept } = body.metadata;
@@ -176,7 +178,7 @@ export function setSpecField(
   }
 }
 
-/** With everything that it controls; an object with finalizers is only marked. */
+/** Deletes an object and its dependents. An object with finalizers is only marked as deleted. */
 export function removeTree(world: World, object: KubeObject): KubeObject {
   if ((object.metadata.finalizers ?? []).length > 0) {
     if (object.metadata.deletionTimestamp !== undefined) return object;

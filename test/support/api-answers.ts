@@ -13,7 +13,7 @@ export {
   runApiCase,
 } from './api-answers/api-case.ts';
 
-/** What an API server answers, row by row. Every row has objects of its own. */
+/** Expected API server responses. Each case uses its own objects. */
 export const API_CASES: readonly ApiCase[] = [
   ...STATUS_CASES,
   ...OBJECT_CASES,

@@ -5,9 +5,9 @@ import { join, resolve } from 'node:path';
 const ROOT = resolve(import.meta.dirname, '..', '..');
 const TARGET = 'dist/minutehand.mjs';
 
-/** The very command of the build, to another place. */
-export function buildBundle(folder: string): string {
-  const bundle = join(folder, 'minutehand.mjs');
+/** Runs the package's build command with another output directory, and returns the bundle's path. */
+export function buildBundle(directory: string): string {
+  const bundle = join(directory, 'minutehand.mjs');
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   if (!scripts.build.includes(TARGET)) throw new Error(`the build does not make ${TARGET}`);
   const command = scripts.build.replace(TARGET, bundle);

@@ -25,7 +25,7 @@ function nameOf(text: string): Buffer {
   return sequence(der(0x31, sequence(COMMON_NAME, der(0x0c, Buffer.from(text)))));
 }
 
-/** An authority, and valid for 127.0.0.1 until 2049. */
+/** The signed part of a CA certificate that is valid for 127.0.0.1 until 2049. */
 function body(name: string, issuer: string, key: Buffer): Buffer {
   const time = (text: string): Buffer => der(0x17, Buffer.from(text));
   const isAuthority = sequence(BASIC_CONSTRAINTS, der(0x04, sequence(der(0x01, hex('ff')))));
@@ -47,7 +47,6 @@ function pem(contents: Buffer): string {
   return ['-----BEGIN CERTIFICATE-----', ...lines, '-----END CERTIFICATE-----', ''].join('\n');
 }
 
-/** A certificate that its own key signed. */
 export function selfSigned(name: string): TestCertificate {
   return signedBy(name, name);
 }

@@ -25,7 +25,7 @@ function count(modules: readonly TestModule[]): Counts {
   return counts;
 }
 
-/** Ends a run with one line that people and scripts read, such as `412 passed, 0 failed`. */
+/** Prints a final summary line for people and scripts, such as `412 passed, 0 failed`. */
 export class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
     const { passed, failed, skipped } = count(modules);

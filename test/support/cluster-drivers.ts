@@ -1,4 +1,4 @@
 import { DRIVERS } from '#drivers/index.ts';
 
-/** Those that a tick on a cluster asks where the configuration names none. */
+/** The drivers that are enabled on a cluster by default. */
 export const CLUSTER_DRIVERS = DRIVERS.filter(({ unset }) => unset !== 'off');

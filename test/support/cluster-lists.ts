@@ -5,17 +5,17 @@ import { firstTypes } from '#core/read-plan/reading.ts';
 import { KINDS } from '#kinds/index.ts';
 import { CLUSTER_DRIVERS } from './cluster-drivers.ts';
 
-/** Everything that a tick may list beside events, each type once. */
+/** Every type that a tick may list, except events. */
 export const ALL_TYPES: readonly ResourceType[] = [
   ...new Map(typesOf(KINDS, CLUSTER_DRIVERS).map((type) => [typeId(type), type])).values(),
 ];
 
-/** What a tick lists whatever there is: schedules and orders. */
+/** The types that every tick lists: schedules and orders. */
 export const FIRST_TYPES = firstTypes({ kinds: KINDS, drivers: CLUSTER_DRIVERS });
 
 const FIRST = new Set(FIRST_TYPES.map(typeId));
 
-/** What it lists where something points to it. */
+/** The types that a tick lists only if another object refers to them. */
 const REFERRED = new Set(
   [
     ...KINDS.flatMap(({ referents }) => referents.map(({ resource }) => resource)),

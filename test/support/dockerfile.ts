@@ -10,7 +10,7 @@ export interface Stage {
   readonly instructions: readonly Instruction[];
 }
 
-/** As far as this file goes: no continued lines, no heredocs. */
+/** Parses a Dockerfile into stages. Continued lines and heredocs are not supported. */
 export function stagesOf(text: string): readonly Stage[] {
   const stages: { from: string; instructions: Instruction[] }[] = [];
   for (const line of text.split('\n')) {
@@ -27,7 +27,7 @@ export function all(stage: Stage | undefined, name: string): readonly string[] {
   return (stage?.instructions ?? []).filter((one) => one.name === name).map(({ words }) => words);
 }
 
-/** The one instruction of its name, since a later one would override it. */
+/** The arguments of an instruction. It must occur exactly once, because a later one would override it. */
 export function single(stage: Stage | undefined, name: string): string {
   const found = all(stage, name);
   expect([name, found.length]).toEqual([name, 1]);

@@ -53,7 +53,7 @@ function always(fault: Fault): FaultRule {
 }
 
 describe('a fault proxy without rules', () => {
-  test('gives both sides what the other one says', async () => {
+  test('forwards requests and responses unchanged', async () => {
     const made = await create('new');
     expect(textOf(made)).toMatch(/^201 .*"name":"new"/);
     expect(made.state === 'reply' ? made.headers['content-type'] : '').toBe('application/json');
@@ -64,7 +64,7 @@ describe('a fault proxy without rules', () => {
     ]);
   });
 
-  test('counts requests, and writes among them', async () => {
+  test('numbers all requests, and writes separately', async () => {
     await list();
     await create('new');
     await list('limit=1');
@@ -80,8 +80,8 @@ describe('a fault proxy without rules', () => {
   });
 });
 
-describe('a fault proxy whose clients are gone', () => {
-  test('is idle when what they asked for is done', async () => {
+describe('a fault proxy whose client has timed out', () => {
+  test('becomes idle only when the forwarded request completes', async () => {
     proxy.set([always(faults.dribble(4, 1_000))]);
     expect(textOf(await create('new', 500))).toMatch(/abort|timeout/i);
     const done = proxy.idle().then(() => 'idle');
@@ -91,22 +91,22 @@ describe('a fault proxy whose clients are gone', () => {
   });
 });
 
-describe('a fault, as a client sees it', () => {
+describe('an injected fault', () => {
   test.each([
-    ['cut before it is forwarded', faults.cutBefore, /ECONNRESET|socket hang up/, false],
-    ['cut after it was forwarded', faults.cutAfter, /ECONNRESET|socket hang up/, true],
+    ['a cut before forwarding', faults.cutBefore, /ECONNRESET|socket hang up/, false],
+    ['a cut after forwarding', faults.cutAfter, /ECONNRESET|socket hang up/, true],
     ['409', faults.conflict, /^409 .*"reason":"Conflict"/, false],
     ['410', faults.expired, /^410 .*"continue":".+"reason":"Expired"/, false],
     ['429', faults.tooMany('7'), /^429 .*TooManyRequests/, false],
     ['500', faults.serverError(500), /^500 .*InternalError/, false],
     ['503', faults.serverError(503), /^503 .*ServiceUnavailable/, false],
-    ['a page with 200', faults.page(200), /^200 <!DOCTYPE html>/, false],
-    ['a page with 502', faults.page(502), /^502 <!DOCTYPE html>/, false],
-    ['a page after it went through', faults.pageAfter(502), /^502 <!DOCTYPE html>/, true],
-    ['a reset in the middle of the answer', faults.reset, /ECONNRESET|aborted/, true],
-    ['an answer that ends early', faults.truncate, /^201 \{.*[^}]$/, true],
-    ['an answer in small pieces', faults.dribble(10, 1), /^201 \{.*\}$/, true],
-  ])('%s', async (_what, fault, seen, isDone) => {
+    ['an HTML page with status 200', faults.page(200), /^200 <!DOCTYPE html>/, false],
+    ['an HTML page with status 502', faults.page(502), /^502 <!DOCTYPE html>/, false],
+    ['an HTML page after forwarding', faults.pageAfter(502), /^502 <!DOCTYPE html>/, true],
+    ['a reset during the response', faults.reset, /ECONNRESET|aborted/, true],
+    ['a truncated response', faults.truncate, /^201 \{.*[^}]$/, true],
+    ['a response in small chunks', faults.dribble(10, 1), /^201 \{.*\}$/, true],
+  ])('gives the client %s', async (_what, fault, seen, isDone) => {
     proxy.set([always(fault)]);
     expect(textOf(await create('new'))).toMatch(seen);
     expect(arrived()).toEqual(isDone ? ['a', 'b', 'new'] : ['a', 'b']);
@@ -116,34 +116,37 @@ describe('a fault, as a client sees it', () => {
   test.each([
     ['before it is forwarded', faults.hang, false],
     ['after it was forwarded', faults.hangAfter, true],
-  ])('nothing ever comes back, %s', async (_what, fault, isDone) => {
+  ])('can hang a request %s', async (_what, fault, isDone) => {
     proxy.set([always(fault)]);
     expect(textOf(await create('new', 60))).toMatch(/abort|timeout/i);
     expect(arrived()).toEqual(isDone ? ['a', 'b', 'new'] : ['a', 'b']);
   });
 
-  test('a slow answer takes as long as it says', async () => {
+  test('delays a slow response by its pauses', async () => {
     proxy.set([always(faults.dribble(5, 20))]);
     const start = performance.now();
     await create('new');
     expect(performance.now() - start).toBeGreaterThan(80);
   });
 
-  test.each(['7', 'Wed, 21 Oct 2026 07:28:00 GMT'])('Retry-After: %s', async (retryAfter) => {
-    proxy.set([always(faults.tooMany(retryAfter))]);
-    const got = await create('new');
-    expect(got.state === 'reply' ? got.headers['retry-after'] : '').toBe(retryAfter);
-  });
+  test.each(['7', 'Wed, 21 Oct 2026 07:28:00 GMT'])(
+    'sends Retry-After: %s with a 429',
+    async (retryAfter) => {
+      proxy.set([always(faults.tooMany(retryAfter))]);
+      const got = await create('new');
+      expect(got.state === 'reply' ? got.headers['retry-after'] : '').toBe(retryAfter);
+    },
+  );
 
-  test('half a JSON is none', async () => {
+  test('truncates a list to invalid JSON', async () => {
     proxy.set([always(faults.truncate)]);
     const got = await list();
     expect(() => JSON.parse(got.state === 'reply' ? got.text : '')).toThrow(SyntaxError);
   });
 });
 
-describe('a rule', () => {
-  test('meets the nth write, once', async () => {
+describe('a fault rule', () => {
+  test('with nthWrite matches that write once', async () => {
     proxy.set([{ when: nthWrite(2), fault: faults.serverError(500) }]);
     await list();
     const codes = [await create('c'), await create('d'), await create('d')].map((one) =>
@@ -153,13 +156,13 @@ describe('a rule', () => {
     expect(proxy.met()).toBe(1);
   });
 
-  test('meets the nth request', async () => {
+  test('with nthRequest matches that request once', async () => {
     proxy.set([{ when: nthRequest(2), fault: faults.serverError(503) }]);
     const codes = [await list(), await list(), await list()].map((one) => textOf(one).slice(0, 3));
     expect(codes).toEqual(['200', '503', '200']);
   });
 
-  test('that sticks meets every repetition of the same request, and no other', async () => {
+  test('with repeat: same also matches retries of that request, but no other', async () => {
     proxy.set([{ when: nthWrite(1), fault: faults.serverError(500), repeat: 'same' }]);
     const codes = [await create('c'), await create('d'), await create('c')].map((one) =>
       textOf(one).slice(0, 3),
@@ -168,14 +171,14 @@ describe('a rule', () => {
     expect(proxy.met()).toBe(2);
   });
 
-  test('may meet whatever it fits', async () => {
+  test('with repeat: each matches every request that fits', async () => {
     const isNew: FaultRule['when'] = ({ method }) => method === 'POST';
     proxy.set([{ when: isNew, fault: faults.serverError(500), repeat: 'each' }]);
     const codes = [await create('c'), await list(), await create('d')].map((one) => textOf(one).slice(0, 3));
     expect(codes).toEqual(['500', '200', '500']);
   });
 
-  test('may meet everything from then on', async () => {
+  test('with repeat: all matches every request after its first match', async () => {
     proxy.set([{ when: nthWrite(1), fault: faults.serverError(500), repeat: 'all' }]);
     const codes = [await list(), await create('c'), await list(), await create('d')].map((one) =>
       textOf(one).slice(0, 3),
@@ -183,7 +186,7 @@ describe('a rule', () => {
     expect(codes).toEqual(['200', '500', '500', '500']);
   });
 
-  test('meets the second page of a list', async () => {
+  test('with isNextPage matches the second page of a list', async () => {
     proxy.set([{ when: isNextPage, fault: faults.expired }]);
     const first = textOf(await list('limit=1'));
     const [, token = ''] = /"continue":"([^"]+)"/.exec(first) ?? [];

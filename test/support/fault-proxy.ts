@@ -13,10 +13,10 @@ import type { CannedAnswer, Fault } from './fault-proxy/fault.ts';
 
 export { type Fault, faults } from './fault-proxy/fault.ts';
 
-/** One request as it came in; positions count from 1. */
+/** A request that the proxy received. Positions count from 1. */
 export interface ProxiedRequest {
   readonly nth: number;
-  /** Its place among the writes; 0 for a read. */
+  /** Its position among the writes, or 0 for a read. */
   readonly write: number;
   readonly method: string;
   readonly path: string;
@@ -27,8 +27,8 @@ export interface FaultRule {
   readonly when: (request: ProxiedRequest) => boolean;
   readonly fault: Fault;
   /**
-   * Once when absent; `same`: of the request that it met first every repetition too; `each`: whenever it fits;
-   * `all`: everything from the first on.
+   * By default, a rule fires once. `same`: also for retries of that request. `each`: for every match. `all`:
+   * for every request from the first match on.
    */
   readonly repeat?: 'same' | 'each' | 'all';
 }
@@ -36,21 +36,21 @@ export interface FaultRule {
 export interface ProxyOptions {
   /** `http://…` or `https://…` of the real server. */
   readonly upstream: string;
-  /** How an `https` server is trusted, and what is shown to it. */
+  /** The CA and client certificate for an `https` upstream. */
   readonly tls?: Pick<SecureContextOptions, 'ca' | 'cert' | 'key'>;
   /** Added to each request, as by `kubectl proxy`. A kubeconfig sends no credentials over plain HTTP. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface FaultProxy {
-  /** Plain HTTP, whatever the server speaks. */
+  /** Always plain HTTP, even for an `https` upstream. */
   readonly url: string;
   readonly requests: () => readonly ProxiedRequest[];
-  /** How often a rule has met a request since they were set. */
+  /** How many requests have matched since the rules were set. */
   readonly met: () => number;
-  /** Other rules, and counting starts anew. */
+  /** Replaces the rules and resets the counters. */
   readonly set: (rules: readonly FaultRule[]) => void;
-  /** Nothing is under way any more, also of those who did not wait for the answer. */
+  /** Resolves when no request is in flight, including those whose client has disconnected. */
   readonly idle: () => Promise<void>;
   readonly close: () => Promise<void>;
 }
@@ -63,7 +63,7 @@ export function nthRequest(nth: number): FaultRule['when'] {
   return (request) => request.nth === nth;
 }
 
-/** A page of a list behind the first one. */
+/** Matches any list page after the first. */
 export function isNextPage({ query }: ProxiedRequest): boolean {
   return query.has('continue');
 }
@@ -80,7 +80,7 @@ async function bytesOf(stream: AsyncIterable<Buffer>): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-/** Of one connection only, or of the body as it was sent before. */
+/** Headers that apply to one connection or one encoding of the body, and are not forwarded. */
 const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'transfer-encoding', 'content-length', 'host']);
 
 function endToEnd(headers: IncomingMessage['headers']): Record<string, string | string[]> {
@@ -124,7 +124,7 @@ function canned({ code, contentType, body, headers = {} }: CannedAnswer): Reply 
   return { code, headers: { ...headers, 'content-type': contentType }, body: Buffer.from(body) };
 }
 
-/** Half of the body, then a reset instead of the rest. */
+/** Sends half of the body, then resets the connection. */
 async function sendHalf(response: ServerResponse, { code, headers, body }: Reply): Promise<void> {
   response.writeHead(code, { ...headers, 'content-length': body.length });
   await new Promise<void>((resolve) => {
@@ -181,10 +181,10 @@ const exchange: Exchange = async (fault, response, forward) => {
   }
 };
 
-/** A rule at work: what it has met already. */
+/** A rule with its matching state. */
 interface Live {
   readonly rule: FaultRule;
-  /** Method, path and body of the request that it met first. */
+  /** The method, path and body of the first matching request. */
   first: string | undefined;
 }
 
@@ -226,7 +226,7 @@ function newWatch(rules: readonly FaultRule[]): Watch {
   return { live: rules.map((rule) => ({ rule, first: undefined })), seen: [], writes: 0, met: 0 };
 }
 
-/** Stands on the loopback interface between a client and a server, and spoils what its rules say. */
+/** Starts a loopback proxy that injects faults according to its rules. */
 export async function faultProxy(options: ProxyOptions): Promise<FaultProxy> {
   const { forward, end } = forwarder(options);
   const state = { watch: newWatch([]) };

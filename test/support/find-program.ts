@@ -11,8 +11,8 @@ export function isExecutable(path: string): boolean {
   }
 }
 
-/** The first program on the PATH that has one of these names, the first name first. */
+/** The first program on the PATH with one of these names. Earlier names take precedence. */
 export function findProgram(...names: readonly string[]): string | undefined {
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
-  return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
+  const directories = (process.env['PATH'] ?? '').split(delimiter).filter((directory) => directory !== '');
+  return names.flatMap((name) => directories.map((directory) => join(directory, name))).find(isExecutable);
 }

@@ -9,7 +9,7 @@ export interface ForwardProxy {
   readonly targets: readonly string[];
 }
 
-/** A proxy that answers plain requests itself. It leads every tunnel to one loopback port, denies it, or stays silent. */
+/** Starts a proxy that answers plain requests itself. It connects, denies or hangs every CONNECT tunnel. */
 export async function startForwardProxy(tunnel: number | 'deny' | 'hang'): Promise<ForwardProxy> {
   const targets: string[] = [];
   const server = createServer((request, response) => {

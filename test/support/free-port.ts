@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 
-/** Free a moment ago; somebody else may take it meanwhile. */
+/** A port that was free a moment ago. Another process may take it meanwhile. */
 export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();

@@ -18,7 +18,7 @@ export function at(text: string): Instant {
   return found;
 }
 
-/** A policy that was created in 2026 and last settled when the status says. */
+/** A daily EtcdDefragPolicy that was created on 2026-01-01. */
 export function policy(name: string, spec: object, status: object = {}): KubeObject {
   return {
     apiVersion: apiVersionOf(POLICY),

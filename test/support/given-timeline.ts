@@ -27,7 +27,7 @@ export function timelineOfObjects(
   return timelineOf(tick(now, objects, settings), window);
 }
 
-/** A day like any other: runs that ended well and badly, one that waits, one that is paused, one that nobody can read. */
+/** Typical schedules: with successful and failed runs, waiting, suspended and invalid. */
 export function ordinaryObjects(): readonly KubeObject[] {
   const ended = (type: string): object => ({ conditions: [{ type, status: 'True' }] });
   return [
@@ -45,7 +45,7 @@ export function ordinaryObjects(): readonly KubeObject[] {
   ];
 }
 
-/** What objects may say to speak to a terminal, a page or a picture. */
+/** Strings that try to inject content into a terminal, HTML or SVG. */
 export const HOSTILE: readonly string[] = [
   '</script><script>alert(1)</script>',
   '<img src=x onerror=alert(1)>',
@@ -61,7 +61,7 @@ export const HOSTILE: readonly string[] = [
   '{{constructor.constructor("alert(1)")()}}',
 ];
 
-/** They stand in names, expressions, zones and what is said of faults. */
+/** Objects with the `HOSTILE` strings in their names, expressions, time zones and messages. */
 export function hostileObjects(): readonly KubeObject[] {
   return HOSTILE.flatMap((text, index) => {
     const named = policy(`p${index}`, {});

@@ -3,14 +3,14 @@ import { chmodSync, chownSync, cpSync, mkdirSync, readdirSync, realpathSync, sta
 import { dirname, join, posix } from 'node:path';
 import { all, copies, type Stage, single } from './dockerfile.ts';
 
-/** What came of one process in an image. */
+/** The result of a process in a simulated image. */
 export interface Ended {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Only root may change what a process takes for the root of all files. */
+/** Simulating an image needs chroot, which needs root on Linux. */
 export const CAN_SIMULATE =
   process.getuid?.() === 0 && process.platform === 'linux' && spawnSync('chroot', ['/', 'true']).status === 0;
 
@@ -19,13 +19,13 @@ function sharedObjects(program: string): readonly string[] {
   return [...stdout.matchAll(/(?:=> |^\s+)(\/\S+)/gm)].map(([, path = '']) => path);
 }
 
-/** What the base image holds: Node with its libraries, a home and a folder for what is temporary; no shell. */
+/** Creates the base image's files: Node with its libraries, a home and `/tmp`, but no shell. */
 function layBase(root: string, user: string): void {
   const node = join(root, 'nodejs/bin/node');
   mkdirSync(dirname(node), { recursive: true });
   cpSync(realpathSync(process.execPath), node);
   for (const path of sharedObjects(node)) cpSync(realpathSync(path), join(root, path), { recursive: true });
-  for (const folder of ['tmp', 'home/nonroot']) mkdirSync(join(root, folder), { recursive: true });
+  for (const directory of ['tmp', 'home/nonroot']) mkdirSync(join(root, directory), { recursive: true });
   chmodSync(join(root, 'tmp'), 0o1777);
   giveTo(user, join(root, 'home/nonroot'));
 }
@@ -37,7 +37,7 @@ function giveTo(user: string, path: string): void {
   for (const name of readdirSync(path)) giveTo(user, join(path, name));
 }
 
-/** Runs a program with nothing around it but the files of the image and what it sets in the environment. */
+/** Runs a program in a chroot with only the image's files and environment. */
 export function runInside(root: string, stage: Stage, argv: readonly string[]): Ended {
   const env = Object.fromEntries(all(stage, 'ENV').map((words) => words.split('=', 2)));
   const user = all(stage, 'USER').at(-1) ?? '0:0';
@@ -48,19 +48,16 @@ export function runInside(root: string, stage: Stage, argv: readonly string[]): 
   return { status, stdout, stderr };
 }
 
-/**
- * Carries out a stage as a builder would, on a folder.
- * @param earlier where the stages before it lie, by name
- */
+/** Builds a Dockerfile stage into a directory. `earlier` maps the names of previous stages to their roots. */
 export function makeStage(root: string, stage: Stage, earlier: ReadonlyMap<string, string>): void {
   const user = all(stage, 'USER').at(-1) ?? '0:0';
   layBase(root, user);
-  const folder = single(stage, 'WORKDIR');
+  const directory = single(stage, 'WORKDIR');
   for (const { from, owner, sources, target } of copies(stage)) {
     for (const source of sources) {
       const origin = from === undefined ? source : join(earlier.get(from) ?? '', source);
       const isFolder = statSync(origin).isDirectory();
-      const into = posix.resolve(folder, target);
+      const into = posix.resolve(directory, target);
       const place = join(
         root,
         target.endsWith('/') && !isFolder ? posix.join(into, posix.basename(source)) : into,
@@ -76,7 +73,7 @@ export function makeStage(root: string, stage: Stage, earlier: ReadonlyMap<strin
   }
 }
 
-/** Nobody may write anything, as with `readOnlyRootFilesystem`. */
+/** Removes all write permissions, to simulate `readOnlyRootFilesystem`. */
 export function makeReadOnly(path: string): void {
   const mode = statSync(path).mode;
   if (statSync(path).isDirectory()) for (const name of readdirSync(path)) makeReadOnly(join(path, name));

@@ -5,7 +5,7 @@ import { preload } from './preload.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
-/** Tells on the third channel which modules a process loaded. */
+/** Writes the URL of each loaded module to file descriptor 3. */
 const HOOK = preload(`
   import { writeSync } from 'node:fs';
   import { registerHooks } from 'node:module';
@@ -17,7 +17,7 @@ const HOOK = preload(`
   });
 `);
 
-/** The URLs of all modules that a command line loads, from the sources. */
+/** Runs a command from the sources, and returns the URLs of all modules that it loads. */
 export async function loadedBy(
   args: readonly string[],
   env: Readonly<Record<string, string>>,

@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
 
-/** A Job template that the API server takes. */
+/** A valid Job template. */
 export const TEMPLATE: JsonObject = {
   spec: {
     template: { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox:1.37' }] } },
@@ -25,7 +25,7 @@ function manifest(head: JsonObject, name: string, parts: Parts, spec: JsonObject
   };
 }
 
-/** A nightly CronJob of the namespace harbor. */
+/** A nightly CronJob in the namespace harbor. */
 export function cronJob(name: string, parts: Parts = {}): JsonObject {
   return manifest({ apiVersion: 'batch/v1', kind: 'CronJob' }, name, parts, {
     schedule: '0 3 * * *',
@@ -33,13 +33,13 @@ export function cronJob(name: string, parts: Parts = {}): JsonObject {
   });
 }
 
-/** A nightly policy of the namespace vault-a. */
+/** A nightly EtcdDefragPolicy in the namespace vault-a. */
 export function policy(name: string, parts: Parts = {}): JsonObject {
   const head = { apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdDefragPolicy' };
   return manifest(head, name, parts, { clusterRef: { name: 'kv' }, schedule: '0 3 * * *' });
 }
 
-/** A nightly Plan of the namespace tenant-elm, of which nobody knows when it was created. */
+/** A nightly Plan in the namespace tenant-elm, without a creationTimestamp. */
 export function backupPlan(name: string, schedule: JsonObject = {}): JsonObject {
   return {
     apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -53,7 +53,7 @@ export function backupPlan(name: string, schedule: JsonObject = {}): JsonObject 
   };
 }
 
-/** A Job of `owner`, made for the slot that its name says. */
+/** A Job that the CronJob `owner` controls. Its name encodes its slot. */
 export function job(name: string, owner: string | undefined, status: JsonObject): JsonObject {
   const reference = {
     apiVersion: 'batch/v1',
@@ -75,7 +75,7 @@ export function job(name: string, owner: string | undefined, status: JsonObject)
   };
 }
 
-/** All of them in one file. */
+/** The objects as the JSON text of a List. */
 export function list(...items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }

@@ -4,10 +4,7 @@ import type { Server as SecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 
-/**
- * Has a server listen until the test ends.
- * @returns where, such as `127.0.0.1:4711`
- */
+/** Listens on loopback until the test ends, and returns an address such as `127.0.0.1:4711`. */
 export async function onLoopback(server: Server | SecureServer): Promise<string> {
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -1,4 +1,4 @@
-/** The text of a kubeconfig for a server that speaks plain HTTP and lets everybody in; all in it is named `test`. */
+/** A kubeconfig for a plain HTTP server without authentication. Its cluster and context are named `test`. */
 export function plainKubeconfig(server: string): string {
   return JSON.stringify({
     clusters: [{ name: 'test', cluster: { server } }],

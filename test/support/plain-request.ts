@@ -5,10 +5,9 @@ export interface PlainRequest {
   /** With its query. */
   readonly path: string;
   readonly contentType?: string;
-  /** A text goes as it is, anything else as JSON. */
+  /** A string is sent unchanged, and anything else as JSON. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Milliseconds until it is given up. */
   readonly timeoutMs?: number;
 }
 
@@ -29,7 +28,7 @@ function sentText(body: unknown): string | undefined {
   return body === undefined || typeof body === 'string' ? body : JSON.stringify(body);
 }
 
-/** One request over a connection of its own, and what became of it. */
+/** Sends one request on a new connection, and returns the response or the failure. */
 export function plainRequest(url: string, asked: PlainRequest): Promise<PlainReply> {
   const { method = 'GET', path, contentType = 'application/json', headers = {}, timeoutMs = 5_000 } = asked;
   const text = sentText(asked.body);
@@ -58,7 +57,7 @@ export function plainRequest(url: string, asked: PlainRequest): Promise<PlainRep
   });
 }
 
-/** The reply, where there has to be one. */
+/** Like `plainRequest`, but throws if there is no response. */
 export async function reply(
   url: string,
   asked: PlainRequest,

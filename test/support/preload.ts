@@ -1,11 +1,11 @@
-/** Flags for a Node that runs the text of a module before its program. */
+/** Node flags that run the given module source before the program. */
 export function preload(module: string): readonly string[] {
   return ['--import', `data:text/javascript,${encodeURIComponent(module)}`];
 }
 
 /**
- * Text of a module that begins with `peak()`: the most memory that its process held, in kilobytes. On Linux `maxRSS` would
- * begin with what the process held that started it.
+ * A module prefix that defines `peak()`, the process's peak memory in kilobytes. On Linux, `maxRSS` would
+ * start at the parent's usage.
  */
 export const WITH_PEAK = `
   import { readFileSync, writeSync } from 'node:fs';

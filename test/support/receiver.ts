@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from './free-port.ts';
 import { onLoopback } from './on-loopback.ts';
 
-/** One request as it came in. */
 export interface Received {
   readonly method: string;
   readonly path: string;
@@ -11,14 +10,14 @@ export interface Received {
   readonly body: Buffer;
 }
 
-/** The text may be made of what came in. */
+/** A canned response. Its text can be computed from the request. */
 export interface Answer {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly text?: string | ((asked: Received) => string);
 }
 
-/** What a receiver does with what it gets; `hang`: nothing, ever · `drip`: an answer that never comes to its end. */
+/** How a receiver responds. `hang` never responds, and `drip` sends a response that never ends. */
 export type Manner = 'take' | 'hang' | 'drip' | 'reset' | Answer;
 
 export interface Receiver {
@@ -70,7 +69,7 @@ async function answer(
   }
 }
 
-/** Somebody on loopback who is pushed to, until the test ends. */
+/** Starts a loopback HTTP server that records requests until the test ends. */
 export async function startReceiver(first: Manner = 'take'): Promise<Receiver> {
   let manner = first;
   const received: Received[] = [];
@@ -87,7 +86,7 @@ export async function startReceiver(first: Manner = 'take'): Promise<Receiver> {
   return { url: `http://${await onLoopback(server)}`, received, behave };
 }
 
-/** An address where nobody listens. */
+/** A URL on which nothing listens. */
 export async function deadAddress(): Promise<string> {
   return `http://127.0.0.1:${await freePort()}`;
 }

@@ -10,7 +10,6 @@ import { writeWholeFile } from '#store/directory/files/write-whole-file.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { REGISTRY } from './registry.ts';
 
-/** What came of one command line. */
 export interface CliResult {
   readonly code: number;
   readonly stdout: string;
@@ -24,7 +23,7 @@ export type CliWorld = Partial<Omit<Io, 'stdout' | 'stderr'>> & {
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
-/** Runs a command line in this process, on real files and a real state folder, from the root of the repository. */
+/** Runs a command in this process on real files. The working directory defaults to the repository root. */
 export async function runMinutehand(argv: readonly string[], world: CliWorld = {}): Promise<CliResult> {
   const { stdin, terminal = {}, ...given } = world;
   const text = { stdout: '', stderr: '' };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Ajv } from 'ajv';
 
-/** The schema of the standard. It is of draft 4, but for its head every word of it means the same today. */
+/** The SARIF schema without its draft-4 header. Its keywords mean the same in current drafts. */
 function readSchema(): object {
   const path = createRequire(import.meta.url).resolve(
     '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json',
@@ -17,7 +17,7 @@ ajv.addFormat('uri-reference', (text: string) => /^(?:[\w.~!$&'()*+,;=:@/?#-]|%[
 ajv.addFormat('date-time', true);
 const isValid = ajv.compile(readSchema());
 
-/** Where a log departs from the schema of the standard. */
+/** The schema violations of a SARIF log. */
 export function sarifFaults(log: unknown): readonly object[] {
   isValid(log);
   return isValid.errors ?? [];

@@ -13,7 +13,7 @@ const MEASURED = [
   measured('large', 'ours', [2, 4], 1),
 ];
 
-test('each figure has the first subject of its scenario as reference, and its ratio per item', () => {
+test('each benchmark result is compared per item with the first subject of its scenario', () => {
   expect(
     figures('some', MEASURED).map(({ subject, reference, median, ratio, note }) => [
       subject,
@@ -30,7 +30,7 @@ test('each figure has the first subject of its scenario as reference, and its ra
   ]);
 });
 
-test('the table has a line for each, with its note', () => {
+test('the benchmark table has one line per measurement, including its note', () => {
   const lines = table(figures('some', MEASURED)).split('\n');
   expect(lines).toHaveLength(2 + MEASURED.length);
   expect(lines[3]).toMatch(/^some +small +ours +20 +10\.0 +wall +500\.00 +0\.25 +50 runs a second$/);

@@ -8,7 +8,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../tools/cluster/setup.ts', import.meta.url));
 
-/** The set-up with nothing in its environment but this. */
+/** Runs the set-up script with only this environment. */
 function setUp(environment: Readonly<Record<string, string>>) {
   const options = { env: environment, encoding: 'utf8' } as const;
   const { status, signal, stdout, stderr } = spawnSync(process.execPath, [PROGRAM], options);
@@ -16,12 +16,14 @@ function setUp(environment: Readonly<Record<string, string>>) {
 }
 
 async function executables(names: readonly string[], text = ''): Promise<string> {
-  const folder = await temporaryFolder(Object.fromEntries(names.map((name) => [name, text])));
-  for (const name of names) await chmod(join(folder, name), 0o755);
-  return folder;
+  const directory = await temporaryFolder(Object.fromEntries(names.map((name) => [name, text])));
+  for (const name of names) await chmod(join(directory, name), 0o755);
+  return directory;
 }
 
-/** A folder for PATH whose `go` is of this version and, when it builds, does as it is told; `$6` is the output. */
+/**
+ * A directory for the PATH with a fake `go` of this version. `build` is the shell code that writes `$output`.
+ */
 function fakeGo(version: string, build = 'exit 1'): Promise<string> {
   return executables(
     ['go'],
@@ -35,12 +37,12 @@ ${build}
 }
 
 describe('cluster:setup with KUBEBUILDER_ASSETS', () => {
-  test('says what is there, and which extras are not', async () => {
-    const folder = await executables(REQUIRED);
-    const { end, lines } = setUp({ KUBEBUILDER_ASSETS: folder });
+  test('lists the binaries that it finds and the optional ones that are missing', async () => {
+    const directory = await executables(REQUIRED);
+    const { end, lines } = setUp({ KUBEBUILDER_ASSETS: directory });
     expect(end).toBe(0);
     expect(lines.slice(0, 5).map((line) => line.split(/\s+/))).toEqual([
-      ...REQUIRED.map((name) => [name, join(folder, name)]),
+      ...REQUIRED.map((name) => [name, join(directory, name)]),
       ['kube-controller-manager', 'MISSING'],
       ['kube-state-metrics', 'MISSING'],
     ]);
@@ -48,35 +50,35 @@ describe('cluster:setup with KUBEBUILDER_ASSETS', () => {
     expect(lines[6]).toContain('without kube-state-metrics');
   });
 
-  test('fails where one is missing that every test needs', async () => {
-    const folder = await executables(['etcd', 'kubectl']);
-    const { end, stderr } = setUp({ KUBEBUILDER_ASSETS: folder });
+  test('fails if a required binary is missing', async () => {
+    const directory = await executables(['etcd', 'kubectl']);
+    const { end, stderr } = setUp({ KUBEBUILDER_ASSETS: directory });
     expect(end).toBe(1);
     expect(stderr).toBe(
-      `There is no kube-apiserver in KUBEBUILDER_ASSETS, ${folder}. Add what is missing, or unset KUBEBUILDER_ASSETS to build it.\n`,
+      `There is no kube-apiserver in KUBEBUILDER_ASSETS, ${directory}. Add what is missing, or unset KUBEBUILDER_ASSETS to build it.\n`,
     );
   });
 });
 
 describe('cluster:setup with a cache', () => {
-  test('builds what is missing under its name when it is whole, with the version in it, and only once', async () => {
+  test('builds the missing binaries once, and reuses them on the next run', async () => {
     const cache = await temporaryFolder();
     const go = await fakeGo(
       'go1.99.1',
       `echo "$0 $*" >>${cache}/calls; echo built >$output; /bin/chmod 755 $output`,
     );
-    const folder = join(cache, 'cluster', 'bin');
+    const directory = join(cache, 'cluster', 'bin');
     const first = setUp({ MINUTEHAND_CACHE: cache, PATH: go });
     expect(first).toMatchObject({ end: 0 });
     expect(first.lines.map((line) => line.replace(/\(built in \d+ s\)/, '(built)').split(/\s+/))).toEqual(
-      BINARIES.map((name) => [name, join(folder, name), '(built)']),
+      BINARIES.map((name) => [name, join(directory, name), '(built)']),
     );
-    expect((await readdir(folder)).sort()).toEqual([...BINARIES].sort());
+    expect((await readdir(directory)).sort()).toEqual([...BINARIES].sort());
 
     const second = setUp({ MINUTEHAND_CACHE: cache, PATH: '/nonexistent' });
     expect(second).toMatchObject({ end: 0, stderr: '' });
     expect(second.lines.map((line) => line.split(/\s+/))).toEqual(
-      BINARIES.map((name) => [name, join(folder, name)]),
+      BINARIES.map((name) => [name, join(directory, name)]),
     );
     expect((await readFile(join(cache, 'calls'), 'utf8')).trim().split('\n')).toHaveLength(BINARIES.length);
   });
@@ -105,7 +107,7 @@ for name in ${BINARIES.join(' ')}; do echo prebuilt >$2/bin/$name; /bin/chmod 75
     ]);
   });
 
-  test('lies where XDG_CACHE_HOME says, or else at home', async () => {
+  test('uses XDG_CACHE_HOME, or else ~/.cache', async () => {
     const home = await temporaryFolder();
     const go = await fakeGo('go1.99.1');
     expect(setUp({ HOME: home, PATH: go }).end).toBe(1);
@@ -114,20 +116,20 @@ for name in ${BINARIES.join(' ')}; do echo prebuilt >$2/bin/$name; /bin/chmod 75
     expect(await readdir(join(home, 'x', 'minutehand', 'cluster'))).toEqual(['bin']);
   });
 
-  test('says what to do where there is no Go', async () => {
+  test('says how to install Go if it is missing', async () => {
     const { end, stderr } = setUp({ MINUTEHAND_CACHE: await temporaryFolder(), PATH: '/nonexistent' });
     expect(end).toBe(1);
     expect(stderr).toMatch(/^No Go was found .* Install Go 1\.\d+ or newer .* or set KUBEBUILDER_ASSETS/);
   });
 
-  test('says what to do where Go is too old', async () => {
+  test('says which Go is needed if it is too old', async () => {
     const go = await fakeGo('go1.19.4');
     const { end, stderr } = setUp({ MINUTEHAND_CACHE: await temporaryFolder(), PATH: go });
     expect(end).toBe(1);
     expect(stderr).toMatch(/^Go is too old: go1\.19\.4\. Install Go 1\.\d+ or newer/);
   });
 
-  test('prints the last lines of a build that fails, and keeps nothing of it', async () => {
+  test('prints the last lines of a failed build, and removes its output', async () => {
     const cache = await temporaryFolder();
     const go = await fakeGo(
       'go1.99.1',
@@ -140,7 +142,7 @@ for name in ${BINARIES.join(' ')}; do echo prebuilt >$2/bin/$name; /bin/chmod 75
     expect(await readdir(join(cache, 'cluster', 'bin'))).toEqual([]);
   });
 
-  test('that was killed in the middle of a build has no half binary under its name', async () => {
+  test('leaves no partial binary under the final name if it is killed during a build', async () => {
     const cache = await temporaryFolder();
     const go = await fakeGo('go1.99.1', 'echo half >$output; kill -9 $PPID');
     expect(setUp({ MINUTEHAND_CACHE: cache, PATH: go }).end).toBe('SIGKILL');

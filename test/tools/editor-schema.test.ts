@@ -16,24 +16,24 @@ interface Manifest {
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
-const FOLDER = 'examples/schemas';
+const DIRECTORY = 'examples/schemas';
 
-function filesBelow(folder: string, ending: RegExp): readonly string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+function filesBelow(directory: string, ending: RegExp): readonly string[] {
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter((name) => ending.test(name) && !/(?:^|\/)expected\//.test(name))
-    .map((name) => join(folder, name))
+    .map((name) => join(directory, name))
     .sort();
 }
 
-/** As an editor reads them: the published files, each by the path that others name it by. */
+/** Validates like an editor: it loads the published files under the paths that `$ref` uses. */
 function editor(): (value: unknown) => readonly string[] {
   const ajv = new Ajv({ allErrors: true, strict: true, strictTypes: false, strictRequired: false });
   addFormats.default(ajv);
-  for (const path of filesBelow(FOLDER, /\.json$/)) {
+  for (const path of filesBelow(DIRECTORY, /\.json$/)) {
     ajv.addSchema(JSON.parse(readFileSync(path, 'utf8')), `file:///${path}`);
   }
   return (value) => {
-    const check = ajv.getSchema(`file:///${FOLDER}/all.json`);
+    const check = ajv.getSchema(`file:///${DIRECTORY}/all.json`);
     if (check === undefined) throw new Error('there is no schema of everything');
     check(value);
     return (check.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`);
@@ -67,59 +67,54 @@ function ofKind(kind: string): Manifest {
   return structuredClone(found);
 }
 
-/** What somebody may write by mistake, and where it is marked. */
+/** Typical mistakes, each with the expected schema error. */
 const WRONG: readonly (readonly [
   what: string,
   kind: string,
   edit: Record<string, unknown>,
   marked: RegExp,
 ])[] = [
+  ['a misspelled field', 'EtcdDefragPolicy', { shedule: '* * * * *' }, /\/spec must NOT have additional/],
+  ['a number instead of a string', 'EtcdDefragPolicy', { schedule: 5 }, /\/spec\/schedule must be string/],
+  ['a string instead of a boolean', 'CronJob', { suspend: 'false' }, /\/spec\/suspend must be boolean/],
   [
-    'a field that is misspelled',
-    'EtcdDefragPolicy',
-    { shedule: '* * * * *' },
-    /\/spec must NOT have additional/,
-  ],
-  ['a number for a text', 'EtcdDefragPolicy', { schedule: 5 }, /\/spec\/schedule must be string/],
-  ['a text for a boolean', 'CronJob', { suspend: 'false' }, /\/spec\/suspend must be boolean/],
-  [
-    'a word that is none of the list',
+    'a value outside an enum',
     'CronJob',
     { concurrencyPolicy: 'Never' },
     /\/spec\/concurrencyPolicy must be equal/,
   ],
   [
-    'a number below its limit',
+    'a number below its minimum',
     'CronJob',
     { startingDeadlineSeconds: -1 },
     /\/spec\/startingDeadlineSeconds must be >=/,
   ],
   [
-    'a field that is missing',
+    'a missing required field',
     'Plan',
     { applicationRef: undefined },
     /\/spec must have required property 'applicationRef'/,
   ],
   [
-    'a schedule without a text',
+    'a string instead of an object',
     'SnapshotSchedule',
     { schedule: '0 3 * * *' },
     /\/spec\/schedule must be object/,
   ],
 ];
 
-describe('the schemas for editors', () => {
-  test('are of every type that a tick reads or makes, and that has a definition here', () => {
-    const { allOf } = JSON.parse(readFileSync(join(FOLDER, 'all.json'), 'utf8'));
+describe('the editor schemas', () => {
+  test('cover every schedule kind and custom order kind', () => {
+    const { allOf } = JSON.parse(readFileSync(join(DIRECTORY, 'all.json'), 'utf8'));
     const paths: readonly string[] = allOf.map(({ then }: { then: { $ref: string } }) => then.$ref);
-    expect([...paths].map((path) => join(FOLDER, path)).sort()).toEqual(
-      filesBelow(FOLDER, /\.json$/).filter((path) => dirname(path) !== FOLDER),
+    expect([...paths].map((path) => join(DIRECTORY, path)).sort()).toEqual(
+      filesBelow(DIRECTORY, /\.json$/).filter((path) => dirname(path) !== DIRECTORY),
     );
     const described = paths.map((path) => {
-      const { properties } = JSON.parse(readFileSync(join(FOLDER, path), 'utf8'));
+      const { properties } = JSON.parse(readFileSync(join(DIRECTORY, path), 'utf8'));
       return `${properties.apiVersion.const} ${properties.kind.const}`;
     });
-    // Kubernetes itself describes its Jobs.
+    // Kubernetes publishes its own schema for Jobs.
     const orders = DRIVERS.flatMap((driver) => driver.orders).filter(({ group }) => group.includes('.'));
     for (const type of [...KINDS.map(({ resource }) => resource), ...orders])
       expect(described).toContain(`${apiVersionOf(type)} ${type.kind}`);
@@ -127,7 +122,7 @@ describe('the schemas for editors', () => {
     expect(described.filter((one) => !known.has(one) && !/Backup|RestoreJob/.test(one))).toEqual([]);
   });
 
-  test('take every object of every example', () => {
+  test('accept every object in the examples', () => {
     const checked = manifests.filter((one) => one !== null && typeof one === 'object');
     expect(checked.length).toBeGreaterThan(40);
     for (const manifest of checked)
@@ -138,14 +133,14 @@ describe('the schemas for editors', () => {
       ]);
   });
 
-  test.each(WRONG)('mark %s', (_what, kind, edit, marked) => {
+  test.each(WRONG)('reject %s', (_what, kind, edit, marked) => {
     const right = ofKind(kind);
     expect(findings(right)).toEqual([]);
     const wrong = { ...right, spec: JSON.parse(JSON.stringify({ ...right.spec, ...edit })) };
     expect(findings(wrong)).toEqual(expect.arrayContaining([expect.stringMatching(marked)]));
   });
 
-  test('mark what stands beside spec, and an object without a name', () => {
+  test('reject an unknown top-level field and a missing name', () => {
     const right = ofKind('EtcdDefragPolicy');
     expect(findings({ ...right, sepc: {} })).not.toEqual([]);
     expect(findings({ ...right, metadata: { namespace: 'team-a' } })).toContain(
@@ -153,7 +148,7 @@ describe('the schemas for editors', () => {
     );
   });
 
-  test('leave objects of others alone', () => {
+  test('accept objects of other kinds', () => {
     expect(findings({ apiVersion: 'v1', kind: 'ConfigMap', data: 5 })).toEqual([]);
     expect(
       findings({ apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdCluster', any: 1 }),

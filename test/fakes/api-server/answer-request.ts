@@ -29,7 +29,7 @@ const NOT_SERVED: Answer = { code: 404, body: '404 page not found\n' };
 
 const UNAUTHORIZED = failure({ code: 401, reason: 'Unauthorized', message: 'Unauthorized' });
 
-/** Groups that a server is built with are known even where a resource is not. */
+/** An unknown resource in a built-in group gets a Status response, not the plain-text 404. */
 function notServed(route: Route): Answer {
   const type = { ...route, kind: '', singular: '', shortNames: [], namespaced: true };
   if (!isBuiltIn(type)) return NOT_SERVED;
@@ -44,7 +44,7 @@ function notAllowed(): Answer {
 
 const MAY_BE_DRY = new Set(['create', 'update', 'patch', 'delete']);
 
-/** Beside options in the body of a delete the query is not looked at. */
+/** A delete with options in its body ignores the query. */
 function isDry({ verb }: Access, { query, body }: Incoming): boolean {
   if (verb !== 'delete' || body === '') return MAY_BE_DRY.has(verb) && query.get('dryRun') === 'All';
   const options = jsonOf(body);
@@ -52,14 +52,14 @@ function isDry({ verb }: Access, { query, body }: Incoming): boolean {
   return Array.isArray(dryRun) && dryRun.includes('All');
 }
 
-/** What a dry run writes is gone with it. */
+/** A copy of the state, so that a dry run's writes are discarded. */
 function dryScene(scene: Scene): Scene {
   const { world } = scene;
   const copy: World = { now: world.now, entries: new Map(world.entries), version: world.version };
   return { ...scene, world: copy };
 }
 
-/** What is not stored has no version. */
+/** A dry-run response has no resourceVersion, because nothing was stored. */
 function withoutVersion(answer: Answer): Answer {
   const { body } = answer;
   if (!isObject(body) || !isObject(body['metadata'])) return answer;
@@ -89,7 +89,7 @@ function carryOut(scene: Scene, call: Call): Answer {
   }
 }
 
-/** Why there is nothing at this place of a kind that is served. */
+/** The error response if the path does not fit the kind's scope or subresources. */
 function misplaced(
   kind: ServedKind,
   { namespace, name, subresource }: Route,
@@ -105,7 +105,7 @@ function misplaced(
   return notFound(type, name);
 }
 
-/** One request, from who asks to what is answered. */
+/** Handles one request, from authentication to response. */
 export function answerRequest(scene: Scene, request: Incoming): Answer {
   const { method, path, query, contentType, body, userAgent } = request;
   const { options } = scene;
@@ -115,7 +115,7 @@ export function answerRequest(scene: Scene, request: Incoming): Answer {
   const route = routeOf(path);
   const access = route === undefined ? undefined : accessOf(method, route);
   if (route === undefined || access === undefined) return NOT_SERVED;
-  // Rights are looked at before anything is known to exist.
+  // Authorization is checked before existence.
   if (options.isForbidden?.(access) === true) {
     const type = { ...route, kind: '', singular: '', shortNames: [], namespaced: true };
     return forbidden(type, route.name, forbiddenText(access, USER));

@@ -3,14 +3,14 @@ import type { ResourceType } from '#core/object/resource.ts';
 
 export interface Answer {
   readonly code: number;
-  /** A text is sent as plain text, everything else as JSON. */
+  /** A string is sent as plain text, and anything else as JSON. */
   readonly body: unknown;
   /** Texts of `Warning` headers. */
   readonly warnings?: readonly string[];
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Ends a request wherever it is. */
+/** Thrown to end a request with the given response. */
 export class Refused extends Error {
   readonly answer: Answer;
   constructor(answer: Answer) {
@@ -32,7 +32,7 @@ export function resourceName({ group, plural }: Pick<ResourceType, 'group' | 'pl
 
 export interface Failure {
   readonly code: number;
-  /** Absent in errors that the server did not expect. */
+  /** Absent for unexpected internal errors. */
   readonly reason?: string;
   readonly message: string;
   readonly details?: JsonObject;
@@ -83,7 +83,7 @@ export function conflict(type: ResourceType, name: string, why: string): Answer 
   });
 }
 
-/** In some answers a server puts the kind where its resource belongs. */
+/** Some API server errors name the kind instead of the resource. */
 export function named(type: ResourceType): ResourceType {
   return { ...type, plural: type.kind };
 }
@@ -121,7 +121,7 @@ export function forbidden(
   });
 }
 
-/** What the fake does not do is said aloud instead of done in another way than a server would. */
+/** A 501 for a feature that the fake lacks, so that it never silently differs from a real server. */
 export function beyondTheFake(what: string): Answer {
   return failure({ code: 501, reason: 'NotImplemented', message: `this fake does not know ${what}` });
 }

@@ -41,7 +41,7 @@ interface FieldConflict {
   readonly field: string;
 }
 
-/** Server-side apply is written for one manager; another one stands in its place for the moment. */
+/** `applyOwnedStatus` knows only Minutehand's field manager, so this swaps the two managers' names. */
 function asOurs(object: KubeObject, manager: string): KubeObject {
   if (manager === FIELD_MANAGER) return object;
   const swapped = new Map([
@@ -66,7 +66,7 @@ interface Applied {
   readonly changed: boolean;
 }
 
-/** With every conflict settled in our favour, and all of them told. */
+/** Applies the fields with force, and returns every conflict that was overridden. */
 function applyFields(live: KubeObject, { fields, annotations }: Sent, manager: string): Applied {
   const conflicts: FieldConflict[] = [];
   let object = asOurs(withEntries(live, bareEntries(entriesOf(live))), manager);
@@ -109,7 +109,7 @@ function conflictAnswer(live: KubeObject, conflicts: readonly FieldConflict[]): 
   return failure({ code: 409, reason: 'Conflict', message, details: { causes } });
 }
 
-/** An undeclared field is an error that the server did not expect, and it says so without a reason. */
+/** The API server reports an undeclared field as an internal error without a reason. */
 function checkSchema({ kind }: Call, body: KubeObject): void {
   const [unknown] = unknownFields(kind, body);
   if (unknown === undefined) return;
@@ -133,19 +133,19 @@ function checkApply({ query, body }: Call): void {
   }
 }
 
-/** To `/status`: the whole set of a manager's fields. */
+/** Applies a manager's complete set of fields to `/status`. */
 function applyStatus(scene: Scene, call: Call, body: KubeObject): Answer {
   const { type } = call.kind;
   const stored = findObject(scene, call);
   const { name, uid, resourceVersion } = stored.metadata;
   const live = withFirstEntry(stored);
   const fields = isObject(body.status) ? body.status : {};
-  // A custom resource keeps nothing but the status of such a write.
+  // The status endpoint of a custom resource ignores annotations.
   const annotations = isBuiltIn(type) ? (body.metadata.annotations ?? {}) : {};
   const { object, conflicts, changed } = applyFields(live, { fields, annotations }, call.manager);
   if (conflicts.length > 0 && call.query.get('force') !== 'true')
     throw new Refused(conflictAnswer(live, conflicts));
-  // Conflicts of fields come first: the object is merged before its version is looked at.
+  // Field conflicts take precedence, because the server merges before it checks the version.
   const { resourceVersion: version = '', uid: sentUid = '' } = body.metadata;
   if (version !== '' && version !== resourceVersion) throw new Refused(conflict(type, name, MODIFIED));
   if (sentUid !== '' && sentUid !== uid && isBuiltIn(type)) {
@@ -158,7 +158,7 @@ function applyStatus(scene: Scene, call: Call, body: KubeObject): Answer {
   return { code: 200, body: save(scene.world, stamped) };
 }
 
-/** A status has no effect here, and nothing else of an object that is there is ever applied. */
+/** Applies to the main resource. The status is ignored, and an existing object is never changed. */
 function applyMain(scene: Scene, call: Call, { status: _status, ...body }: KubeObject): Answer {
   const { type } = call.kind;
   const live = scene.world.entries.get(keyId(keyOfCall(call)))?.object;
@@ -181,7 +181,6 @@ function applyMain(scene: Scene, call: Call, { status: _status, ...body }: KubeO
   return { code: 200, body: live };
 }
 
-/** Server-side apply. */
 export function applyObject(scene: Scene, call: Call): Answer {
   checkApply(call);
   const body = objectOf(call);

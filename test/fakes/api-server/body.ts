@@ -14,7 +14,7 @@ export function jsonOf(text: string): unknown {
   }
 }
 
-/** The object in a body; its type has to be the one of the path, its namespace too. */
+/** Parses the object in a request body. Its type and namespace must match the path. */
 export function objectOf({ body, kind: { type }, access }: Call): KubeObject {
   const value = jsonOf(body);
   if (!isObject(value) || !isObject(value['metadata']))
@@ -37,12 +37,12 @@ export function objectOf({ body, kind: { type }, access }: Call): KubeObject {
       badRequest('the namespace of the provided object does not match the namespace sent on the request'),
     );
   }
-  // Names are checked by what follows; everything else of an object is its own.
+  // The name is validated later.
   const metadata = { name: '', ...value['metadata'] };
   return { ...value, apiVersion: apiVersionOf(type), kind: type.kind, metadata };
 }
 
-/** A key that a body gives twice, in the words of the library that reads it on a server. */
+/** The API server's error message for a duplicate key in the body, if there is one. */
 export function duplicateKey(text: string): string | undefined {
   const { errors } = parseDocument(text, { uniqueKeys: true, prettyErrors: false });
   const twice = errors.find(({ code }) => code === 'DUPLICATE_KEY');
@@ -56,7 +56,7 @@ export interface Checked {
   readonly warnings: readonly string[];
 }
 
-/** Fields that no schema knows are refused, or dropped with a warning or without. */
+/** Rejects unknown fields or drops them, with or without a warning, as `fieldValidation` requests. */
 export function checkFields({ kind, query }: Call, object: KubeObject): Checked {
   const unknown = unknownFields(kind, object).map((field) => `unknown field "${field}"`);
   const validation = query.get('fieldValidation') ?? 'Warn';

@@ -22,7 +22,7 @@ function refuse(answer: Answer): never {
   throw new Refused(answer);
 }
 
-/** A namespace has to be there, and to stay. */
+/** Rejects a create in a namespace that is missing or terminating. */
 function checkNamespace({ options }: Scene, { kind: { type }, access }: Call, name: string): void {
   const { namespace } = access;
   if (namespace === '') return;
@@ -44,11 +44,11 @@ function checkObject({ kind: { type } }: Call, object: KubeObject): void {
   const problem = nameProblem(type, name);
   if (problem !== undefined) refuse(invalid(type, name, 'metadata.name', problem));
   const event = type.group === EVENT.group ? eventProblem(object) : undefined;
-  // Checked by the rules of the core group.
+  // The API server validates Events as core objects, so the error names no group.
   if (event !== undefined) refuse(invalid({ ...type, group: '' }, name, event.field, event.problem));
 }
 
-/** What a server makes of a body that is new to it. */
+/** The object that the server stores for a newly created body. */
 export function madeOf(
   scene: Scene,
   call: Call,
@@ -68,7 +68,7 @@ export function madeOf(
   );
 }
 
-/** POST: by name, never over an object that is there. */
+/** Handles POST. It never overwrites an existing object. */
 export function createObject(scene: Scene, call: Call): Answer {
   const { type } = call.kind;
   const body = objectOf(call);

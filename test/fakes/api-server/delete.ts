@@ -25,7 +25,7 @@ function checkPreconditions({ kind: { type } }: Call, object: KubeObject, precon
   }
 }
 
-/** What the object controls goes at once here, a moment later on a real server; in the foreground, before it. */
+/** Handles DELETE. Dependents are removed immediately, while a real server collects them asynchronously. */
 export function deleteObject(scene: Scene, call: Call): Answer {
   const object = findObject(scene, call);
   const options = call.body === '' ? {} : jsonOf(call.body);
@@ -35,7 +35,7 @@ export function deleteObject(scene: Scene, call: Call): Answer {
   if (isObject(options)) checkPreconditions(call, object, options['preconditions']);
   admit(scene, call, object);
   const removed = removeTree(scene.world, object);
-  // An object that waits for its finalizers is answered as it stands now.
+  // The response for an object with pending finalizers is the object itself.
   if (removed.metadata.deletionTimestamp !== undefined && (removed.metadata.finalizers ?? []).length > 0)
     return { code: 200, body: removed };
   const { type } = call.kind;

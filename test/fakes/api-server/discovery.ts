@@ -16,7 +16,7 @@ function resourcesOf(served: ServedKind): readonly object[] {
   return [own, { name: `${plural}/status`, singularName: '', namespaced, kind, verbs: STATUS_VERBS }];
 }
 
-/** `/apis/<group>`; the version that is served first is the preferred one here. */
+/** `/apis/<group>`. The first served version is the preferred one. */
 function groupDocument(kinds: readonly ServedKind[], name: string): Answer {
   const types = kinds.map(({ type }) => type).filter(({ group }) => group === name);
   const versionOf = (type: ResourceType) => ({ groupVersion: apiVersionOf(type), version: type.version });
@@ -33,7 +33,7 @@ function versionDocument(kinds: readonly ServedKind[], groupVersion: string): An
   return { code: 200, body: { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources } };
 }
 
-/** What a server says of the kinds that it serves; undefined for any other path. */
+/** The discovery document at a path, or undefined for any other path. */
 export function discoveryOf(options: FakeApiServerOptions, path: string): Answer | undefined {
   const [root, ...parts] = path.split('/').slice(1).map(decodeURIComponent);
   const [group = '', version] = root === 'api' ? ['', ...parts] : parts;

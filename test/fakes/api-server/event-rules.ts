@@ -9,10 +9,10 @@ export interface EventProblem {
 const MAX_NOTE = 1024;
 const MAX_WORD = 128;
 const WORDS = ['reportingController', 'reportingInstance', 'action', 'reason'] as const;
-/** Six digits, neither more nor fewer. */
+/** Requires exactly six fractional digits. */
 const MICRO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(Z|[+-]\d\d:\d\d)$/;
 
-/** Objects without a namespace are told of in these; that of any other is not compared in `events.k8s.io`. */
+/** The namespaces allowed for Events about cluster-scoped objects. `events.k8s.io` checks no others. */
 const FOR_CLUSTER_SCOPED = ['', 'default', 'kube-system'];
 
 function namespaceProblem({ regarding, metadata }: KubeObject): string | undefined {
@@ -21,7 +21,7 @@ function namespaceProblem({ regarding, metadata }: KubeObject): string | undefin
   return fits ? undefined : 'Invalid value: "": does not match event.namespace';
 }
 
-/** A time that cannot be read never gets as far as the rules. */
+/** An unparsable eventTime fails during decoding, before validation. */
 export function timeProblem({ eventTime }: KubeObject): string | undefined {
   if (eventTime === undefined || eventTime === null) return undefined;
   if (typeof eventTime === 'string' && MICRO_TIME.test(eventTime)) return undefined;
@@ -43,7 +43,7 @@ export function eventProblem(event: KubeObject): EventProblem | undefined {
     if (problem !== undefined) return { field, problem };
   }
   const { note, eventTime, type } = event;
-  // In bytes, whatever the message says.
+  // The limit is in bytes, although the message says characters.
   if (typeof note === 'string' && Buffer.byteLength(note) > MAX_NOTE)
     return { field: 'message', problem: `Invalid value: "": can have at most ${MAX_NOTE} characters` };
   if ((eventTime ?? null) === null) return { field: 'eventTime', problem: 'Required value' };

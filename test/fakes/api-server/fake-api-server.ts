@@ -26,17 +26,17 @@ export interface FakeApiServer {
   readonly url: string;
   /** Every object, sorted. */
   readonly objects: () => readonly KubeObject[];
-  /** All that was asked, in its order, with the code of the answer. */
+  /** Every request in order, with its response code. */
   readonly requests: () => readonly SeenRequest[];
-  /** From outside: an object is changed under a new resource version. Throws when there is none. */
+  /** Changes an object as another client would, with a new resourceVersion. Throws if it is missing. */
   readonly edit: (key: ObjectKey, change: (object: KubeObject) => KubeObject) => void;
   readonly put: (object: KubeObject) => void;
   readonly remove: (key: ObjectKey) => void;
-  /** Lists that are half read answer 410 from now on. */
+  /** Makes every outstanding continue token return 410. */
   readonly expireLists: () => void;
-  /** From now on; what is left out stays as it is. */
+  /** Changes the given options and keeps the others. */
   readonly configure: (options: Partial<Omit<FakeApiServerOptions, 'objects'>>) => void;
-  /** Forgets everything and starts with these. */
+  /** Clears all state and stores these objects. */
   readonly reset: (objects: readonly KubeObject[]) => void;
   readonly close: () => Promise<void>;
 }
@@ -79,7 +79,7 @@ function send(response: ServerResponse, { code, body, warnings = [], headers = {
   response.end(text);
 }
 
-/** What a bug of the fake itself answers: no test takes it for an answer of a server. */
+/** A bug in the fake gives status 599, which no test can mistake for a real response. */
 function ownFault(error: unknown): Answer {
   return { code: 599, body: error instanceof Error ? (error.stack ?? error.message) : String(error) };
 }
@@ -149,8 +149,8 @@ function knobsOf(state: State, seen: SeenRequest[]): Omit<FakeApiServer, 'url' |
 }
 
 /**
- * The API of Kubernetes over plain HTTP on the loopback interface, as far as a tick needs it, with the answers of a
- * real server.
+ * Starts a fake Kubernetes API server on loopback HTTP. It implements what a tick needs, with the responses
+ * of a real server.
  */
 export async function fakeApiServer(options: FakeApiServerOptions): Promise<FakeApiServer> {
   const first = { options, lists: 0 };
@@ -164,7 +164,7 @@ export async function fakeApiServer(options: FakeApiServerOptions): Promise<Fake
         seen.push({ method, path, query: Object.fromEntries(query), contentType, body, status: done.code });
         send(response, done);
       },
-      // The client went away in the middle of its body: nothing was asked.
+      // The client disconnected while sending its body.
       () => response.destroy(),
     );
   });

@@ -4,14 +4,14 @@ import type { KubeObject } from '#core/object/object.ts';
 import { badRequest, Refused } from '#test/fakes/api-server/answer.ts';
 import type { ServedKind } from '#test/fakes/api-server/options.ts';
 
-/** What types that a server is built with select by, beside name and namespace. */
+/** The selectable fields of built-in types, in addition to name and namespace. */
 const SELECTABLE: Readonly<Record<string, readonly string[]>> = {
   'events.k8s.io/Event': ['reason', 'type', 'reportingController', 'regarding.name', 'regarding.namespace'],
   'batch/Job': ['status.successful'],
 };
 
 function valueAt(object: KubeObject, path: string): string {
-  // Zero where a Job says nothing.
+  // A Job without `status.succeeded` counts as 0.
   if (path === 'status.successful') return valueAt(object, 'status.succeeded') || '0';
   const value = path
     .split('.')
@@ -27,7 +27,7 @@ function termOf(text: string): Term {
   return [path, value, operator !== '!='];
 }
 
-/** Comma-separated comparisons; a field that the type does not offer is refused. */
+/** Parses comma-separated comparisons, and rejects a field that the type cannot select by. */
 export function selectorOf(kind: ServedKind, text: string): (object: KubeObject) => boolean {
   const { type, selectableFields = [] } = kind;
   const own = SELECTABLE[`${type.group}/${type.kind}`] ?? [];

@@ -1,7 +1,7 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { failure, Refused } from '#test/fakes/api-server/answer.ts';
 
-/** Whatever goes wrong with an operation, a server says no more than this. */
+/** The API server gives this same response for every failed patch operation. */
 function unprocessable(): never {
   throw new Refused(
     failure({
@@ -13,7 +13,7 @@ function unprocessable(): never {
   );
 }
 
-/** RFC 6901. */
+/** Splits a JSON Pointer (RFC 6901). */
 function stepsOf(pointer: unknown): readonly string[] {
   if (typeof pointer !== 'string') return unprocessable();
   return pointer
@@ -24,7 +24,7 @@ function stepsOf(pointer: unknown): readonly string[] {
 
 type Change = (value: unknown) => unknown;
 
-/** The value with another one at a place; only members of its own are looked at. */
+/** A copy of the value with the change applied at the path. Inherited properties are ignored. */
 function changedAt(value: unknown, [step, ...rest]: readonly string[], change: Change): unknown {
   if (step === undefined) return change(value);
   if (!isObject(value)) return unprocessable();
@@ -55,7 +55,7 @@ function applied(value: unknown, operation: unknown): unknown {
   }
 }
 
-/** RFC 6902 on members of objects; lists are only replaced as a whole. */
+/** Applies a JSON Patch (RFC 6902) to object members. Lists can only be replaced as a whole. */
 export function jsonPatched(target: unknown, patch: unknown): unknown {
   if (!Array.isArray(patch)) return unprocessable();
   return patch.reduce<unknown>(applied, target);

@@ -1,7 +1,7 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { beyondTheFake, Refused } from '#test/fakes/api-server/answer.ts';
 
-/** Comma-separated comparisons with `=`, or one `in`; what else a server knows is refused. */
+/** Parses comma-separated `=` comparisons or a single `in`, and rejects any other selector. */
 export function labelSelectorOf(text: string): (object: KubeObject) => boolean {
   const [, label = '', values] = /^([\w./-]+) in \(([\w.,-]+)\)$/.exec(text) ?? [];
   if (values !== undefined)

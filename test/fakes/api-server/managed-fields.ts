@@ -3,7 +3,7 @@ import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
-/** Who writes, and where. */
+/** The manager, subresource and operation of a write. */
 export interface Hand {
   readonly manager: string;
   readonly subresource?: 'status';
@@ -14,7 +14,7 @@ type Entries = readonly ManagedFieldsEntry[];
 /** The steps of a `fieldsV1` path. */
 type Steps = readonly string[];
 
-/** As a server hands entries out; what goes on with ownership needs only the rest. */
+/** A managedFields entry with the extra fields that a server returns. */
 interface Stamped extends ManagedFieldsEntry {
   readonly apiVersion: string;
   readonly fieldsType: 'FieldsV1';
@@ -24,7 +24,7 @@ export function entriesOf(object: KubeObject): Entries {
   return object.metadata.managedFields ?? [];
 }
 
-/** Without what is written down for people. */
+/** The entries with only the fields that determine ownership. */
 export function bareEntries(entries: Entries): Entries {
   return entries.map(({ manager, operation, subresource, fieldsV1 }) => ({
     ...(manager === undefined ? {} : { manager }),
@@ -44,7 +44,7 @@ function isSameHand(a: ManagedFieldsEntry, b: ManagedFieldsEntry): boolean {
   return a.manager === b.manager && a.operation === b.operation && a.subresource === b.subresource;
 }
 
-/** Entries that say what they said before keep their time. */
+/** Adds timestamps to the entries. An unchanged entry keeps its time. */
 export function stampEntries(before: Entries, object: KubeObject, now: Instant): KubeObject {
   const stamped = entriesOf(object).map((entry): ManagedFieldsEntry => {
     const known = before.find((one) => isSameHand(one, entry) && sameValue(one.fieldsV1, entry.fieldsV1));
@@ -56,7 +56,7 @@ export function stampEntries(before: Entries, object: KubeObject, now: Instant):
     };
     return known ?? fresh;
   });
-  // Applies stand before updates.
+  // Apply entries sort before Update entries.
   const sorted = stamped.toSorted((a, b) => compareText(a.operation ?? '', b.operation ?? ''));
   return withEntries(object, sorted);
 }
@@ -69,7 +69,7 @@ function membersOf(prefix: Steps, value: JsonObject): (readonly [Steps, Json])[]
   return Object.entries(value).map(([name, member]) => [[...prefix, `f:${name}`], member]);
 }
 
-/** Every field that may be owned, two steps deep: enough to tell whose a status field or an annotation is. */
+/** Every ownable field, two levels deep, which is enough for status fields and annotations. */
 function leavesOf(object: KubeObject | undefined): ReadonlyMap<string, readonly [Steps, Json]> {
   if (object === undefined) return new Map();
   const { metadata } = object;
@@ -110,7 +110,7 @@ function changeFields(entry: ManagedFieldsEntry, change: (fields: JsonObject) =>
   return Object.keys(fieldsV1).length === 0 ? [] : [{ ...entry, fieldsV1 }];
 }
 
-/** Nobody but these owns the fields any more. */
+/** Removes the paths from every entry except `keeper`. */
 export function dropFields(entries: Entries, paths: readonly Steps[], keeper?: ManagedFieldsEntry): Entries {
   return entries.flatMap((entry) =>
     keeper !== undefined && isSameHand(entry, keeper)
@@ -120,8 +120,8 @@ export function dropFields(entries: Entries, paths: readonly Steps[], keeper?: M
 }
 
 /**
- * An Update takes every field that it changes, silently; what it removes belongs to nobody.
- * @param before absent for a create
+ * Records an Update, which takes ownership of every field that it changes. Removed fields lose their owners.
+ * `before` is undefined for a create.
  */
 export function recordUpdate(
   before: KubeObject | undefined,
@@ -145,7 +145,7 @@ export function recordUpdate(
   return withEntries(after, [...others.filter((entry) => !isSameHand(entry, hand)), ...mine]);
 }
 
-/** An object without any entry: the first apply finds its status in the hand of nobody who is known. */
+/** Attributes the status of an object without managedFields to `before-first-apply`, as a server does. */
 export function withFirstEntry(object: KubeObject): KubeObject {
   if (entriesOf(object).length > 0 || object.status === undefined) return object;
   const { apiVersion, kind, status } = object;

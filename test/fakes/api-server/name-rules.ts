@@ -3,10 +3,10 @@ import type { ResourceType } from '#core/object/resource.ts';
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const MAX_SUBDOMAIN = 253;
 
-/** Where a controller makes names or labels of the name, it is shorter. */
+/** Shorter limits for kinds whose controllers derive other names or labels from the name. */
 const MAX_NAMES: Readonly<Record<string, number>> = { 'batch/CronJob': 52, 'batch/Job': 63 };
 
-/** Why a server takes no object of this name; undefined when it does. */
+/** The validation error for a name, or undefined if it is valid. */
 export function nameProblem(
   { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
   name: string,

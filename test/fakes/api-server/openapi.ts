@@ -19,7 +19,7 @@ function schemaOf({ type, specFields, statusFields }: ServedKind): object {
   };
 }
 
-/** What a group declares: `/openapi/v3/apis/<group>/<version>`; undefined for any other path. */
+/** The OpenAPI document at `/openapi/v3/apis/<group>/<version>`, or undefined for any other path. */
 export function openapiOf(options: FakeApiServerOptions, path: string): Answer | undefined {
   const [, version] = /^\/openapi\/v3\/apis?\/(.+)$/.exec(path) ?? [];
   if (version === undefined) return undefined;

@@ -18,7 +18,7 @@ function update(scene: Scene, call: Call, patched: (target: unknown, patch: unkn
   return commitUpdate(scene, call, before, sent);
 }
 
-/** By what the body says that it is. */
+/** Handles PATCH according to its content type. */
 export function patchObject(scene: Scene, call: Call): Answer {
   switch (call.contentType) {
     case 'application/apply-patch+yaml':

@@ -12,7 +12,7 @@ export function readObject(scene: Scene, call: Call): Answer {
   return { code: 200, body: findObject(scene, call) };
 }
 
-/** Where a list goes on; a token of a list that is no longer kept has no id. */
+/** A decoded continue token. It has no `id` if its list snapshot has expired. */
 interface Token {
   readonly id?: string;
   readonly start: number;
@@ -27,7 +27,7 @@ function tokenOf(text: string): Token {
     const token: Token = JSON.parse(Buffer.from(text, 'base64url').toString());
     if (Number.isSafeInteger(token.start)) return token;
   } catch {
-    // Falls through to the refusal.
+    // Falls through to the error below.
   }
   throw new Refused(badRequest('invalid continue token: continue key is not valid'));
 }
@@ -38,7 +38,7 @@ const EXPIRED =
   'results. Continuing with the provided token results in an inconsistent list - objects that were created, ' +
   'modified, or deleted between the time the first chunk was returned and now may show up in the list.';
 
-/** The token in a 410 goes on in another list: what happened in between may be missing. */
+/** A 410 whose token continues in a newer snapshot, so the result may be inconsistent. */
 function expiredList(start: number): Answer {
   const metadata = { continue: tokenText({ start }) };
   return failure({ code: 410, reason: 'Expired', message: EXPIRED, metadata });
@@ -73,13 +73,13 @@ function limitOf({ options }: Scene, { query }: Call): number {
   return Math.min(wanted, options.pageSize ?? Number.POSITIVE_INFINITY);
 }
 
-/** Items of types that the server is built with say neither their kind nor their version. */
+/** List items of built-in types have no `kind` or `apiVersion`. */
 function itemOf(object: KubeObject): unknown {
   const { apiVersion: _version, kind: _kind, ...item } = object;
   return item;
 }
 
-/** In pages that belong together, however much is written between them. */
+/** Lists in pages from one snapshot, regardless of writes between the pages. */
 export function listObjects(scene: Scene, call: Call): Answer {
   const { type } = call.kind;
   const text = call.query.get('continue') ?? '';

@@ -1,7 +1,7 @@
 import type { ResourceType } from '#core/object/resource.ts';
 import { type Answer, detailsOf, failure, forbidden, resourceName } from '#test/fakes/api-server/answer.ts';
 
-/** How the parts of a server that may refuse a write word it. */
+/** The response of a ResourceQuota that is used up. */
 
 export function exceededQuota(type: ResourceType, name: string, quota: string): Answer {
   const counted = `count/${resourceName(type)}`;
@@ -12,7 +12,7 @@ export function exceededQuota(type: ResourceType, name: string, quota: string): 
   );
 }
 
-/** Two creates at once want the same quota: a conflict on something that nobody asked for. */
+/** The 409 on the ResourceQuota itself when two creates update it concurrently. */
 export function contendedQuota(type: ResourceType, name: string, quota: string): Answer {
   return failure({
     code: 409,

@@ -1,6 +1,6 @@
 import type { Access, FakeApiServerOptions, ServedKind } from '#test/fakes/api-server/options.ts';
 
-/** A path of the API, before it is known whether anything is served there. */
+/** A parsed API path, which may or may not be served. */
 export interface Route {
   readonly group: string;
   readonly version: string;
@@ -43,7 +43,7 @@ const VERBS: Readonly<Record<string, Access['verb']>> = {
   DELETE: 'delete',
 };
 
-/** @returns undefined for a method that no resource has */
+/** @returns undefined for an unsupported HTTP method */
 export function accessOf(method: string, route: Route): Access | undefined {
   const { group, plural, namespace, name, subresource } = route;
   const verb = method === 'GET' ? (name === '' ? 'list' : 'get') : VERBS[method];

@@ -5,7 +5,7 @@ import { type Answer, notFound, Refused } from '#test/fakes/api-server/answer.ts
 import type { Access, FakeApiServerOptions, ServedKind } from '#test/fakes/api-server/options.ts';
 import type { World } from '#test/fakes/memory-world.ts';
 
-/** A list that is handed out in pages stays as it was when the first was asked for. */
+/** The contents of a paginated list when its first page was requested. */
 export interface Snapshot {
   readonly items: readonly KubeObject[];
   readonly version: string;
@@ -15,19 +15,19 @@ export interface Scene {
   readonly world: World;
   readonly options: FakeApiServerOptions;
   readonly snapshots: Map<string, Snapshot>;
-  /** One that was never used. */
+  /** Returns an unused ID. */
   readonly newId: () => string;
 }
 
-/** One request, taken apart. */
+/** A parsed request. */
 export interface Call {
   readonly access: Access;
   readonly kind: ServedKind;
   readonly query: URLSearchParams;
   readonly contentType: string;
-  /** As it came. */
+  /** The raw body. */
   readonly body: string;
-  /** Who writes: the parameter, else the start of the user agent. */
+  /** The `fieldManager` parameter, or else the start of the user agent. */
   readonly manager: string;
   readonly onStatus: boolean;
 }
@@ -37,14 +37,14 @@ export function keyOfCall({ kind: { type }, access }: Call): ObjectKey {
   return { group, kind, namespace: access.namespace, name: access.name };
 }
 
-/** The object that a call names; ends the call where there is none. */
+/** The object that a request names. Throws a 404 if it is missing. */
 export function findObject({ world }: Scene, call: Call): KubeObject {
   const object = world.entries.get(keyId(keyOfCall(call)))?.object;
   if (object === undefined) throw new Refused(notFound(call.kind.type, call.access.name));
   return object;
 }
 
-/** The types that a server is built with behave otherwise than those of definitions in some places. */
+/** Whether the type is built in. Built-in types and custom resources behave differently in places. */
 export function isBuiltIn({ group }: ResourceType): boolean {
   return !group.includes('.') || group.endsWith('.k8s.io');
 }
@@ -53,7 +53,7 @@ export function hasStatusSubresource({ statusSubresource }: ServedKind): boolean
   return statusSubresource !== false;
 }
 
-/** Asks what stands at the gate; ends the call where it says no. */
+/** Runs the `admit` option, and throws its response if it rejects the write. */
 export function admit({ options }: Scene, { access, kind: { type } }: Call, object: KubeObject): void {
   const refusal: Answer | undefined = options.admit?.({ access, type, object });
   if (refusal !== undefined) throw new Refused(refusal);

@@ -20,7 +20,7 @@ export function unknownFields(kind: ServedKind, object: KubeObject): readonly st
   });
 }
 
-/** Without them: what is not declared is not kept. */
+/** The object without its undeclared fields. */
 export function pruned(kind: ServedKind, object: KubeObject): KubeObject {
   const parts = (['spec', 'status'] as const).flatMap((part): [Part, Json][] => {
     const known = declared(kind, part);

@@ -17,7 +17,7 @@ function statusOf({ status }: KubeObject): Partial<KubeObject> {
   return status === undefined ? {} : { status };
 }
 
-/** What an endpoint lets through of an object that somebody sends to it. */
+/** The part of the sent object that this endpoint accepts. */
 function reachable({ kind, onStatus }: Call, before: KubeObject, sent: KubeObject): KubeObject {
   const { status: _status, ...rest } = sent;
   if (!onStatus) return hasStatusSubresource(kind) ? { ...rest, ...statusOf(before) } : sent;
@@ -34,7 +34,7 @@ function present<T extends object>(value: T | undefined): boolean {
   return value !== undefined && Object.keys(value).length > 0;
 }
 
-/** Empty maps and lists of metadata are as if they were not there; what only the server sets stays. */
+/** Drops empty metadata maps and lists, and keeps the fields that only the server sets. */
 function settledMetadata(before: Metadata, sent: Metadata, generation: number): Metadata {
   const { labels, annotations, ownerReferences, finalizers } = sent;
   const { managedFields, name, namespace, uid, creationTimestamp, deletionTimestamp } = before;
@@ -47,7 +47,7 @@ function settledMetadata(before: Metadata, sent: Metadata, generation: number): 
   return { ...Object.fromEntries(kept), name };
 }
 
-/** Everything but metadata and, where it has a place of its own, status. */
+/** The fields that determine the generation: all except metadata and a status subresource. */
 function wantedPart({ kind }: Call, object: KubeObject): unknown {
   const { metadata: _metadata, ...rest } = object;
   return hasStatusSubresource(kind) ? withoutStatus({ ...rest, metadata: { name: '' } }) : rest;
@@ -63,17 +63,14 @@ function checkIdentity({ kind: { type } }: Call, before: KubeObject, sent: KubeO
   }
 }
 
-/** One empty entry takes all of them away. */
+/** A single empty entry clears all managedFields. */
 function clearsEntries({ metadata: { managedFields } }: KubeObject): boolean {
   return sameValue(managedFields, [{}]);
 }
 
-/**
- * Writes what an Update came to; one that changes nothing leaves the version.
- * @param sent the whole object as the writer wants it
- */
+/** Stores the result of an Update. `sent` is the whole desired object. A no-op keeps the resourceVersion. */
 export function commitUpdate(scene: Scene, call: Call, before: KubeObject, sent: KubeObject): Answer {
-  // A status endpoint of a definition takes nothing of the metadata but the version (its own strategy).
+  // The status endpoint of a custom resource ignores all sent metadata except the resourceVersion.
   const identity =
     call.onStatus && !isBuiltIn(call.kind.type)
       ? { ...sent, metadata: { ...sent.metadata, uid: before.metadata.uid ?? '' } }
@@ -101,7 +98,7 @@ export function commitUpdate(scene: Scene, call: Call, before: KubeObject, sent:
   return { code: 200, body: save(scene.world, recorded), warnings };
 }
 
-/** PUT: the whole object. */
+/** Handles PUT. */
 export function replaceObject(scene: Scene, call: Call): Answer {
   const before = findObject(scene, call);
   const { metadata, ...rest } = objectOf(call);
@@ -114,7 +111,7 @@ export function replaceObject(scene: Scene, call: Call): Answer {
   return commitUpdate(scene, call, before, withEntries({ ...rest, metadata }, []));
 }
 
-/** RFC 7386. */
+/** Applies a JSON Merge Patch (RFC 7386). */
 export function mergePatched(target: unknown, patch: unknown): unknown {
   if (!isObject(patch)) return patch;
   const entries = new Map<string, unknown>(isObject(target) ? Object.entries(target) : []);

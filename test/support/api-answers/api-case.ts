@@ -3,14 +3,14 @@ import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
-/** What a request is answered with; what is not named is not compared. */
+/** The expected response. Omitted fields are not compared. */
 export interface Wanted {
   readonly code: number;
-  /** Null: a Status without a reason. */
+  /** Null expects a Status without a reason. */
   readonly reason?: string | null;
-  /** A part of the message. */
+  /** A substring of the message. */
   readonly message?: string;
-  /** The whole answer where it is no JSON. */
+  /** The whole body of a non-JSON response. */
   readonly text?: string;
   readonly warning?: string;
   /** Members of the body. */
@@ -21,16 +21,16 @@ export interface ApiStep {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly contentType?: string;
-  /** A text goes as it is. */
+  /** A string is sent unchanged. */
   readonly body?: unknown;
-  /** A step that says nothing has to go through. */
+  /** By default, the request must succeed. */
   readonly want?: Wanted;
 }
 
-/** The bodies of the answers so far. */
+/** The bodies of the earlier responses. */
 export type Earlier = readonly JsonObject[];
 
-/** One row: requests in their order, each made of what the ones before were answered. */
+/** A sequence of requests, each built from the earlier responses. */
 export interface ApiCase {
   readonly row: string;
   readonly steps: readonly ((earlier: Earlier) => ApiStep)[];
@@ -42,7 +42,7 @@ export interface ApiReply {
   readonly warning: string | undefined;
 }
 
-/** Sends one plain request, without retries and without any meaning put into the answer. */
+/** Sends one request without retries, and returns the raw response. */
 export type Ask = (step: ApiStep) => Promise<ApiReply>;
 
 function jsonOf(text: string): JsonObject {
@@ -81,11 +81,11 @@ export async function runApiCase(ask: Ask, { steps }: ApiCase): Promise<void> {
 const GROUP = 'test.minutehand.dev';
 const COMMON = { group: GROUP, version: 'v1', shortNames: [], namespaced: true } as const;
 
-/** Two kinds of these tests' own: Probe has a status subresource, Plain has none. */
+/** Two test-only kinds. Probe has a status subresource, and Plain has none. */
 export const PROBE: ResourceType = { ...COMMON, kind: 'Probe', plural: 'probes', singular: 'probe' };
 export const PLAIN: ResourceType = { ...COMMON, kind: 'Plain', plural: 'plains', singular: 'plain' };
 
-/** What their CRDs declare. */
+/** The fields that their CRDs declare. */
 export const PROBE_SPEC = ['schedule', 'suspend'] as const;
 export const PROBE_STATUS = ['lastSlot', 'nextSlot', 'failures', 'phase', 'conditions', 'marks'] as const;
 
@@ -106,7 +106,7 @@ export function probe(name: string, fields: object = {}): object {
   };
 }
 
-/** A member of the metadata of an answer; throws when there is none. */
+/** The UID and resourceVersion in an earlier response. Throws if they are missing. */
 export function metadataOf(
   earlier: Earlier,
   index: number,
@@ -135,7 +135,7 @@ export function readProbe(name: string, want?: Wanted): ApiCase['steps'][number]
 
 export interface ApplyOptions {
   readonly metadata?: object;
-  /** More of the query: `force=true`. */
+  /** Extra query parameters, such as `force=true`. */
   readonly query?: string;
   readonly want?: Wanted;
 }
@@ -144,7 +144,7 @@ export const APPLY = 'application/apply-patch+yaml';
 export const JSON_PATCH = 'application/json-patch+json';
 export const MERGE_PATCH = 'application/merge-patch+json';
 
-/** To `/status`, by our manager. */
+/** A server-side apply to `/status` as the manager `minutehand`. */
 export function applyStatus(
   name: string,
   status: object,

@@ -12,10 +12,10 @@ function discovered(path: string, resources: readonly object[]): ApiStep {
   return { method: 'GET', path, want: { code: 200, body: { kind: 'APIResourceList', resources: some } } };
 }
 
-/** Rows about what a server says of the kinds that it serves. */
+/** Cases for API discovery. */
 export const DISCOVERY_CASES: readonly ApiCase[] = [
   {
-    row: 'discovery tells the versions of a group, and the kinds of a version with their plurals',
+    row: 'discovery lists the versions of a group and the kinds of a version',
     steps: [
       () => ({
         method: 'GET',

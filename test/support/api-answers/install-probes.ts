@@ -54,7 +54,7 @@ function definitionOf({ group, kind, plural, singular }: ResourceType, hasStatus
 
 const TRIES = 100;
 
-/** Defines the two kinds on a server, and waits until it serves them. */
+/** Installs the two test CRDs, and waits until they are served. */
 export async function installProbes(ask: Ask): Promise<void> {
   for (const type of [PROBE, PLAIN]) {
     const made = await ask({ method: 'POST', path: CRDS, body: definitionOf(type, type === PROBE) });

@@ -56,7 +56,7 @@ function same(name: string): (earlier: Earlier) => ApiStep {
 }
 
 const PLAINS = `${GROUP_PATH}/namespaces/default/plains`;
-/** A JSON Patch is refused in the same words whatever was wrong with it. */
+/** Every failed JSON Patch gets this same response. */
 const UNPROCESSABLE: Wanted = {
   code: 422,
   reason: 'Invalid',
@@ -74,7 +74,7 @@ function dryCreate(metadata: object): ApiStep {
   };
 }
 
-/** Rows about creates, patches and deletes of whole objects. */
+/** Cases for creates, patches and deletes of whole objects. */
 export const OBJECT_CASES: readonly ApiCase[] = [
   {
     row: 'apply to a missing object, with uid in the body',
@@ -93,14 +93,14 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'the same with only a resourceVersion in the body',
+    row: 'apply to a missing object, with only a resourceVersion in the body',
     steps: [
       () => applied('risen', { resourceVersion: '1' }, { code: 201, body: { metadata: { generation: 1 } } }),
       readProbe('risen'),
     ],
   },
   {
-    row: 'apply with a key that stands twice, fieldValidation=Strict',
+    row: 'apply with a duplicate key, fieldValidation=Strict',
     steps: [
       createProbe('twice'),
       () => ({
@@ -130,7 +130,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create of a name that is taken by an object that goes away',
+    row: 'create with the name of an object that is being deleted',
     steps: [
       createProbe('leaving', { metadata: { name: 'leaving', ...HELD } }),
       () => deleted('leaving', {}),
@@ -146,7 +146,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create records its manager by Update, and sets what a server sets',
+    row: 'create records its manager as an Update, and sets server metadata',
     steps: [
       createProbe(
         'made',
@@ -174,7 +174,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create of a Probe with status: it is dropped, its kind has a status subresource',
+    row: 'create drops the status if the CRD has a status subresource',
     steps: [
       createProbe(
         'with-status',
@@ -206,7 +206,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'fieldValidation=Strict catches unknown fields on POST of a custom resource, Warn prunes them aloud',
+    row: 'create rejects unknown fields under Strict, and prunes them with a warning under Warn',
     steps: [
       () => ({
         method: 'POST',
@@ -245,7 +245,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create with a name that is none',
+    row: 'create with an invalid name',
     steps: [
       createProbe(
         'A/b',
@@ -256,7 +256,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create of another kind, or for another namespace, than the path says',
+    row: 'create with a kind or namespace that differs from the path',
     steps: [
       createProbe(
         'stray',
@@ -295,7 +295,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'create with dryRun=All answers with a uid and without a version, and creates nothing',
+    row: 'create with dryRun=All returns a uid but no resourceVersion, and stores nothing',
     steps: [
       () => dryCreate({ uid: expect.stringMatching(/^[0-9a-f-]{36}$/) }),
       () => dryCreate(expect.not.objectContaining({ resourceVersion: expect.anything() })),
@@ -303,7 +303,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'JSON Patch with tests on uid and resourceVersion that hold',
+    row: 'JSON Patch with passing tests on uid and resourceVersion',
     steps: [
       createProbe('tested'),
       (earlier) => {
@@ -344,7 +344,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'JSON Patch that adds to annotations which are not there, or removes what is not there',
+    row: 'JSON Patch that adds to a missing map or removes a missing key',
     steps: [
       createProbe('no-annotations'),
       () => patched('no-annotations', [{ op: 'add', path: MARK, value: 'a' }], UNPROCESSABLE),
@@ -461,7 +461,7 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'delete with dryRun=All in its query deletes nothing, unless options in its body do not say so',
+    row: 'delete with dryRun=All in its query is a dry run only without options in the body',
     steps: [
       createProbe('half-dry-delete'),
       () => ({ method: 'DELETE', path: `${probePath('half-dry-delete')}?dryRun=All` }),
@@ -475,11 +475,11 @@ export const OBJECT_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'delete of what is missing',
+    row: 'delete of a missing object',
     steps: [() => deleted('never', { uid: OTHER_UID }, { code: 404, reason: 'NotFound' })],
   },
   {
-    row: 'delete of what a finalizer holds answers with the object, and again the same',
+    row: 'delete of an object with a finalizer returns the object, also when repeated',
     steps: [
       createProbe('held', { metadata: { name: 'held', ...HELD } }),
       (earlier) =>

@@ -72,7 +72,7 @@ function tokenOf(earlier: Earlier): string {
 function tooLong(field: string, name: string): ApiCase {
   const problem = { code: 422, reason: 'Invalid', message: 'can have at most 128 characters' };
   return {
-    row: `an event takes 128 characters of ${field} and no more`,
+    row: `the ${field} of an event is limited to 128 characters`,
     steps: [
       event(`${name}-128`, { [field]: 'a'.repeat(128) }),
       event(`${name}-129`, { [field]: 'a'.repeat(129) }, problem),
@@ -80,7 +80,7 @@ function tooLong(field: string, name: string): ApiCase {
   };
 }
 
-/** Rows about lists, events and types that a server is built with. */
+/** Cases for lists, events and built-in types. */
 export const OTHER_CASES: readonly ApiCase[] = [
   {
     row: 'a list of a custom kind that is not served is a 404 in plain text',
@@ -146,7 +146,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a list in pages tells how many are left, and the pages belong together',
+    row: 'a paginated list is consistent and counts the remaining items',
     steps: [
       createProbe('page-a'),
       createProbe('page-b'),
@@ -163,11 +163,11 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a list with a continue token that is none',
+    row: 'a list with an invalid continue token',
     steps: [() => listed('limit=1&continue=abc', { code: 400, reason: 'BadRequest' })],
   },
   {
-    row: 'a field that the definition does not declare selectable',
+    row: 'a field selector on a field that the CRD does not declare selectable',
     steps: [
       () =>
         listed('fieldSelector=status.lastSlot%3Da', {
@@ -188,7 +188,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a list is selected by labels, all of them, and a label may be empty',
+    row: 'a label selector requires all labels and allows empty values',
     steps: [
       createProbe('labelled-a', { metadata: { name: 'labelled-a', labels: { tier: 'one', part: '' } } }),
       createProbe('labelled-b', { metadata: { name: 'labelled-b', labels: { tier: 'one', part: 'b' } } }),
@@ -201,7 +201,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a finalizer goes by a JSON Patch of the whole list, and an object under deletion with the last one',
+    row: 'JSON Patch removes finalizers, and removing the last completes a deletion',
     steps: [
       createProbe('held', { metadata: { name: 'held', finalizers: ['a.dev/one', 'a.dev/two'] } }),
       () => ({ method: 'DELETE', path: probePath('held') }),
@@ -226,7 +226,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
   tooLong('reason', 'long-reason'),
   tooLong('reportingInstance', 'long-instance'),
   {
-    row: 'an event takes 1,024 bytes of a note and no more',
+    row: 'an event note is limited to 1,024 bytes',
     steps: [
       event('note-1024', { note: 'a'.repeat(1024) }),
       event('note-1025', { note: 'a'.repeat(1025) }, { code: 422, reason: 'Invalid', message: 'message:' }),
@@ -234,7 +234,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'an event has a time of exactly six digits',
+    row: 'an eventTime needs exactly six fractional digits',
     steps: [
       event('time-0', { eventTime: '2026-06-10T03:00:10Z' }, { code: 400, reason: 'BadRequest' }),
       event('time-3', { eventTime: '2026-06-10T03:00:10.000Z' }, { code: 400, reason: 'BadRequest' }),
@@ -246,7 +246,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'an event of an object without a namespace lies in default',
+    row: 'an event about a cluster-scoped object belongs in default',
     steps: [
       event('of-cluster', { regarding: { kind: 'Probe', name: 'a' } }),
       () => ({
@@ -282,7 +282,7 @@ export const OTHER_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'apply to /status of a built-in Job with the uid of another one: the uid may not change',
+    row: 'apply to /status of a Job rejects a wrong uid',
     steps: [
       job('other-uid'),
       (earlier) => ({

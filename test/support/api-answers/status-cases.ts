@@ -31,7 +31,7 @@ function undeclared(field: string): Wanted {
   return { code: 500, reason: null, message: `.status.${field}: field not declared in schema` };
 }
 
-/** Rows about writes to `/status`. */
+/** Cases for writes to `/status`. */
 export const STATUS_CASES: readonly ApiCase[] = [
   {
     row: 'apply to /status with the current resourceVersion',
@@ -59,7 +59,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'the same with a stale resourceVersion',
+    row: 'apply to /status with a stale resourceVersion',
     steps: [
       createProbe('stale'),
       () => applyStatus('stale', { lastSlot: 'a' }),
@@ -69,7 +69,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'the same apply again, nothing changed',
+    row: 'a repeated apply that changes nothing',
     steps: [
       createProbe('again'),
       () => applyStatus('again', { lastSlot: 'a' }),
@@ -85,7 +85,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'another manager writes the same status field by Update, our apply over it without force and with it',
+    row: 'apply over a status field of another manager, with and without force',
     steps: [
       createProbe('taken'),
       () => applyStatus('taken', { lastSlot: 'ours', nextSlot: 'ours' }),
@@ -141,12 +141,12 @@ export const STATUS_CASES: readonly ApiCase[] = [
             },
           },
         ),
-      // The forced apply named one field fewer.
+      // The forced apply omitted `nextSlot`.
       readProbe('taken', { code: 200, body: { status: expect.not.objectContaining({ nextSlot: 'ours' }) } }),
     ],
   },
   {
-    row: 'two fields of another manager: both are named',
+    row: 'an apply conflict names both fields of another manager',
     steps: [
       createProbe('taken-twice'),
       otherWrites('taken-twice', { lastSlot: 'theirs', nextSlot: 'theirs' }),
@@ -166,7 +166,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a field of another manager and a stale resourceVersion: the field is told',
+    row: 'a field conflict takes precedence over a stale resourceVersion',
     steps: [
       createProbe('taken-stale'),
       otherWrites('taken-stale', { lastSlot: 'theirs' }),
@@ -182,7 +182,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a field of another manager with the value that it has is shared, and stays when we let go of it',
+    row: 'a field applied with its current value is shared, and kept when omitted later',
     steps: [
       createProbe('shared'),
       otherWrites('shared', { phase: 'Ready' }),
@@ -198,7 +198,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'an object whose entries were cleared belongs to before-first-apply',
+    row: 'before-first-apply owns the status after managedFields are cleared',
     steps: [
       createProbe('cleared'),
       otherWrites('cleared', { lastSlot: 'theirs' }),
@@ -243,7 +243,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     };
   }),
   {
-    row: 'an undeclared field and a stale resourceVersion: the field is told',
+    row: 'an undeclared field takes precedence over a stale resourceVersion',
     steps: [
       createProbe('undeclared-stale'),
       () =>
@@ -258,7 +258,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'the same by merge patch, fieldValidation=Warn',
+    row: 'merge patch with an undeclared field, fieldValidation=Warn',
     steps: [
       createProbe('merged'),
       () => ({
@@ -313,7 +313,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'apply to /status of a custom object with the uid of another one: only the version counts',
+    row: 'apply to /status of a custom object ignores a wrong uid',
     steps: [
       createProbe('other-uid'),
       () => applyStatus('other-uid', { lastSlot: 'a' }, { metadata: { uid: OTHER_UID } }),
@@ -349,7 +349,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'apply to /status with dryRun=All answers as if it were done and writes nothing',
+    row: 'apply to /status with dryRun=All succeeds and writes nothing',
     steps: [
       createProbe('dry'),
       () =>
@@ -385,7 +385,7 @@ export const STATUS_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'a status write leaves the generation, a change of the spec raises it',
+    row: 'a spec change raises the generation, but a status write does not',
     steps: [
       createProbe('generation'),
       () =>

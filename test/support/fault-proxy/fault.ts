@@ -1,16 +1,16 @@
-/** What becomes of one request. Where nothing is said of it, it never reaches the server. */
+/** A fault of one request. `forwarded` says whether the request reaches the server. */
 export type Fault =
-  /** The connection ends without an answer; `forwarded`: the server had done what was asked. */
+  /** The connection closes without a response. */
   | { readonly fault: 'cut'; readonly forwarded: boolean }
-  /** Nothing ever comes back. */
+  /** No response ever arrives. */
   | { readonly fault: 'hang'; readonly forwarded: boolean }
-  /** Another answer than that of the server. */
+  /** A canned response replaces the server's. */
   | { readonly fault: 'answer'; readonly answer: CannedAnswer; readonly forwarded: boolean }
-  /** The server's answer breaks off in the middle of its body; the connection is reset. */
+  /** The connection is reset in the middle of the response body. */
   | { readonly fault: 'reset' }
-  /** The server's answer ends early, as if it were whole. */
+  /** The response body is truncated but appears complete. */
   | { readonly fault: 'truncate' }
-  /** The server's answer comes whole, in so many pieces with a pause before each. */
+  /** The whole response arrives in chunks, with a pause before each. */
   | { readonly fault: 'dribble'; readonly pieces: number; readonly pauseMs: number };
 
 export interface CannedAnswer {
@@ -53,7 +53,7 @@ function page(code: number, forwarded: boolean): Fault {
   return { fault: 'answer', answer: { code, contentType: 'text/html', body: PAGE }, forwarded };
 }
 
-/** @param retryAfter seconds, or a date as HTTP has it */
+/** @param retryAfter seconds, or an HTTP date */
 function tooMany(retryAfter: string): Fault {
   const message = 'the server has received too many requests and has asked us to try again later';
   const parts = { code: 429, reason: 'TooManyRequests', message, details: { retryAfterSeconds: 1 } };
@@ -68,7 +68,6 @@ function serverError(code: 500 | 503): Fault {
   return statusAnswer({ code, reason, message });
 }
 
-/** The faults by what a test calls them. */
 export const faults = {
   cutBefore: { fault: 'cut', forwarded: false },
   cutAfter: { fault: 'cut', forwarded: true },
@@ -83,14 +82,14 @@ export const faults = {
     code: 410,
     reason: 'Expired',
     message: 'The provided continue parameter is too old to display a consistent list result.',
-    // Whoever goes on with it gets a list of two moments.
+    // Continuing with this token would give an inconsistent list.
     metadata: { continue: Buffer.from('{"start":0}').toString('base64url') },
   }),
   tooMany,
   serverError,
-  /** Somebody in between answers with a page of its own, and the request went no further. */
+  /** An intermediary returns an HTML page without forwarding the request. */
   page: (code: 200 | 404 | 502) => page(code, false),
-  /** The request went through, and a page came back. */
+  /** The request is forwarded, but an HTML page is returned. */
   pageAfter: (code: 200 | 404 | 502) => page(code, true),
   reset: { fault: 'reset' },
   truncate: { fault: 'truncate' },

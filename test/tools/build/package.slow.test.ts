@@ -12,7 +12,7 @@ interface Packed {
   readonly bundled: readonly string[];
 }
 
-/** What the repository has beside what is packed: some of each folder, and files that tools leave behind. */
+/** A sample of the repository, including files that must not be packed. */
 const REPOSITORY = [
   'package.json',
   'package-lock.json',
@@ -39,7 +39,7 @@ const PLANTED = [
   'minutehand-0.1.0.tgz',
 ];
 
-let folder = '';
+let directory = '';
 let packed: Packed;
 
 async function below(path: string): Promise<readonly string[]> {
@@ -48,8 +48,8 @@ async function below(path: string): Promise<readonly string[]> {
 }
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'minutehand-package-'));
-  const clone = join(folder, 'clone');
+  directory = await mkdtemp(join(tmpdir(), 'minutehand-package-'));
+  const clone = join(directory, 'clone');
   for (const path of REPOSITORY) cpSync(path, join(clone, path), { recursive: true });
   for (const path of PLANTED) {
     mkdirSync(join(clone, path, '..'), { recursive: true });
@@ -59,7 +59,7 @@ beforeAll(async () => {
   buildBundle(join(clone, 'dist'));
   const { status, stdout, stderr } = spawnSync(
     'npm',
-    ['pack', '--json', '--ignore-scripts', '--pack-destination', folder],
+    ['pack', '--json', '--ignore-scripts', '--pack-destination', directory],
     { cwd: clone, encoding: 'utf8' },
   );
   expect({ status, stderr: status === 0 ? '' : stderr }).toEqual({ status: 0, stderr: '' });
@@ -67,10 +67,10 @@ beforeAll(async () => {
   packed = (Array.isArray(said) ? said : Object.values(said as object))[0];
 }, 120_000);
 
-afterAll(() => rm(folder, { recursive: true, force: true }));
+afterAll(() => rm(directory, { recursive: true, force: true }));
 
-describe('the package', () => {
-  test('has a README whose links lead into the package or the repository', () => {
+describe('the npm package', () => {
+  test('has a README whose relative links exist in the package or the repository', () => {
     const page = readFileSync('README.md', 'utf8');
     const links = [...page.matchAll(/\]\(([^)#:]+)(?:#[^)]*)?\)/g)].map(([, link = '']) => link);
     const paths = packed.files.map(({ path }) => path);
@@ -81,12 +81,14 @@ describe('the package', () => {
     expect(outside.filter((link) => !existsSync(link))).toEqual([]);
   });
 
-  test('holds the program with what is in it and its licences, the policies and the schemas, and nothing else', async () => {
+  test('contains only the build output, licences, docs, policies and schemas', async () => {
     const wanted = [
       'LICENSE',
       'README.md',
       'package.json',
-      ...(await below(join(folder, 'clone/dist'))).map((path) => path.slice(join(folder, 'clone/').length)),
+      ...(await below(join(directory, 'clone/dist'))).map((path) =>
+        path.slice(join(directory, 'clone/').length),
+      ),
       ...(await below('docs')),
       ...(await below('policies')),
       ...(await below('examples/schemas')),
@@ -107,7 +109,7 @@ describe('the package', () => {
     );
   });
 
-  test('is built before it is packed, and asks for nothing when it is installed', () => {
+  test('is built by the prepare script, and has no dependencies or install scripts', () => {
     const { scripts, ...manifest } = JSON.parse(readFileSync('package.json', 'utf8'));
     expect(scripts.prepare).toContain('npm run build');
     for (const name of ['dependencies', 'optionalDependencies', 'peerDependencies', 'bundleDependencies'])
@@ -116,17 +118,17 @@ describe('the package', () => {
       expect([name, scripts[name]]).toEqual([name, undefined]);
   });
 
-  test('has a program that can be started', () => {
+  test('has an executable entry point and no group- or world-writable file', () => {
     const program = packed.files.find(({ path }) => path === 'dist/minutehand.mjs');
     expect((program?.mode ?? 0) & 0o111).toBe(0o111);
     expect(packed.files.filter(({ mode }) => (mode & 0o022) !== 0)).toEqual([]);
   });
 
-  test('installs without a network, and works where nothing else is', () => {
-    const home = join(folder, 'home');
+  test('installs offline and runs a plan in an empty project', () => {
+    const home = join(directory, 'home');
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), '{"private":true}');
-    const tarball = join(folder, packed.filename.replace('@', '').replace('/', '-'));
+    const tarball = join(directory, packed.filename.replace('@', '').replace('/', '-'));
     const env = { ...process.env, HOME: home, npm_config_cache: join(home, '.npm'), NODE_COMPILE_CACHE: '' };
     const run = (file: string, args: readonly string[]) =>
       spawnSync(file, args, { cwd: home, env, encoding: 'utf8' });

@@ -17,7 +17,7 @@ interface Component {
   readonly hashes: readonly { readonly alg: string; readonly content: string }[];
 }
 
-/** The schemas that CycloneDX publishes, as its own library carries them. */
+/** The CycloneDX schemas, from the official library. */
 const SCHEMAS = join(
   dirname(createRequire(import.meta.url).resolve('@cyclonedx/cyclonedx-library/package.json')),
   'res/schema',
@@ -38,20 +38,20 @@ function faultsOf(document: unknown): readonly unknown[] {
   return check.errors ?? [];
 }
 
-let folders: readonly string[] = [];
+let directories: readonly string[] = [];
 
 beforeAll(async () => {
   const make = async (): Promise<string> => mkdtemp(join(tmpdir(), 'minutehand-sbom-'));
-  folders = [await make(), await make()];
-  for (const folder of folders) buildBundle(folder);
+  directories = [await make(), await make()];
+  for (const directory of directories) buildBundle(directory);
 }, 60_000);
 
 afterAll(async () => {
-  for (const folder of folders) await rm(folder, { recursive: true });
+  for (const directory of directories) await rm(directory, { recursive: true });
 });
 
 function read(name: string, at = 0): Promise<string> {
-  return readFile(join(folders[at] ?? '', name), 'utf8');
+  return readFile(join(directories[at] ?? '', name), 'utf8');
 }
 
 async function components(): Promise<readonly Component[]> {
@@ -60,7 +60,7 @@ async function components(): Promise<readonly Component[]> {
 
 const nameOf = ({ group, name }: Component): string => (group === undefined ? name : `${group}/${name}`);
 
-/** Every package that is installed, by the words of its name and version. */
+/** Every package in the lock file, keyed by `name@version`. */
 async function installed(): Promise<
   ReadonlyMap<string, { readonly license: string; readonly integrity: string }>
 > {
@@ -74,18 +74,18 @@ async function installed(): Promise<
   );
 }
 
-describe('the list of what is built in', () => {
-  test('is CycloneDX by its own schema', async () => {
+describe('the SBOM', () => {
+  test('validates against the CycloneDX schema', async () => {
     const document = JSON.parse(await read('sbom.cdx.json'));
     expect(faultsOf(document)).toEqual([]);
-    // A schema that takes everything would prove nothing.
+    // Check that the schema can reject a document.
     expect(faultsOf({ ...document, bomFormat: 'other' })).not.toEqual([]);
     const [first, ...others] = document.components;
     const unlicensed = { ...first, licenses: [{ license: { id: 'No-Such-License' } }] };
     expect(faultsOf({ ...document, components: [unlicensed, ...others] })).not.toEqual([]);
   });
 
-  test('has each package once, as the lock file has it: version, licence, digest', async () => {
+  test('lists each package once, with the version, licence and digest from the lock file', async () => {
     const all = await components();
     const known = await installed();
     expect(new Set(all.map(({ purl }) => purl)).size).toBe(all.length);
@@ -101,7 +101,7 @@ describe('the list of what is built in', () => {
     }
   });
 
-  test('names the documented runtime packages, and nothing that only builds and tests', async () => {
+  test('lists the documented runtime packages and no build or test tools', async () => {
     const names = new Set((await components()).map(nameOf));
     const [, table = ''] =
       /\n## Dependencies\n([\s\S]*)/.exec(await readFile('docs/architecture.md', 'utf8')) ?? [];
@@ -112,8 +112,8 @@ describe('the list of what is built in', () => {
       expect(names).not.toContain(name);
   });
 
-  test('finds every package that left its mark in the built files', async () => {
-    // Words that only the package of that name has, and that no minifier changes.
+  test('lists the packages whose code is found in the bundle', async () => {
+    // Strings that are unique to each package and survive minification.
     const marks: Readonly<Record<string, string>> = {
       luxon: 'Invalid DateTime',
       liquidjs: 'RenderError',
@@ -123,14 +123,14 @@ describe('the list of what is built in', () => {
       zod: 'ZodMiniObject',
     };
     const names = new Set((await components()).map(nameOf));
-    const folder = folders[0] ?? '';
-    const files = (await readdir(folder, { recursive: true })).filter((name) => /\.[cm]js$/.test(name));
+    const directory = directories[0] ?? '';
+    const files = (await readdir(directory, { recursive: true })).filter((name) => /\.[cm]js$/.test(name));
     const text = (await Promise.all(files.map((name) => read(name)))).join('\n');
     for (const [name, mark] of Object.entries(marks))
       expect([name, text.includes(mark), names.has(name)]).toEqual([name, true, true]);
   });
 
-  test('tells who asks for whom, from the program on, and leaves nothing unreached', async () => {
+  test('has a dependency graph in which every package is reachable from the program', async () => {
     const { metadata, dependencies } = JSON.parse(await read('sbom.cdx.json'));
     const edges = new Map<string, readonly string[]>(
       dependencies.map(({ ref, dependsOn }: { ref: string; dependsOn: readonly string[] }) => [
@@ -148,7 +148,7 @@ describe('the list of what is built in', () => {
     expect([...edges.keys()].filter((ref) => !reached.has(ref))).toEqual([]);
   });
 
-  test('comes with the licences of all of them', async () => {
+  test('comes with a licence notice for every package', async () => {
     const notices = await read('THIRD-PARTY-NOTICES.txt');
     for (const one of await components()) {
       const title = `${nameOf(one)} ${one.version} (${one.licenses[0]?.license?.id ?? one.licenses[0]?.expression})`;
@@ -158,12 +158,12 @@ describe('the list of what is built in', () => {
         true,
       ]);
     }
-    // The words that MIT and ISC ask to be kept are in the files of the packages.
+    // MIT and ISC require the packages' own copyright notices.
     expect(notices).toContain(readFileSync('node_modules/zod/LICENSE', 'utf8').trim());
     expect(notices).toContain('Copyright 2014-2021 Christopher Brown.');
   });
 
-  test('is the same, byte for byte, when it is built again', async () => {
+  test('is byte-identical in two builds', async () => {
     for (const name of ['sbom.cdx.json', 'THIRD-PARTY-NOTICES.txt'])
       expect(await read(name, 0)).toBe(await read(name, 1));
   });
