@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { Racer } from './race.ts';
 
-/** A list in the pages of a tick, the next one asked for while one is parsed, and nothing else. */
+/** A minimal program that reads a list with a tick's page size, and prefetches each next page. */
 const MODULE = `
   import { Agent, request } from 'node:https';
   import { gunzipSync } from 'node:zlib';
@@ -39,14 +39,14 @@ const MODULE = `
   console.log(items);
 `;
 
-/** A racer that reads a list, and what it must find in its environment. */
+/** A benchmark process that reads a list, with its required environment. */
 export interface BareReader extends Racer {
   readonly environment: Readonly<Record<string, string>>;
 }
 
 /**
- * What a process of Node cannot do without that reads a list: what a tick takes above that is our own.
- * @param path of the list, from the root of the server
+ * The baseline cost of reading a list in Node. Any extra time in a tick is Minutehand's overhead. `path` is
+ * the list's path on the server.
  */
 export function bareReader(
   { url, ca }: Pick<ApiServer, 'url' | 'ca'>,
@@ -62,7 +62,7 @@ export interface BareRead {
   readonly items: number;
 }
 
-/** One run of such a reader. */
+/** Runs a bare reader once. */
 export function readBare(server: ApiServer, path: string): BareRead {
   const { program, args, environment } = bareReader(server, server.adminToken, path);
   const start = performance.now();

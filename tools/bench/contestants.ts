@@ -6,7 +6,9 @@ import { compileTiming } from '#core/slot/timing.ts';
 import { instant } from '#core/time/instant.ts';
 import { NOW, type Schedule } from './schedules.ts';
 
-/** From text to the latest slot at or before NOW and the next after it, in seconds. */
+/**
+ * A cron library. `answer` parses a schedule and returns its latest and next slots around NOW, in seconds.
+ */
 export interface Contestant {
   readonly name: string;
   readonly answer: (schedule: Schedule) => readonly [latest: number | undefined, next: number | undefined];

@@ -17,11 +17,11 @@ import { withServer } from './with-server.ts';
 const NAMESPACE = 'bench';
 const MINUTE = 60;
 const DAY = 86_400;
-/** Seconds that it takes at most to get everything ready for a minute that comes. */
+/** The maximum set-up time, in seconds, before the minute that is measured. */
 const AHEAD = 45;
 const PATIENCE_MS = 600_000;
 const STILL_WRITES_MS = 3_000;
-/** Ticks of Minutehand, each on a day of its own. */
+/** The number of Minutehand ticks, each on a different day. */
 const ROUNDS = 3;
 
 async function plant(server: ApiServer, slot: number, count: number): Promise<void> {
@@ -38,14 +38,14 @@ function isStart({ verb, objectRef = {}, responseStatus = {} }: AuditEntry): boo
   return verb === 'create' && objectRef.resource === 'jobs' && responseStatus.code === 201;
 }
 
-/** What starting them all took, by the clock of the server. */
+/** The time to start all Jobs, by the server's clock. */
 interface Starts {
-  /** Milliseconds from the first create that came in to the last one that was answered. */
+  /** Milliseconds from the first create request to the last create response. */
   readonly milliseconds: number;
   readonly note: string;
 }
 
-/** @param entries of one round, without those of whoever prepared it */
+/** @param entries the audit entries of one round, excluding its set-up */
 function startsIn(entries: readonly AuditEntry[], count: number): Starts {
   const started = entries.filter(isStart);
   if (started.length !== count) throw new Error(`${started.length} Jobs were started, not ${count}`);
@@ -64,7 +64,7 @@ function startsIn(entries: readonly AuditEntry[], count: number): Starts {
   };
 }
 
-/** As in a cluster that gives each controller an account of its own. */
+/** Measures the built-in controller, with its own service account as in a real cluster. */
 function builtIn(count: number, flags: readonly string[]): Promise<Starts> {
   return withServer(async (server) => {
     // Both sides create their Jobs through the same admission policies.
@@ -87,7 +87,7 @@ function builtIn(count: number, flags: readonly string[]): Promise<Starts> {
       },
       PATIENCE_MS,
     );
-    // What it still has to write about the last ones.
+    // Wait for its remaining status and event writes.
     await sleep(STILL_WRITES_MS);
     entries.push(...(await audit.next()));
     return startsIn(entries, count);
@@ -99,7 +99,7 @@ interface Round extends Starts {
   readonly cpu: number;
 }
 
-/** The bundle, under an account with the roles of the tick. */
+/** Measures the bundle, with a service account that has the tick's roles. */
 function ours(count: number): Promise<readonly Round[]> {
   return withServer(async (server) => {
     await installPolicies(server);
@@ -119,7 +119,7 @@ function ours(count: number): Promise<readonly Round[]> {
         throw new Error(`the tick at ${formatInstant(now)} ended with ${code}:\n${stderr}`);
       return { ...startsIn(await audit.next(), count), whole: milliseconds, cpu: usage.cpu };
     };
-    // What was compiled once is there for the rounds that count.
+    // Warm the compile cache before the measured rounds.
     await startTick({ bundle: BUNDLE, ...account }, instant(SLOT - MINUTE)).ended;
     const rounds: Round[] = [];
     for (let day = 0; day < ROUNDS; day++) rounds.push(await tick(daysAfter(NOW, day)));
@@ -127,7 +127,7 @@ function ours(count: number): Promise<readonly Round[]> {
   });
 }
 
-/** How fast runs are started where many are due at once, beside the controller that Kubernetes comes with. */
+/** Compares how fast Minutehand and the built-in controller start many CronJobs that are due at once. */
 export const cronJobsSection = (count: number): Section => ({
   name: 'cron-jobs',
   run: async (say) => {
@@ -154,7 +154,7 @@ export const cronJobsSection = (count: number): Section => ({
     ]);
     say('minutehand');
     const rounds = await ours(count);
-    // The one that the median tells of.
+    // The median round.
     const middle = rounds.toSorted((a, b) => a.milliseconds - b.milliseconds)[Math.floor(ROUNDS / 2)];
     return [
       row('built-in controller, qps 500, 50 syncs at once', [raised.milliseconds], raised.note),

@@ -45,7 +45,7 @@ function writeTree(folder: string, offset: number): void {
     writeFileSync(join(folder, `${at}.yaml`), documents.slice(at, at + PER_FILE).join('---\n'));
 }
 
-/** Two trees of 2,000 schedules compared over a week, beside a plan of one and of the other: what reading them costs. */
+/** Measures a one-week diff of two trees of 2,000 schedules, with a plan of each tree as the baseline. */
 export const diffSection: Section = {
   name: 'diff',
   run: async () => {

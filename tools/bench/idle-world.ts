@@ -14,7 +14,7 @@ const ZONES = [
 ];
 const LAST_SLOT = '2026-06-10T03:00:00Z';
 
-/** Nothing is due in this world: every schedule was settled at three, and none has a slot within the minute after. */
+/** A time at which nothing is due: every schedule last fired at 03:00, and has no slot in the next minute. */
 export const IDLE_NOW: Instant = parseInstant('2026-06-10T03:00:10Z') as Instant;
 
 function managedFields(fields: readonly string[]): KubeObject['metadata']['managedFields'] {

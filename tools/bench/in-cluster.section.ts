@@ -21,7 +21,7 @@ const SCHEDULES = 10;
 /** Once in four years. */
 const SELDOM = '0 0 29 2 *';
 
-/** Where a pod finds its account is not ours to write: it is made in a file system that only the race sees. */
+/** Mounts the service account files in a private mount namespace, leaving the host's `/var/run` untouched. */
 const IN_A_POD = `mount -t tmpfs none /var/run && mkdir -p /var/run/secrets/kubernetes.io/serviceaccount &&
 cp "$1"/* /var/run/secrets/kubernetes.io/serviceaccount/ && exec "$2" "$3" "$4"`;
 
@@ -48,7 +48,7 @@ async function writeRace(server: ApiServer, account: string): Promise<string> {
   await writeFile(join(account, 'ca.crt'), server.ca);
   const kubeconfig = await server.kubeconfigFor(token);
   const { hostname, port } = new URL(server.url);
-  // Three requests are those of the Lease.
+  // The Lease accounts for three of a tick's requests, so a tick without it is measured too.
   const bare = join(server.folder, 'without-lease.yaml');
   await writeFile(bare, (await readFile(CONFIG, 'utf8')).replace(/^lease:.*$/m, ''));
   const path = resourcePath(POLICY, { namespace: '' });
@@ -98,7 +98,7 @@ async function measure(server: ApiServer, flags: string): Promise<readonly Measu
   ];
 }
 
-/** A tick with the credentials of a pod on a real API server, beside kubectl that reads one of its lists. */
+/** Compares a tick with in-cluster credentials on a real API server with kubectl reading one of its lists. */
 export const inClusterSection: Section = {
   name: 'in-cluster',
   run: async (say) => {

@@ -22,7 +22,7 @@ export interface JobWorld {
   readonly pods: readonly KubeObject[];
 }
 
-/** Whether pods run and nothing is to be done, or all are over and have to be counted. */
+/** `running`: the pods need no action. `over`: all pods have finished and must be counted. */
 export type Moment = 'running' | 'over';
 
 function job(index: number, pods: number): KubeObject {
@@ -98,7 +98,7 @@ export function jobWorldText(jobs: number, pods: number, moment: Moment): string
   return JSON.stringify(world);
 }
 
-/** The whole decision about Jobs that nobody has looked at yet. */
+/** Reconciles freshly parsed Jobs and pods. */
 export function decideJobs({ jobs, pods }: JobWorld): Reconciliation {
   const observed = new Map([
     [typeId(JOB), { state: 'read', objects: jobs.map((object) => ({ object })) } as const],

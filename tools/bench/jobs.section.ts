@@ -5,7 +5,7 @@ import { type Measurement, type Section, threadMilliseconds } from './section.ts
 
 const RUNS = 9;
 const UNMEASURED = 3;
-/** At most so many pods of one Job are counted in a pass. */
+/** The maximum number of one Job's pods that a pass counts. */
 const MOST_COUNTED = 500;
 
 interface Size {
@@ -28,7 +28,7 @@ interface World extends Size {
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
-/** One decision about Jobs and pods that nobody has looked at yet. */
+/** Times one reconciliation of freshly parsed Jobs and pods. */
 function pass({ jobs, pods, text }: World, moment: Moment): number {
   const world = JSON.parse(text) as JobWorld;
   collectGarbage();
@@ -42,7 +42,7 @@ function pass({ jobs, pods, text }: World, moment: Moment): number {
   return took;
 }
 
-/** So many pods are looked at in each run, in passes that are long together beside the steps in which a kernel counts. */
+/** The number of pods per run. Passes are repeated so that a run far exceeds the CPU clock's resolution. */
 const PODS_EACH = 20_000;
 
 function passes(world: World, moment: Moment): number {
@@ -51,7 +51,7 @@ function passes(world: World, moment: Moment): number {
   return times.reduce((sum, took) => sum + took, 0) / count;
 }
 
-/** The sizes in turn, so that all see the same state of the machine. */
+/** Interleaves the sizes, so that they share the machine's noise. */
 function measure(moment: Moment): readonly Measurement[] {
   const worlds: World[] = SIZES.map((size) => ({
     ...size,

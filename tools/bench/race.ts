@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { preload, WITH_PEAK } from '#test/support/preload.ts';
 
-/** A process that is started over and over. */
+/** A command to start repeatedly. */
 export interface Racer {
   readonly program: string;
   readonly args: readonly string[];
@@ -16,9 +16,8 @@ export interface Race {
 const UNMEASURED = 3;
 
 /**
- * Whole processes in turn, from start to exit, so that a slow moment of the machine meets all of them. They write into
- * pipes, as containers do.
- * @returns milliseconds, for each racer those of each run
+ * Times the processes in turn from start to exit, so that they share the machine's noise. They write to
+ * pipes, as containers do. Returns the milliseconds of each run for each process.
  */
 export function race({ racers, environment, runs }: Race): number[][] {
   const times: number[][] = racers.map(() => []);
@@ -38,7 +37,7 @@ const TELL = preload(`${WITH_PEAK}
   process.on('exit', () => writeSync(3, String(peak())));
 `);
 
-/** The most memory that a run of Node held, in megabytes; not timed, since telling it takes some. */
+/** The peak memory of a Node process in megabytes. This run is not timed, because reporting adds overhead. */
 export function peakMemory({ program, args }: Racer, environment: Race['environment']): number {
   const { status, output } = spawnSync(program, [...TELL, ...args], {
     env: { ...environment },

@@ -11,7 +11,7 @@ const SETTINGS = {
   retention: {},
 } as const;
 
-/** Parses and decides the same world in turn, so that both see the same state of the machine. */
+/** Alternates parsing and reconciling the same objects, so that both share the machine's noise. */
 function measure(schedules: number, runs: number): readonly Measurement[] {
   const text = idleWorldText(schedules);
   const parsing: number[] = [];
@@ -40,7 +40,7 @@ function measure(schedules: number, runs: number): readonly Measurement[] {
   ];
 }
 
-/** What a decision costs beside reading the same objects, and how it grows. */
+/** Compares the cost of reconciling objects with that of parsing them, at several sizes. */
 export const reconcileSection: Section = {
   name: 'reconcile',
   run: async () => SIZES.flatMap((schedules) => measure(schedules, schedules > 50_000 ? 5 : 11)),

@@ -13,7 +13,7 @@ export interface RobfigRequest {
   }[];
 }
 
-/** Milliseconds of each run: zones loaded with each parse, as Kubernetes does, and loaded once. */
+/** Milliseconds per run, with time zones loaded on each parse (as in Kubernetes) or only once. */
 export interface RobfigAnswer {
   readonly perParse: readonly number[];
   readonly shared: readonly number[];
@@ -21,8 +21,7 @@ export interface RobfigAnswer {
 }
 
 /**
- * Builds the Go program once and asks it for each request.
- * @returns why it cannot be done, where there is no Go or no module
+ * Builds the Go program once and runs it for each request. Returns the reason if Go or the module is missing.
  */
 export function askRobfig(requests: readonly RobfigRequest[]): readonly RobfigAnswer[] | string {
   const folder = mkdtempSync(join(tmpdir(), 'minutehand-robfig-'));

@@ -27,7 +27,7 @@ export interface ScaleWorld {
   readonly schedules: number;
   readonly runsEach: number;
   readonly namespaces: number;
-  /** How many of the schedules are due at `slot`, and as many an hour later; all others half a day later. */
+  /** How many schedules are due at `slot`. As many are due an hour later, and the rest half a day later. */
   readonly due: number;
   readonly slot: Instant;
 }
@@ -40,7 +40,7 @@ function cronAt(at: number): string {
   return `${Math.floor((at % HOUR) / 60)} ${Math.floor((at % DAY) / HOUR)} * * *`;
 }
 
-/** Sends many requests of the administrator, and hears nothing but whether they succeed. */
+/** A client for many concurrent creates as the administrator. */
 function sender({ url, ca, adminToken }: ApiServer): {
   readonly post: (path: string, body: JsonObject | object) => Promise<{ readonly uid: string }>;
   readonly close: () => void;
@@ -89,7 +89,7 @@ function policyBody(index: number, world: ScaleWorld): JsonObject {
   };
 }
 
-/** As it was on an earlier day, and over since. */
+/** A finished run from an earlier day. */
 function runBody(index: number, age: number, uid: string, world: ScaleWorld): object {
   const policy = {
     ...policyBody(index, world),
@@ -105,7 +105,7 @@ function runBody(index: number, age: number, uid: string, world: ScaleWorld): ob
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
-/** Without a status subresource a run can be created with the status that it has. */
+/** Removes the status subresource, so that runs can be created with their status. */
 function openStatus(definition: Definition): Definition {
   if (definition.metadata.name !== `${DEFRAG.plural}.${DEFRAG.group}`) return definition;
   const versions = definition.spec.versions.map((version) => ({ ...version, subresources: undefined }));

@@ -28,7 +28,7 @@ function worldOf(schedules: number): ScaleWorld {
   return { schedules, runsEach: 10, namespaces: Math.ceil(schedules / 100), due: schedules / 10, slot };
 }
 
-/** As a tick in a cluster has it: a token, and the rights of its role. */
+/** Returns a kubeconfig for a service account with the tick's roles. */
 export async function accountOf(server: ApiServer, ...more: readonly Role[]): Promise<string> {
   const name = 'minutehand-reconcile';
   await mustKubectl(server, ['apply', '--server-side', '-k', join(POLICIES, 'rbac')]);
@@ -47,7 +47,7 @@ async function tick(kubeconfig: string, now: Instant, more: readonly string[] = 
   return { milliseconds, ...usage };
 }
 
-/** Milliseconds that it takes to get a list by kubectl. */
+/** The milliseconds that kubectl takes to download a list. */
 export function download(kubeconfig: string, path: string): number {
   const args = ['get', '--raw', path, '--kubeconfig', kubeconfig];
   const start = performance.now();
@@ -64,7 +64,7 @@ function sweptAt(world: ScaleWorld, now: Instant): number {
   ).length;
 }
 
-/** Idle ticks, bare readers and raw downloads in turn, each tick in the next minute. */
+/** Interleaves idle ticks, bare readers and raw downloads. Each tick runs one minute later. */
 async function idle(
   server: ApiServer,
   sent: SentRequests,
@@ -131,7 +131,7 @@ async function due(
   ];
 }
 
-/** What a tick costs on a real API server, and how little of that is history. */
+/** Measures a tick on a real API server, and the share of its cost that comes from run history. */
 export const scaleSection: Section = {
   name: 'scale',
   run: async (say) => {

@@ -55,7 +55,7 @@ export const SCENARIOS: Readonly<Record<string, readonly string[]>> = {
   '40 zones': FORTY_ZONES,
 };
 
-/** The same numbers in every run. */
+/** A seeded random number generator. */
 function numbers(): (below: number) => number {
   let state = 20_261_129;
   return (below) => {
@@ -66,7 +66,7 @@ function numbers(): (below: number) => number {
 
 type Shape = (number: (below: number) => number) => string;
 
-/** What clusters hold, by and large: daily, weekly, hourly and stepped, office hours, monthly, a few yearly ones. */
+/** Typical expressions: daily, weekly, hourly, stepped, office hours, monthly and a few yearly ones. */
 const SHAPES: readonly Shape[] = [
   (n) => `${n(60)} ${n(24)} * * *`,
   (n) => `${n(60)} ${n(24)} * * *`,
@@ -83,12 +83,12 @@ const SHAPES: readonly Shape[] = [
   (n) => `${n(60)} ${n(24)} ${1 + n(28)} 1,4,7,10 *`,
   (n) => `${n(60)} ${n(24)} ${1 + n(28)} ${1 + n(12)} *`,
   (n) => `${n(60)} ${n(6)},${6 + n(6)},${12 + n(12)} * * *`,
-  // Fine in Kubernetes, but refused or read otherwise by some libraries.
+  // Valid in Kubernetes, but rejected or interpreted differently by some libraries.
   (n) =>
     n(4) === 0 ? `${n(60)},,${n(60)} ${n(24)} ${1 + n(28)} * *` : `${n(60)} ${n(24)} ${1 + n(28)} * ${n(7)}`,
 ];
 
-/** Distinct expressions, the zones dealt out in turn. */
+/** Distinct expressions, with the time zones assigned round-robin. */
 export function schedules(count: number, zones: readonly string[]): Schedule[] {
   const number = numbers();
   const expressions = new Set<string>();

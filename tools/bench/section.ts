@@ -1,25 +1,25 @@
 import { resolve } from 'node:path';
 
-/** What `npm run build` made. */
+/** The output of `npm run build`. */
 export const BUNDLE = resolve(import.meta.dirname, '..', '..', 'dist', 'minutehand.mjs');
 
-/** One figure: the median of several runs of one subject in one scenario. */
+/** Several runs of one subject in one scenario. The table shows their median. */
 export interface Measurement {
   readonly scenario: string;
   readonly subject: string;
-  /** Milliseconds, each of one run. */
+  /** The milliseconds of each run. */
   readonly runs: readonly number[];
-  /** `cpu` is what the thread worked, which other processes on the machine hardly touch; `wall` if absent. */
+  /** `cpu` is thread CPU time, which other processes barely affect. Defaults to `wall`. */
   readonly clock?: 'cpu' | 'wall';
   /** How many items a run handled; ratios are per item. */
   readonly items: number;
   readonly note?: string;
 }
 
-/** A part of the benchmark. The first subject of a scenario is what the others are compared with. */
+/** A section of the benchmark. The first subject of each scenario is the baseline. */
 export interface Section {
   readonly name: string;
-  /** @param say tells the reader what is left out and why */
+  /** @param say prints a note, such as why a measurement is skipped */
   readonly run: (say: (line: string) => void) => Promise<readonly Measurement[]>;
 }
 
@@ -30,13 +30,13 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }
 
-/** Milliseconds that this thread has worked so far. */
+/** The CPU time of this thread so far, in milliseconds. */
 export function threadMilliseconds(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }
 
-/** The kernel may count in steps of some milliseconds: what is shorter is done again until it is long beside them. */
+/** The CPU clock may have a resolution of several milliseconds, so short work is repeated for this long. */
 const LEAST_MILLISECONDS = 100;
 
 function timed(work: () => void): number {
@@ -48,7 +48,7 @@ function timed(work: () => void): number {
   }
 }
 
-/** Milliseconds that this thread worked in each of some runs, the first of which do not count. */
+/** The CPU milliseconds of each run, after `unmeasured` warm-up runs. */
 export function worked(runs: number, unmeasured: number, work: () => void): number[] {
   return Array.from({ length: runs + unmeasured }, () => timed(work)).slice(unmeasured);
 }

@@ -3,8 +3,8 @@ import { SCENARIOS, schedules } from './schedules.ts';
 import { threadMilliseconds } from './section.ts';
 
 /*
- * A process of its own, so that no table of a zone is there yet. The code is warm, by other zones: what is timed is
- * one pass over the schedules of the scenario given as the argument, printed in milliseconds.
+ * Prints the milliseconds of one pass over the schedules of the scenario in the argument. This is a separate
+ * process, so that the time zone tables are cold. The code is warmed up on other zones first.
  */
 
 const TIMED = new Set(Object.values(SCENARIOS).flat());

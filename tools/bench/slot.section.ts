@@ -9,7 +9,7 @@ const COUNT = 10_000;
 const clock = 'cpu';
 const COLD = fileURLToPath(new URL('./slot-cold.ts', import.meta.url));
 
-/** Latest due and next slot of ten thousand distinct schedules, everything from text, on one thread. */
+/** Measures parsing 10,000 distinct schedules and finding their latest and next slots, on one thread. */
 export const slotSection: Section = {
   name: 'slot',
   run: async (say) => {
@@ -32,7 +32,7 @@ export const slotSection: Section = {
   },
 };
 
-/** One second before the slot that is owed. */
+/** One second before the due slot. */
 function anchorOf(schedule: Schedule): number {
   return (ours.answer(schedule)[0] ?? 1) - 1;
 }
@@ -57,7 +57,7 @@ function measureOurs(scenario: string, list: readonly Schedule[]): Measurement[]
   ];
 }
 
-/** A library gets the rows that it reads as Kubernetes does; the others are counted. */
+/** Times a library on the schedules that it interprets as Kubernetes does, and counts the others. */
 function measureLibrary(scenario: string, library: Contestant, list: readonly Schedule[]): Measurement {
   let refused = 0;
   let other = 0;

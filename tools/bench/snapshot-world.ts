@@ -10,9 +10,9 @@ const PER_NAMESPACE = 50;
 const RUNS = 20;
 const DAY = 86_400;
 
-/** It is night in none of the zones: every schedule has fired for the day and is settled. */
+/** A time at which every schedule has already fired for the day. */
 export const SETTLED: Instant = parseInstant('2026-06-10T21:00:10Z') as Instant;
-/** A day later without a tick in between: every schedule owes one slot. */
+/** One day later, with no tick in between, so every schedule has one due slot. */
 export const DAY_LATER: Instant = instant(SETTLED + DAY);
 
 /** Schedules, Snapshots, policies and repositories. */
@@ -41,7 +41,7 @@ function groupOf(index: number): number {
   return Math.floor(index / PER_NAMESPACE);
 }
 
-/** One schedule in ten selects its policy by label, which means a look at every policy of its namespace. */
+/** One schedule in ten selects its policy by label, which scans every policy in its namespace. */
 function schedule(index: number): KubeObject {
   const aim: JsonObject =
     index % 10 === 0
@@ -120,7 +120,7 @@ function listing(objects: readonly KubeObject[]): Listing {
   return { state: 'read', objects: objects.map((object) => ({ object })) };
 }
 
-/** The decision about everything that `JSON.parse` made of the text of a world. */
+/** Reconciles the parsed output of `snapshotWorldText`. */
 export function decideSnapshots(
   [schedules, snapshots, policies, repositories]: Lists,
   now: Instant,
@@ -136,7 +136,7 @@ export function decideSnapshots(
   return reconcile({ observed, kinds: KINDS, settings, now });
 }
 
-/** A tick writes what it says of every schedule. */
+/** The schedules with the statuses that the tick would write. */
 function settled(schedules: readonly KubeObject[], { changeSet }: Reconciliation): readonly KubeObject[] {
   const written = new Map(
     changeSet.schedules.map(({ key, changes }) => [key.name, changes.find(({ verb }) => verb === 'apply')]),
@@ -147,7 +147,7 @@ function settled(schedules: readonly KubeObject[], { changeSet }: Reconciliation
   });
 }
 
-/** Schedules with their Snapshots, policies and repositories as JSON text, settled at `SETTLED`. */
+/** Schedules, Snapshots, policies and repositories as JSON text, with nothing due at `SETTLED`. */
 export function snapshotWorldText(count: number): string {
   const indexes = Array.from({ length: count }, (_, index) => index);
   const schedules = indexes.map(schedule);

@@ -17,7 +17,7 @@ interface World {
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
-/** One decision about objects that nobody has looked at yet; no size pays for the garbage of another. */
+/** Times one reconciliation of freshly parsed objects, after collecting the garbage of earlier passes. */
 function pass({ schedules, text }: World, now: Instant): number {
   const lists = JSON.parse(text);
   collectGarbage();
@@ -32,7 +32,7 @@ function pass({ schedules, text }: World, now: Instant): number {
   return took;
 }
 
-/** The sizes in turn, so that all see the same state of the machine. */
+/** Interleaves the sizes, so that they share the machine's noise. */
 function measure(scenario: string, now: Instant, texts: ReadonlyMap<number, string>): readonly Measurement[] {
   const worlds: World[] = [...texts].map(([schedules, text]) => ({ schedules, text, runs: [] }));
   for (let run = 0; run < RUNS + UNMEASURED; run++) {

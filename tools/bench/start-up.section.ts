@@ -24,7 +24,10 @@ function node(...args: readonly string[]): Racer {
   return { program: process.execPath, args };
 }
 
-/** Start to exit of the built program beside an empty process, with a warm compile cache as in the image. */
+/**
+ * Compares the built program's run time with an empty Node process, with a warm compile cache as in the
+ * image.
+ */
 export const startUpSection: Section = {
   name: 'start-up',
   run: async () => {

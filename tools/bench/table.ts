@@ -1,12 +1,12 @@
 import { type Measurement, median } from './section.ts';
 
-/** A measurement with what it comes to, as printed and as written to JSON. */
+/** A measurement with its median and ratio, for the table and the JSON output. */
 export interface Figure extends Measurement {
   readonly section: string;
   readonly median: number;
   /** The first subject of its scenario. */
   readonly reference: string;
-  /** How many times as long per item as the reference. */
+  /** The time per item, relative to the reference. */
   readonly ratio: number;
 }
 

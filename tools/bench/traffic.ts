@@ -1,7 +1,7 @@
 import type { ResourceType } from '#core/object/resource.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 
-/** What ticks asked of a server, and how fast. */
+/** The API requests that ticks made, and their create rate. */
 export interface Traffic {
   readonly lists: number;
   readonly creates: number;
@@ -13,7 +13,7 @@ export interface Traffic {
   readonly runsPerSecond: number;
 }
 
-/** @param run what is created for a slot */
+/** @param run the type that schedules create */
 export function trafficOf(entries: readonly AuditEntry[], run: ResourceType): Traffic {
   const counts = { lists: 0, creates: 0, statuses: 0, events: 0, others: 0, throttled: 0 };
   const times: number[] = [];

@@ -1,6 +1,6 @@
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
 
-/** A server of its own, until the work on it is done. */
+/** Starts an API server, runs the callback and stops the server. */
 export async function withServer<T>(use: (server: ApiServer) => Promise<T>): Promise<T> {
   const server = await startApiServer();
   try {

@@ -22,7 +22,7 @@ const MODULES: Readonly<Record<Binary, { readonly folder: string; readonly packa
   'kube-state-metrics': { folder: 'kube-state-metrics', package: 'k8s.io/kube-state-metrics/v2' },
 };
 
-/** Which tests go without them. */
+/** Optional binaries, each with the tests that are skipped without it. */
 const EXTRAS: Readonly<Partial<Record<Binary, string>>> = {
   'kube-controller-manager': 'beside the built-in controllers',
   'kube-state-metrics': 'of the metrics of objects',
@@ -52,7 +52,7 @@ function linkerFlags(folder: string): string {
   ].join(' ');
 }
 
-/** Asked inside the module, so that a Go that fetches the right toolchain by itself counts as the right one. */
+/** Checks the Go version inside the module, so that an automatically downloaded toolchain counts. */
 function checkGo(folder: string): void {
   const cwd = moduleFolder(folder);
   const needed = /^go (\d+)\.(\d+)/m.exec(readFileSync(`${cwd}/go.mod`, 'utf8'));
@@ -71,7 +71,7 @@ function checkGo(folder: string): void {
   }
 }
 
-/** @returns the last lines of what the build said, where it failed */
+/** @returns the last lines of the build output if the build failed */
 async function goBuild(binary: Binary, output: string): Promise<string | undefined> {
   const { folder, package: name } = MODULES[binary];
   const build = spawn('go', ['build', '-p', '2', '-ldflags', linkerFlags(folder), '-o', output, name], {
@@ -94,7 +94,7 @@ async function goBuild(binary: Binary, output: string): Promise<string | undefin
 
 async function buildInto(assets: Assets, binary: Binary): Promise<void> {
   mkdirSync(assets.folder, { recursive: true });
-  // Under its own name only when it is whole: a build that was killed leaves nothing that looks like a binary.
+  // Rename only after success, so that a killed build leaves no partial binary under the final name.
   const unfinished = `${assets.path(binary)}.${process.pid}.unfinished`;
   try {
     const failure = await goBuild(binary, unfinished);
@@ -127,7 +127,7 @@ function reportGiven(assets: Assets): void {
   }
 }
 
-/** An extra that cannot be built is no reason to go without all the others. */
+/** Builds one binary. If an optional one fails, it is reported as missing and set-up continues. */
 async function built(assets: Assets, binary: Binary): Promise<string> {
   const start = performance.now();
   try {

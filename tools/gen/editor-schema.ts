@@ -9,10 +9,10 @@ import { CUSTOM_RESOURCES } from './crd/files.ts';
 import type { Generated } from './generated.ts';
 
 const DRAFT = 'http://json-schema.org/draft-07/schema#';
-/** Formats of the API's numbers, which say no more than their limits. */
+/** OpenAPI integer formats, which add nothing to the minimum and maximum. */
 const NUMBER_FORMATS: readonly Json[] = ['int32', 'int64'];
 
-/** A name or a label: what is set by the API server is taken, too, as examples and `kubectl get -o yaml` have it. */
+/** Allows server-set metadata too, because examples and `kubectl get -o yaml` include it. */
 const METADATA: JsonObject = {
   description: 'Name, namespace, labels and annotations of the object.',
   type: 'object',
@@ -39,7 +39,7 @@ function each(record: Json | undefined): JsonObject | undefined {
   return Object.fromEntries(Object.entries(record).map(([name, one]) => [name, editorSchema(one)]));
 }
 
-/** The schema of a definition as plain JSON Schema: a server drops fields that it does not know, an editor marks them. */
+/** Converts a CRD schema to plain JSON Schema, in which unknown fields are errors instead of being pruned. */
 function editorSchema(schema: Json): Json {
   if (!isObject(schema)) return schema;
   const kept = Object.entries(schema).filter(
@@ -47,7 +47,7 @@ function editorSchema(schema: Json): Json {
       !keyword.startsWith('x-kubernetes-') &&
       !['type', 'nullable', 'properties', 'items'].includes(keyword) &&
       !(keyword === 'format' && NUMBER_FORMATS.includes(value)) &&
-      // A null is no member of a list of words.
+      // A nullable enum is rewritten below to include null.
       !(keyword === 'enum' && schema['nullable'] === true),
   );
   const words = schema['enum'];
@@ -65,7 +65,7 @@ function editorSchema(schema: Json): Json {
   };
 }
 
-/** An object of one type, and of no other. */
+/** Restricts a schema to one apiVersion and kind. */
 function ofType(resource: ResourceType, body: JsonObject): JsonObject {
   const { properties, required } = body;
   return {
@@ -82,7 +82,7 @@ function ofType(resource: ResourceType, body: JsonObject): JsonObject {
   };
 }
 
-/** What a schedule is made of; the rest of its fields has a schema of Kubernetes' own. */
+/** The CronJob's scheduling fields. Kubernetes publishes its own schema for the rest. */
 function cronJob(): JsonObject {
   const json = JSON.parse(JSON.stringify(z.toJSONSchema(CronJobSpec, { target: 'draft-7', io: 'input' })));
   const { type, properties, required } = json;
@@ -116,7 +116,7 @@ const DESCRIBED: readonly Described[] = [
   { resource: CRON_JOB, body: cronJob },
 ];
 
-/** In the layout that tools look schemas of custom resources up by: group, kind and version. */
+/** The group, kind and version layout in which tools look up the schemas of custom resources. */
 function pathOf({ group, kind, version }: ResourceType): string {
   return `${group}/${kind.toLowerCase()}_${version}.json`;
 }
@@ -143,7 +143,7 @@ function file(path: string, make: () => JsonObject): Generated {
   return { path: `examples/schemas/${path}`, make: async () => `${JSON.stringify(make(), undefined, 2)}\n` };
 }
 
-/** What editors check manifests by: one file for each type, and one that finds it. */
+/** Editor schemas for manifests: one file per type, and `all.json`, which selects among them. */
 export const EDITOR_SCHEMAS: readonly Generated[] = [
   file('all.json', everyType),
   ...DESCRIBED.map(({ resource, body }) => file(pathOf(resource), () => ofType(resource, body()))),

@@ -1,7 +1,7 @@
 import { runMinutehand } from '#test/support/run-cli.ts';
 import type { Generated } from './generated.ts';
 
-/** A command line whose output lies beside the example that it reads. */
+/** A command whose output is stored with the example that it reads. */
 interface Expected {
   readonly path: string;
   readonly argv: readonly string[];
@@ -73,7 +73,7 @@ async function outputOf({ path, argv }: Expected): Promise<string> {
   return stdout;
 }
 
-/** The outputs beside the examples. */
+/** The expected outputs of the examples. */
 export const EXAMPLES: readonly Generated[] = EXPECTED.map((expected) => ({
   path: `examples/${expected.path}`,
   make: () => outputOf(expected),

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
-/** A file of the repository that is made from others. */
+/** A generated file in the repository. */
 export interface Generated {
   /** From the root of the repository. */
   readonly path: string;
@@ -18,12 +18,12 @@ async function current(path: string): Promise<string | undefined> {
   }
 }
 
-/** Whether the file is what it would be made to now. */
+/** Whether the file matches its generator's current output. */
 export async function isFresh({ path, make }: Generated): Promise<boolean> {
   return (await current(path)) === (await make());
 }
 
-/** Makes the file; true if it changed. */
+/** Regenerates the file, and returns whether it changed. */
 export async function refresh(file: Generated): Promise<boolean> {
   if (await isFresh(file)) return false;
   const path = join(ROOT, file.path);

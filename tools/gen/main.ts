@@ -32,7 +32,7 @@ const FILES: readonly Generated[] = [
   ...CHART,
 ];
 
-/** `npm run gen` makes every generated file anew; with `--check` it only tells which are not what they should be. */
+/** Regenerates every file for `npm run gen`. With `--check`, it only lists the stale ones. */
 async function main(check: boolean): Promise<number> {
   let stale = 0;
   for (const file of FILES) {

@@ -9,7 +9,7 @@ import type { Generated } from './generated.ts';
 
 const ADMISSION = resolve(import.meta.dirname, '..', '..', 'policies', 'admission');
 
-/** What people read and no rule asks for. */
+/** Schema keywords that evaluating CEL rules does not need. */
 const FOR_PEOPLE = ['description', 'pattern', 'minimum', 'maximum', 'minLength'];
 
 function withoutProse(schema: Json): Json {
@@ -17,7 +17,7 @@ function withoutProse(schema: Json): Json {
   if (!isObject(schema)) return schema;
   const entries = Object.entries(schema).flatMap(([key, value]): readonly [string, Json][] => {
     if (FOR_PEOPLE.includes(key)) return [];
-    // The names of properties are no keywords.
+    // Keys under `properties` are field names, not keywords.
     if (key !== 'properties' || !isObject(value)) return [[key, withoutProse(value)]];
     const properties = Object.entries(value).map(([name, one]) => [name, withoutProse(one)] as const);
     return [[key, Object.fromEntries(properties)]];
@@ -25,7 +25,7 @@ function withoutProse(schema: Json): Json {
   return Object.fromEntries(entries);
 }
 
-/** The part of a definition that its rules need. */
+/** The part of a CRD that its CEL rules need. */
 function definitionRules(definition: JsonObject): JsonObject {
   const { apiVersion, kind, spec } = definition;
   if (!isObject(spec) || !Array.isArray(spec['versions'])) throw new Error('no definition');
@@ -55,7 +55,7 @@ async function policies(): Promise<readonly JsonObject[]> {
   return (await Promise.all(files.map((file) => manifests(String(file))))).flat();
 }
 
-/** The rules of `policies/` for those who have no cluster: they are a part of the program. */
+/** The rules from `policies/`, bundled into the program for offline validation. */
 export const OWN_RULES: Generated = {
   path: 'src/admission/own-rules.json',
   make: async () => {

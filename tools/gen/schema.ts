@@ -12,7 +12,7 @@ function schemaFile(path: string, make: () => object): Generated {
   return { path, make: async () => `${JSON.stringify(make(), undefined, 2)}\n` };
 }
 
-/** What `plan -o json`, `diff -o json` and the log print, for tools that check it, and what `--config` reads, for editors. */
+/** JSON Schemas for the output of `plan`, `diff` and the log, and for the `--config` file. */
 export const SCHEMAS: readonly Generated[] = [
   schemaFile('examples/change-set.schema.json', changeSetJsonSchema),
   schemaFile('examples/comparison.schema.json', diffJsonSchema),

@@ -34,7 +34,7 @@ const passphrase = (name: string, prefix = 'ENCRYPTION_') => ({
   prefix,
   secretRef: { name, optional: true },
 });
-/** A Backup that records no Secret gets the one of its class, but was encrypted through the default. */
+/** A Backup that records no Secret gets its class's Secret, but was encrypted with the default one. */
 const passphrases = (name: string) => [
   passphrase(name),
   passphrase(DEFAULT_KEY_SECRET, 'DEFAULT_ENCRYPTION_'),
@@ -59,7 +59,7 @@ function withPasswd({ spec }: { spec: { volumes: object[] } }) {
 
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
-/** A parameter that one RestoreJob sets. It wins over the application's Secrets. */
+/** A parameter that one RestoreJob sets. It overrides the application's Secrets. */
 const requested = (name: string) => literal(`RestoreJob.Parameters.${name} | default: ""`);
 const read = (file: string) => readFileSync(join(SCRIPTS, file), 'utf8');
 

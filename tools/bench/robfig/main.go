@@ -1,9 +1,9 @@
 // Command robfig times robfig/cron v3 on the schedules of the slot section: it reads
 // {"runs", "schedules": [{"expression", "zone", "anchor"}]} and prints the milliseconds of each run as JSON.
 //
-// The library cannot search backwards. What is timed is what the Kubernetes CronJob controller does when one slot is
-// owed: parse "TZ=zone expression", step from the anchor to the owed slot, step once more to the next one. The
-// anchor, one second before that slot, is the cheapest there can be.
+// The library cannot search backwards, so this times the steps of the Kubernetes CronJob controller for one due
+// slot: parse "TZ=zone expression", step from the anchor to the due slot, then step to the next one. The anchor is
+// one second before the due slot, which is the cheapest case.
 package main
 
 import (
@@ -77,8 +77,8 @@ func timed(schedules []schedule, parse func(schedule) cron.Schedule) float64 {
 	return float64((threadTime() - start).Nanoseconds()) / 1e6
 }
 
-// threadTime is what this thread has worked so far, as the JavaScript side measures it; the collector's threads are
-// left out on both sides.
+// threadTime is the CPU time of this thread, as the JavaScript side measures it. Both sides exclude the
+// garbage collector's threads.
 func threadTime() time.Duration {
 	const thisThread = 1
 	var usage syscall.Rusage
@@ -97,7 +97,7 @@ func loadedPerParse(one schedule) cron.Schedule {
 	return parsed
 }
 
-// loadedOnce spares the library the loading of zones.
+// loadedOnce loads each zone only once.
 func loadedOnce(one schedule, zones map[string]*time.Location) cron.Schedule {
 	parsed, err := cron.ParseStandard(one.Expression)
 	if err != nil {

@@ -2,7 +2,9 @@ import type { Column, CustomResource } from '#api/custom-resource.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { structuralSchema } from './structural.ts';
 
-/** Tells them from the definitions that an operator brought: who removes ours removes them by it. */
+/**
+ * Distinguishes these CRDs from those that an operator installed, so that they can be uninstalled by label.
+ */
 const LABELS = { 'app.kubernetes.io/part-of': 'minutehand' };
 
 function column({ name, type, jsonPath, priority }: Column): JsonObject {
@@ -30,7 +32,6 @@ export function objectSchema({
   };
 }
 
-/** The CustomResourceDefinition of a kind. */
 export function definitionOf(resource: CustomResource): JsonObject {
   const { group, version, kind, plural, singular, shortNames, namespaced } = resource.resource;
   const { columns, selectable = [], categories = [] } = resource;

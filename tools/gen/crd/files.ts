@@ -18,7 +18,7 @@ export const CUSTOM_RESOURCES: readonly CustomResource[] = [
   ...JOB_DRIVER,
 ];
 
-/** One file for each definition. */
+/** One generated file per CRD. */
 export const CRDS: readonly Generated[] = CUSTOM_RESOURCES.map((resource) => ({
   path: `policies/crd/${resource.resource.group}_${resource.resource.plural}.yaml`,
   make: async () =>

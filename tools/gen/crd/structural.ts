@@ -3,14 +3,14 @@ import type { NoteTree } from '#api/custom-resource.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
-/** What a half of a custom resource is made of. */
+/** The schema and notes of a custom resource's spec or status. */
 interface Source {
   readonly schema: z.ZodMiniType;
   readonly notes: NoteTree;
   readonly nullable: boolean;
 }
 
-/** Keywords that are taken over as zod writes them. */
+/** Keywords that are copied unchanged from zod's output. */
 const KEPT = ['enum', 'minimum', 'maximum', 'minLength', 'maxLength', 'pattern', 'minItems', 'maxItems'];
 
 const ANY_TEXT_OR_INTEGER: JsonObject = {
@@ -24,7 +24,7 @@ function unsayable(path: string, why: string): never {
   throw new Unsayable(`${path}: ${why}`);
 }
 
-/** zod bounds every integer by what a double holds exactly; for the API that is no limit. */
+/** zod limits every integer to the safe integer range. The CRD omits those limits. */
 function isNoLimit(keyword: string, value: Json): boolean {
   return (
     (keyword === 'minimum' && value === Number.MIN_SAFE_INTEGER) ||
@@ -46,13 +46,13 @@ function isTextOrInteger({ anyOf }: JsonObject): boolean {
   return types.length === 2 && types.includes('string') && types.includes('integer');
 }
 
-/** A number of whole steps is an integer of any size. */
+/** A number with `multipleOf: 1` becomes an unbounded integer. */
 function typeOf(json: JsonObject, path: string): string {
   if (json.type === 'number' && json.multipleOf === 1) return 'integer';
   return typeof json.type === 'string' ? json.type : unsayable(path, 'has no type');
 }
 
-/** An open object keeps what it does not know; `{}` is how zod says so. */
+/** Whether an object keeps unknown fields, which zod writes as `additionalProperties: {}`. */
 function isOpen({ additionalProperties }: JsonObject): boolean {
   return isObject(additionalProperties) && Object.keys(additionalProperties).length === 0;
 }
@@ -104,7 +104,7 @@ function inside(json: JsonObject, notes: Annotation, context: Context): JsonObje
   }
 }
 
-/** A structural schema: every level typed, nothing but what a CustomResourceDefinition takes. */
+/** Converts to a structural schema, with a type at every level and only the keywords that a CRD allows. */
 function structural(json: Json, notes: NoteTree, context: Context): JsonObject {
   if ('instead' in notes) return notes.instead;
   if (!isObject(json)) return unsayable(context.path, 'is no schema');

@@ -26,7 +26,7 @@ interface Laid {
   readonly y: number;
 }
 
-/** Panels side by side, and below where a row of the grid is full. */
+/** Places panels left to right, and wraps when the grid row is full. */
 function layRow({ title, panels }: Row, top: number, firstId: number): Laid {
   const header = {
     id: firstId,

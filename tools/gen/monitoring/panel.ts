@@ -1,4 +1,4 @@
-/** What a panel asks for, and how its answer is called. */
+/** A PromQL query and its legend. */
 export interface Query {
   readonly expr: string;
   readonly legend: string;
@@ -11,7 +11,7 @@ interface Place {
   readonly h: number;
 }
 
-/** A value and the colour from it on; the first one is the base. */
+/** A lower bound and its colour. The first threshold is the base. */
 type Threshold = readonly [from: number | null, color: string];
 
 export interface Panel {
@@ -29,7 +29,7 @@ export interface Panel {
 
 export const DATASOURCE = { type: 'prometheus', uid: '$datasource' };
 
-/** Columns that every series of Prometheus has, and that tell a reader nothing. */
+/** Standard Prometheus columns that tables hide. */
 const HIDDEN = { Time: true, __name__: true, job: true, instance: true };
 
 const OPTIONS: Readonly<Record<Panel['type'], object>> = {
