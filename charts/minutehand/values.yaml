@@ -7,7 +7,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The configuration file (docs/configuration.md), except for lease, which the chart sets.
+# The configuration file (docs/reference/configuration.md), except for lease, which the chart sets.
 # Each mode is manage, observe or off. The modes and namespaces determine the RBAC permissions.
 config:
   etcdDefragPolicy: manage
@@ -37,7 +37,7 @@ workloadNamespaces: []
 health:
   enabled: false
 
-# Reports schedules that break and recover (docs/notifications.md). Set url or existingSecret.
+# Reports schedules that break and recover (docs/guides/notifications.md). Set url or existingSecret.
 # For several sinks, routing and reminders, see config.notifications.
 notifications:
   # slack, ntfy, alertmanager or webhook.

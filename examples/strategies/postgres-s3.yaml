@@ -1,5 +1,5 @@
 # Generated from scripts/ by "npm run gen".
-# Backs up one PostgreSQL database to S3. See docs/backups.md for the Secrets.
+# Backs up one PostgreSQL database to S3. See docs/backups/backups.md for the Secrets.
 # Set the BackupClass parameter "image" to the server's version.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
@@ -909,7 +909,7 @@ spec:
           command: [ bash, -c ]
           args:
             - |
-              # Restores ./dump into PGDATABASE, completely or not at all. See docs/postgresql.md.
+              # Restores ./dump into PGDATABASE, completely or not at all. See docs/backups/postgresql.md.
               set -euo pipefail
               shopt -s inherit_errexit
               export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand

@@ -1,5 +1,5 @@
 # Generated from scripts/ by "npm run gen".
-# Backs up all databases of one Redis server to S3. See docs/backups.md for the Secrets.
+# Backs up all databases of one Redis server to S3. See docs/backups/backups.md for the Secrets.
 # Set the BackupClass parameter "image" to the server's version.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy

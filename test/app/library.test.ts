@@ -158,7 +158,7 @@ test('a cluster store needs a readable kubeconfig', async () => {
 
 test('the documented example prints the documented output', async () => {
   const [, script = '', output] =
-    /```js\n(.*?)```\s*```text\n(.*?)```/s.exec(readFileSync('docs/library.md', 'utf8')) ?? [];
+    /```js\n(.*?)```\s*```text\n(.*?)```/s.exec(readFileSync('docs/reference/library.md', 'utf8')) ?? [];
   const cwd = await temporaryFolder({
     'example.mjs': script.replace("'minutehand'", JSON.stringify(resolve('src/index.ts'))),
   });

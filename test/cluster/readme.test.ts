@@ -24,7 +24,7 @@ const STAND_INS = [
   'npm ci: the modules that are installed already',
 ];
 
-const section = sectionOf(readFileSync('docs/installation.md', 'utf8'), 'With kustomize');
+const section = sectionOf(readFileSync('docs/guides/installation.md', 'utf8'), 'With kustomize');
 const blocks = blocksOf(section);
 const shell = blocks.filter(({ language }) => language === 'sh').map(({ text }) => text);
 const shown = blocks.filter(({ language }) => language === 'text').map(({ text }) => text);

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
-/* Checks the claims of docs/security.md against the sources. */
+/* Checks the claims of docs/reference/security.md against the sources. */
 
 const SOURCES = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.ts'))
@@ -21,7 +21,7 @@ const NETWORK = importing('http|https|http2|net|tls|dgram|dns|undici');
 const PROGRAMS = importing('child_process|cluster|worker_threads|execa');
 const EVALUATION = /\beval\(|new Function\(|from '(?:node:)?(?:vm|inspector|repl)'/;
 
-const section = readFileSync('docs/security.md', 'utf8');
+const section = readFileSync('docs/reference/security.md', 'utf8');
 
 describe('the sources', () => {
   test('are looked through', () => expect(SOURCES.length).toBeGreaterThan(500));

@@ -105,7 +105,7 @@ ${BANNER}
 
 Pass a YAML file with \`--config FILE\`. Every setting is optional, and [flags](cli.md) take
 precedence. An unknown setting is an error (exit code 64). Editors can check the file against the
-[JSON Schema](../examples/config.schema.json).
+[JSON Schema](../../examples/config.schema.json).
 
 \`\`\`yaml
 cronJob: observe
@@ -136,6 +136,6 @@ ${REGISTRY.drivers.map(({ id, unset }) => `- \`${fieldOf(id)}: ${unset}\``).join
 }
 
 export const REFERENCES: readonly Generated[] = [
-  { path: 'docs/cli.md', make: cliReference },
-  { path: 'docs/configuration.md', make: configurationReference },
+  { path: 'docs/reference/cli.md', make: cliReference },
+  { path: 'docs/reference/configuration.md', make: configurationReference },
 ];

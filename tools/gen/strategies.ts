@@ -244,7 +244,7 @@ function manifest(database: Database, destination: Destination): string {
     if (isCollection(node) && JSON.stringify(node).length < 90) node.flow = true;
   });
   return `# Generated from scripts/ by "npm run gen".
-# Backs up ${database.subject} to ${destination.subject}. See docs/backups.md for the Secrets.
+# Backs up ${database.subject} to ${destination.subject}. See docs/backups/backups.md for the Secrets.
 # Set the BackupClass parameter "image" to the server's version.
 ${document.toString({ lineWidth: 0, blockQuote: 'literal' })}`;
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Restores ./dump into PGDATABASE, completely or not at all. See docs/postgresql.md.
+# Restores ./dump into PGDATABASE, completely or not at all. See docs/backups/postgresql.md.
 # shellcheck source-path=SCRIPTDIR
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/postgres-archive.sh"

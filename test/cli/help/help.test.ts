@@ -275,7 +275,7 @@ describe('help', () => {
   );
 
   test('agrees with getting-started.md on the exit code for an exceeded budget', async () => {
-    const readme = await readFile('docs/getting-started.md', 'utf8');
+    const readme = await readFile('docs/guides/getting-started.md', 'utf8');
     const row = (code: number): readonly string[] =>
       (new RegExp(`^\\| ${code} \\| .*$`, 'm').exec(readme)?.[0] ?? '').split('|').slice(2, 4);
     const reported = async (verb: string, code: number): Promise<string> => {

@@ -129,7 +129,7 @@ function defineStrategyTests(): void {
   });
 }
 
-/** Follows docs/disaster-recovery.md. */
+/** Follows docs/backups/disaster-recovery.md. */
 function defineRecoveryDrill(): void {
   let exported: { items: KubeObject[] };
   let before: unknown;
@@ -192,7 +192,7 @@ function defineRecoveryDrill(): void {
   });
 }
 
-/** Follows docs/backup-storage.md. */
+/** Follows docs/backups/storage.md. */
 function defineStorageTest(): void {
   test('encrypted Backups on a volume are restored in another namespace', SLOW, async () => {
     const { 'backup-s3': _, ...databases } = services.secrets;

@@ -36,7 +36,7 @@ export async function serviceAccount(
   return { user: `system:serviceaccount:${namespace}:${name}`, kubeconfig, config };
 }
 
-/** Made with the commands of `docs/permissions.md`. */
+/** Made with the commands of `docs/reference/permissions.md`. */
 export async function makeAccount(
   server: ApiServer,
   { namespace, name, roles }: AccountWish,

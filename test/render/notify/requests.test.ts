@@ -37,7 +37,7 @@ const alerts = (notification: Notification) =>
 
 test('the Slack message matches the example in the docs', () => {
   const text = slackText(of([{ ...ended('recovered'), key: { ...FIRING.key, name: 'report' } }, FIRING]));
-  expect(readFileSync('docs/notifications.md', 'utf8')).toContain(`\`\`\`text\n${text}\n\`\`\``);
+  expect(readFileSync('docs/guides/notifications.md', 'utf8')).toContain(`\`\`\`text\n${text}\n\`\`\``);
 });
 
 test.each(ENDINGS)('a Slack message says "recovered" only for a recovery (status: %s)', (status) => {

@@ -4,7 +4,7 @@ import { parseConfig } from '#app/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 
 test('the reference has a valid example and lists every setting', () => {
-  const section = readFileSync('docs/configuration.md', 'utf8');
+  const section = readFileSync('docs/reference/configuration.md', 'utf8');
   const [, text = ''] = /```yaml\n([\s\S]*?)```/.exec(section) ?? [];
   const read = parseConfig(REGISTRY, 'config.yaml', text);
   expect(read.diagnostics).toEqual([]);

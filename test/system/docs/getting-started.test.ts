@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const [, section = ''] = readFileSync('docs/getting-started.md', 'utf8').split('\n## Run a tick\n');
+const [, section = ''] = readFileSync('docs/guides/getting-started.md', 'utf8').split('\n## Run a tick\n');
 const [, block = ''] = /```sh\n([\s\S]*?)```/.exec(section) ?? [];
 /** Those that need no cluster, without comments. */
 const commands = [...block.matchAll(/^npx minutehand (.* -f [^#\n]*?)\s*(?:#.*)?$/gm)].map(

@@ -6,7 +6,7 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
-const PAGES = globSync(['*.md', 'docs/*.md', '{examples,policies,charts}/**/README.md']);
+const PAGES = globSync(['*.md', 'docs/**/*.md', '{examples,policies,charts}/**/README.md']);
 
 function tokensOf(page: string, ...types: string[]) {
   const found: Token[] = [];
@@ -39,7 +39,7 @@ describe.each(PAGES)('%s', (page) => {
 
   // The examples in the generated CLI reference are run by the tests of the help.
   const commands = tokensOf(page, 'code')
-    .filter(({ lang }) => lang === 'sh' && page !== 'docs/cli.md')
+    .filter(({ lang }) => lang === 'sh' && page !== 'docs/reference/cli.md')
     .flatMap(({ text }) => text.replaceAll('\\\n', '').match(/(?<=^(?:npx )?minutehand )[^#|>\n]+/gm) ?? []);
   if (commands.length === 0) return;
 
@@ -57,9 +57,29 @@ describe.each(PAGES)('%s', (page) => {
   });
 });
 
-test('the README is under 10 kB and links to every page in docs/', () => {
-  expect(readFileSync('README.md').length).toBeLessThan(10_000);
-  expect(globSync('docs/*.md').filter((page) => !read('README.md').includes(`(${page})`))).toEqual([]);
+test('the index links to every page of the manual', () => {
+  const index = read('docs/README.md');
+  expect(globSync('*/*.md', { cwd: 'docs' }).filter((page) => !index.includes(`(${page})`))).toEqual([]);
+});
+
+test.each([
+  'docs/backups.md',
+  'docs/configuration.md',
+  'docs/handover.md',
+  'docs/monitoring.md',
+  'docs/notifications.md',
+  'docs/postgresql.md',
+  'docs/security.md',
+])('%s, which released charts, rules or diagnostics name, links to its new location', (page) => {
+  const links = tokensOf(page, 'link').map(({ href }) => href);
+  expect(links.filter((href) => resolves(page, href))).not.toEqual([]);
+});
+
+test('every page that the program, chart, policies and examples name exists, with its anchor', () => {
+  const files = globSync(['src/**/*.ts', '{charts,examples,policies}/**/*.{yaml,json,txt,tpl,sh}']);
+  const named = files.flatMap((file) => read(file).match(/(?<![\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []);
+  expect(named).not.toEqual([]);
+  expect(named.filter((href) => !resolves('README.md', href))).toEqual([]);
 });
 
 test('the README shows real output', async () => {

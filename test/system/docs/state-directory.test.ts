@@ -16,7 +16,9 @@ const MANAGED: JsonObject = {
 
 /** The statuses by which the README plays the cluster, in its order. */
 async function statuses(): Promise<readonly JsonObject[]> {
-  const [, section = ''] = (await readFile('docs/state-directory.md', 'utf8')).split('\n## Finish a run\n');
+  const [, section = ''] = (await readFile('docs/reference/state-directory.md', 'utf8')).split(
+    '\n## Finish a run\n',
+  );
   const [own = ''] = section.split('\n## ');
   const found = [...own.matchAll(/"status": \{[^`\n]*\}/g)].map(([text]) => JSON.parse(`{${text}}`).status);
   expect(found).toHaveLength(4);

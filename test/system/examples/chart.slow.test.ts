@@ -174,7 +174,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   });
 
   test('accepts the values of the Flux and Argo CD examples', async () => {
-    const examples = blocksOf(readFileSync('docs/installation.md', 'utf8'))
+    const examples = blocksOf(readFileSync('docs/guides/installation.md', 'utf8'))
       .flatMap(({ language, text }) => (language === 'yaml' ? documentsOf(text) : []))
       .flatMap(({ spec }) => spec?.values ?? spec?.source?.helm.valuesObject ?? []);
     expect(examples).toHaveLength(2);

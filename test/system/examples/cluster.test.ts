@@ -216,7 +216,7 @@ describe('configurations', () => {
 });
 
 describe('the page on the cluster', () => {
-  const page = readFileSync('docs/operations.md', 'utf8');
+  const page = readFileSync('docs/guides/operations.md', 'utf8');
 
   test('has a line for every folder', () => {
     const rows = [...page.matchAll(/^\| `([a-z-]+)\/` \|/gm)].map(([, folder]) => folder).sort();

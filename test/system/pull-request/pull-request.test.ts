@@ -84,7 +84,7 @@ function expected(): string {
 
 /** What the README shows of the text, without what it leaves out. */
 function readmeParts(): readonly string[] {
-  const [, section = ''] = readFileSync('docs/pull-requests.md', 'utf8').split('\n## Example\n');
+  const [, section = ''] = readFileSync('docs/guides/pull-requests.md', 'utf8').split('\n## Example\n');
   const [, block = ''] = /```text\n([\s\S]*?)```/.exec(section) ?? [];
   const parts = block.split(/^…\n/m);
   expect(parts).toHaveLength(3);
@@ -231,7 +231,8 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     pull.git('-C', cwd, 'remote', 'add', 'origin', `file://${pull.folder}/origin.git`);
     pull.git('-C', cwd, 'fetch', '--depth=1', 'origin', 'refs/pull/7/merge');
     pull.git('-C', cwd, 'checkout', 'FETCH_HEAD');
-    const [, text = ''] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/pull-requests.md', 'utf8')) ?? [];
+    const [, text = ''] =
+      /```yaml\n(.*?)```/s.exec(readFileSync('docs/guides/pull-requests.md', 'utf8')) ?? [];
     expect(runWorkflow(parseWorkflow(text), { cwd, runner, facts: FACTS, env: BASE }).code).toBe(3);
     expect((await onlyComment(runner)).body).toBe(expected());
     expect(pull.git('-C', cwd, 'status', '--porcelain')).toBe('');

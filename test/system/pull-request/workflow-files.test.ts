@@ -91,7 +91,7 @@ test('the docs and pipelines recommend the same guards, and the Action keeps its
   expect(ACTION.inputs['fail-on']?.default).toBe(`${common},unresolved`);
   const texts = [
     ...['gitlab-ci.yaml', 'github.yaml', 'github-fork-safe-report.yaml'].map(readExample),
-    readFileSync('docs/pull-requests.md', 'utf8'),
+    readFileSync('docs/guides/pull-requests.md', 'utf8'),
   ];
   for (const text of texts) {
     const asked = new Set([...text.matchAll(/fail-on:? (fires-now,[\w,-]+)/g)].map(([, guards]) => guards));

@@ -16,7 +16,7 @@ import { describeWith, podOf, suiteResources } from './pods.ts';
 const SLOW = { timeout: 180_000 };
 const HOST = '127.0.0.1';
 const PREFIX = 'production/shop/';
-/** The permissions that docs/backup-storage.md asks for. */
+/** The permissions that docs/backups/storage.md asks for. */
 const POLICY = {
   Version: '2012-10-17',
   Statement: [

@@ -362,7 +362,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(await backup.download({ key: { PASSPHRASE: 'wrong' } })).toMatchObject(
       failure(/does not decrypt/),
     );
-    const page = await readFile(join(import.meta.dirname, '../../../docs/backup-storage.md'), 'utf8');
+    const page = await readFile(join(import.meta.dirname, '../../../docs/backups/storage.md'), 'utf8');
     const cwd = dirname(backup.file());
     await writeFile(join(cwd, 'passphrase.txt'), PHRASE);
     const command = /export RCLONE_CRYPT[^`]*/.exec(page)?.[0].replace('ARTIFACT', basename(backup.file()));

@@ -104,7 +104,7 @@ describe('the SBOM', () => {
   test('lists the documented runtime packages and no build or test tools', async () => {
     const names = new Set((await components()).map(nameOf));
     const [, table = ''] =
-      /\n## Dependencies\n([\s\S]*)/.exec(await readFile('docs/architecture.md', 'utf8')) ?? [];
+      /\n## Dependencies\n([\s\S]*)/.exec(await readFile('docs/development/architecture.md', 'utf8')) ?? [];
     const used = [...table.matchAll(/^\| `([^`]+)` \|/gm)].map(([, name = '']) => name);
     expect(used.length).toBeGreaterThan(5);
     expect(used.filter((name) => !names.has(name))).toEqual([]);

@@ -16,7 +16,7 @@ function unsupported(path: FieldPath, what: string): Finding {
     path,
     what,
     why: `Cozystack's backupstrategy-controller fails every RestoreJob whose strategy is not in ${COZYSTACK_STRATEGIES}`,
-    fix: 'use a Cozystack strategy, or stop that controller for the duration of a new RestoreJob; see docs/backups.md',
+    fix: 'use a Cozystack strategy, or stop that controller for the duration of a new RestoreJob; see docs/backups/backups.md',
   };
 }
 
