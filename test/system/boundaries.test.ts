@@ -26,7 +26,7 @@ const LAYERS = {
   '#cli/': '#app/ #render/ #analysis/ #core/ #api/ @stricli/core',
 };
 
-/** Modules that only one part of a layer may import. */
+/** Modules that only one directory or file of a layer may import. */
 const EXCEPTIONS = {
   '#app/sinks/': '#render/metrics/ #render/text/',
   '#app/notify/': '#render/notify/ #render/text/',

@@ -46,14 +46,14 @@ describe.skipIf(!CAN_SIMULATE)('the files of the image', () => {
 
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  test('hold no shell, and nothing of the sources', async () => {
+  test('contain no shell and no source files', async () => {
     const names = (await readdir(root, { recursive: true })).filter((path) => !path.startsWith('manifests/'));
     expect(
       names.filter((path) => /(?:^|\/)(?:sh|bash|busybox|node_modules|src|package\.json)$/.test(path)),
     ).toEqual([]);
   });
 
-  test('say what is in them, under which licences', () => {
+  test('include an SBOM, the licence and third-party notices', () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
     const sbom = JSON.parse(readFileSync(join(root, 'app/sbom.cdx.json'), 'utf8'));
     expect(sbom.metadata.component).toMatchObject({ name: 'minutehand', version });
@@ -61,7 +61,7 @@ describe.skipIf(!CAN_SIMULATE)('the files of the image', () => {
     expect(readFileSync(join(root, 'app/LICENSE'), 'utf8')).toBe(readFileSync('LICENSE', 'utf8'));
   });
 
-  test('are enough for a plan, as a user who may write nothing', async () => {
+  test('can run plan on a read-only file system', async () => {
     const before = await contents();
     const { status, stdout, stderr } = started('plan', '-f', '/manifests', '--now', '2026-11-29T03:00:20Z');
     expect({ status, stdout, stderr }).toEqual({
@@ -72,7 +72,7 @@ describe.skipIf(!CAN_SIMULATE)('the files of the image', () => {
     expect(await contents()).toEqual(before);
   });
 
-  test('tell by the tick that they start without arguments that no cluster is there, and no more', () => {
+  test('run the default command, which exits with 64 and one error without a cluster', () => {
     const words: readonly string[] = JSON.parse(single(final, 'CMD'));
     expect(started(...words)).toEqual({
       status: 64,
@@ -81,7 +81,7 @@ describe.skipIf(!CAN_SIMULATE)('the files of the image', () => {
     });
   });
 
-  test('answer a health check', () => {
+  test('can run the version command', () => {
     expect(started('version')).toMatchObject({ status: 0, stdout: expect.stringMatching(/^minutehand 0\./) });
   });
 });

@@ -11,11 +11,11 @@ const { scripts, devDependencies } = JSON.parse(readFileSync('package.json', 'ut
 const stages = stagesOf(readFileSync('Dockerfile', 'utf8'));
 const [build, pipeline, cache, final] = stages;
 
-/** Where the build puts the start of the program, from the root of the repository; the rest of it lies beside. */
+/** The bundle's entry point, relative to the repository root. Its other files are in the same directory. */
 const BUNDLE = /--outfile=(\S+)/.exec(scripts.build)?.[1] ?? '';
 const NODE_MAJOR = devDependencies.node.split('.')[0];
 
-describe('the image', () => {
+describe('the Dockerfile', () => {
   test('defaults to the last of four stages', () => expect(stages).toHaveLength(4));
 
   test('has a pipeline target with the programs that --repo runs', () => {
@@ -23,19 +23,19 @@ describe('the image', () => {
     expect(all(pipeline, 'RUN')[0]?.split(' ')).toEqual(expect.arrayContaining(['git', 'helm', 'kustomize']));
   });
 
-  test('is built on the platform of the builder, with the Node of the project', () => {
+  test("builds on the builder's platform with the project's Node version", () => {
     expect(build?.from).toBe(`--platform=$BUILDPLATFORM node:${NODE_MAJOR}-trixie-slim AS build`);
     expect(all(build, 'RUN')).toEqual(['npm ci --ignore-scripts --no-audit --no-fund', 'npm run build']);
   });
 
-  test('runs on the same distroless Node that filled its compile cache, which is no other stage', () => {
+  test('uses the same distroless image for the compile cache and the final stage', () => {
     const image = `gcr.io/distroless/nodejs${NODE_MAJOR}-debian13`;
     expect(cache?.from).toBe(`${image}:nonroot AS cache`);
     expect(final?.from).toBe(`${image}:nonroot`);
     expect(all(final, 'RUN')).toEqual([]);
   });
 
-  test('copies from the repository only what is there and not kept from the builder', () => {
+  test('copies exactly the paths that .dockerignore allows, and all of them exist', () => {
     const ignored = readFileSync('.dockerignore', 'utf8').trim().split('\n');
     expect(ignored[0]).toBe('*');
     const allowed = ignored.slice(1).map((line) => line.replace(/^!/, ''));
@@ -50,7 +50,7 @@ describe('the image', () => {
     for (const path of allowed) expect([path, sources.includes(path)]).toEqual([path, true]);
   });
 
-  test('carries what was built from stage to stage, and starts it', () => {
+  test('copies the bundle through each stage and uses it as the entry point', () => {
     const folder = single(cache, 'WORKDIR');
     expect(copies(cache)[0]).toEqual({
       from: 'build',
@@ -65,7 +65,7 @@ describe('the image', () => {
       expect(JSON.parse(words).slice(0, 2)).toEqual(['/nodejs/bin/node', program]);
   });
 
-  test('reads its compile cache from where it was filled, as the user who filled it', () => {
+  test('uses the same compile cache path and user in the cache stage and the final stage', () => {
     expect(single(final, 'ENV')).toBe(single(cache, 'ENV'));
     const [name, folder = ''] = single(final, 'ENV').split('=');
     expect(name).toBe('NODE_COMPILE_CACHE');
@@ -76,7 +76,7 @@ describe('the image', () => {
     ]);
   });
 
-  test('fills it with a plan and a tick that work', async () => {
+  test('fills the compile cache with plan and reconcile commands that succeed', async () => {
     const from = new Map(
       copies(cache).flatMap(({ sources, target }) =>
         sources.map((source) => {
@@ -99,19 +99,19 @@ describe('the image', () => {
     expect(verbs).toEqual(['plan', ...JSON.parse(single(final, 'CMD'))]);
   });
 
-  test('runs as a user by number who is not root, the one that the CronJob names', () => {
+  test('runs as the same numeric non-root user as the example CronJob', () => {
     const [cronJob] = readDocuments('examples/cluster/base/cron-job.yaml');
     const user = /^(\d+):(\d+)$/.exec(single(final, 'USER'));
     expect(Number(user?.[1])).toBeGreaterThan(0);
     expect(JSON.stringify(cronJob)).toContain(`"runAsUser":${user?.[1]},"runAsGroup":${user?.[2]},`);
   });
 
-  test('is a file that a linter has nothing to say about', () => {
+  test('passes the linter', () => {
     expect(validate(readFileSync('Dockerfile', 'utf8'))).toEqual([]);
     expect(validate('FROM node:24\nCOPY only-one\n')).not.toEqual([]);
   });
 
-  test('says what it is, by the labels that registries read', () => {
+  test('sets the OCI labels for title, description, version, licence and base image', () => {
     const { version, license } = JSON.parse(readFileSync('package.json', 'utf8'));
     const labels = new Map(
       all(final, 'LABEL').map((words) => {
@@ -128,7 +128,7 @@ describe('the image', () => {
     });
   });
 
-  test('does one tick unless it is told something else', () => {
+  test('runs reconcile by default', () => {
     expect(JSON.parse(single(final, 'CMD'))).toEqual(['reconcile']);
   });
 });

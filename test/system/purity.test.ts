@@ -21,7 +21,7 @@ interface Planted {
   readonly source: string;
 }
 
-/** `file:line` of every violation, from one run of the linter over a tree that holds nothing but the planted files. */
+/** Lints a tree with only the given files, and returns the `file:line` of every violation. */
 function lint(planted: readonly Planted[]): ReadonlySet<string> {
   const tree = mkdtempSync(join(tmpdir(), 'boundaries-'));
   const config = JSON.parse(readFileSync(join(ROOT, 'biome.json'), 'utf8'));
@@ -49,7 +49,7 @@ describe('the linter rejects clocks, randomness, timers and the process in pure 
   }));
   const found = lint(planted);
 
-  it.each(PURE_FOLDERS)('%s', (folder) => {
+  it.each(PURE_FOLDERS)('in %s', (folder) => {
     expect(IMPURE.filter((_, index) => !found.has(`${folder}/impure.ts:${index + 1}`))).toEqual([]);
   });
 });

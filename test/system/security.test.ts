@@ -23,17 +23,17 @@ const EVALUATION = /\beval\(|new Function\(|from '(?:node:)?(?:vm|inspector|repl
 
 const section = readFileSync('docs/reference/security.md', 'utf8');
 
-describe('the sources', () => {
-  test('are looked through', () => expect(SOURCES.length).toBeGreaterThan(500));
+describe('the source files', () => {
+  test('are found by the scan (more than 500)', () => expect(SOURCES.length).toBeGreaterThan(500));
 
-  test('open connections only where the API server is spoken to, and where flags ask to be told', () => {
+  test('open network connections only in store/cluster, push and net', () => {
     const found = filesWith(NETWORK);
     expect(found).toContain('src/store/cluster/http/http.ts');
     expect(found.filter((path) => !/^src\/(?:store\/cluster|push|net)\//.test(path))).toEqual([]);
     expect(filesWith(/(?<![\w.])fetch\(|new WebSocket\(/)).toEqual([]);
   });
 
-  test('start programs in two places, and never with an implicit shell', () => {
+  test('start programs in only two files, and never with an implicit shell', () => {
     expect(filesWith(PROGRAMS)).toEqual(
       expect.arrayContaining(['src/source/run-program.ts', 'src/store/cluster/auth/run-plugin.ts']),
     );
@@ -45,15 +45,15 @@ describe('the sources', () => {
     expect(filesWith(EVALUATION)).toEqual([]);
   });
 
-  test('know no request of those that reach into pods', () => {
+  test('contain no requests for pod exec, attach, logs, proxy or port forwarding', () => {
     expect(filesWith(/\/(?:attach|portforward)\b|pods\/(?:exec|log|proxy)\b|\/log[?`]/)).toEqual([]);
   });
 });
 
-describe('the section on security', () => {
+describe('the security documentation', () => {
   const proofs = [...section.matchAll(/`(test\/[^`]+)`/g)].map(([, path = '']) => path);
 
-  test('names a test for everything that is never done, and each is there', () => {
+  test('cites an existing test for every guarantee', () => {
     expect(proofs.length).toBeGreaterThan(20);
     expect(proofs.filter((path) => !existsSync(path))).toEqual([]);
     const rows =
@@ -66,5 +66,5 @@ describe('the section on security', () => {
     for (const row of rows) expect(row).toMatch(/\| `test\/.*` \|$/);
   });
 
-  test('fits a page', () => expect(section.split('\n').length).toBeLessThanOrEqual(80));
+  test('is at most 80 lines long', () => expect(section.split('\n').length).toBeLessThanOrEqual(80));
 });

@@ -13,8 +13,8 @@ function launch(executablePath: string): Promise<Browser> {
 }
 
 /**
- * Tests that need a browser; `use()` is that browser. Where there is none they become one skipped test whose name says
- * what to do.
+ * Defines tests that get a browser from `use()`. If none is installed, defines one skipped test whose title
+ * explains the set-up.
  */
 export function describeInBrowser(name: string, define: (use: () => Browser) => void): void {
   const executable = findProgram(...NAMES);
@@ -41,7 +41,7 @@ export function describeInBrowser(name: string, define: (use: () => Browser) => 
 
 interface Opened {
   readonly page: Page;
-  /** Everything that the page asked for, and everything that it complained of. */
+  /** The page's network requests and its console errors. */
   readonly requests: readonly string[];
   readonly complaints: readonly string[];
 }

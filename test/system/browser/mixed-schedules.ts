@@ -15,7 +15,7 @@ const EXPRESSIONS = [
 ];
 const ZONES = ['Europe/Berlin', 'America/New_York', 'Asia/Kathmandu', 'UTC'];
 
-/** Schedules as a cluster has them: nightly, every few minutes, every minute, some suspended, some that cannot be read. */
+/** A realistic mix of schedules: nightly, frequent, suspended and invalid. */
 export function mixedSchedules(count: number): readonly JsonObject[] {
   return [...Array(count).keys()].map((index) => {
     const schedule = EXPRESSIONS[index % EXPRESSIONS.length] ?? '@daily';

@@ -1,7 +1,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 import { cronJob, job, policy } from '#test/support/manifests.ts';
 
-/** Minutes since 1970 of an hour of the morning that the page is about. */
+/** Minutes since the epoch for an hour of the morning that the page shows. */
 function minuteAt(hour: number): number {
   return Date.UTC(2026, 10, 30, hour) / 60_000;
 }
@@ -12,7 +12,7 @@ function ended(type: 'Complete' | 'Failed'): JsonObject {
 
 const LIMITS = { successfulJobsHistoryLimit: 20, failedJobsHistoryLimit: 20 };
 
-/** Spread over forty minutes; where it has no uid yet, nobody knows how. */
+/** A schedule with 40 minutes of jitter, whose offset is unknown until it has a uid. */
 function snapshots(name: string, metadata: JsonObject): JsonObject {
   return {
     apiVersion: 'kopiur.home-operations.com/v1alpha1',
@@ -25,7 +25,7 @@ function snapshots(name: string, metadata: JsonObject): JsonObject {
   };
 }
 
-/** What a cluster looks like on a morning at seven past ten: runs that ended well and badly, and slots of every fate. */
+/** A cluster at 10:07 with succeeded and failed runs, and slots with every outcome. */
 export function night(): readonly JsonObject[] {
   const hours = [...Array(10).keys()];
   return [

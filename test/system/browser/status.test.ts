@@ -58,19 +58,25 @@ describeInBrowser('the status page', (browser) => {
   test.each([
     ['light', 320, 'rgb(250, 250, 248)'],
     ['dark', 700, 'rgb(20, 22, 26)'],
-  ] as const)('keeps long and hostile text as text: %s, %i px', async (colorScheme, width, background) => {
-    const url = await urlOf(statusHtml(hostileReport()));
-    const { page, requests } = await open(browser(), url, { colorScheme, viewport: { width, height: 600 } });
-    expect(await page.locator('samp').textContent()).toContain(HOSTILE);
-    expect(await page.locator('img, script, a').count()).toBe(0);
-    expect(await page.getByRole('alert').textContent()).toContain('incomplete');
-    expect(requests).toEqual([url]);
-    const layout = await page.evaluate(() => ({
-      background: getComputedStyle(document.body).backgroundColor,
-      overflows: [...document.querySelectorAll('html, .frame')].some(
-        (one) => one.scrollWidth > one.clientWidth,
-      ),
-    }));
-    expect(layout).toEqual({ background, overflows: false });
-  });
+  ] as const)(
+    'shows long text and HTML as plain text without overflow: %s theme, %i px',
+    async (colorScheme, width, background) => {
+      const url = await urlOf(statusHtml(hostileReport()));
+      const { page, requests } = await open(browser(), url, {
+        colorScheme,
+        viewport: { width, height: 600 },
+      });
+      expect(await page.locator('samp').textContent()).toContain(HOSTILE);
+      expect(await page.locator('img, script, a').count()).toBe(0);
+      expect(await page.getByRole('alert').textContent()).toContain('incomplete');
+      expect(requests).toEqual([url]);
+      const layout = await page.evaluate(() => ({
+        background: getComputedStyle(document.body).backgroundColor,
+        overflows: [...document.querySelectorAll('html, .frame')].some(
+          (one) => one.scrollWidth > one.clientWidth,
+        ),
+      }));
+      expect(layout).toEqual({ background, overflows: false });
+    },
+  );
 });

@@ -20,7 +20,7 @@ interface Made {
   readonly bytes: number;
 }
 
-/** What the command line writes for these objects, in a file. */
+/** Renders the timeline for these objects to a file. */
 async function made(objects: readonly JsonObject[], format: 'html' | 'svg'): Promise<Made> {
   const folder = await temporaryFolder({ 'a.json': list(...objects), 'config.yaml': 'cronJob: manage\n' });
   const argv = ['timeline', '-f', 'a.json', '--config', 'config.yaml', '--now', NOW];
@@ -32,23 +32,23 @@ async function made(objects: readonly JsonObject[], format: 'html' | 'svg'): Pro
   return { folder, url: pathToFileURL(path).href, bytes: Buffer.byteLength(stdout) };
 }
 
-/** The marks of one schedule, by its name. */
+/** The slot markers in one schedule's row. */
 function marksOf(page: Page, name: string): ReturnType<Page['locator']> {
   return page.locator('#calendar tbody tr', { hasText: name }).locator('button');
 }
 
-/** What the page says of the slot that has the focus. */
+/** The screen reader announcement for the focused slot. */
 async function announced(page: Page): Promise<string> {
   return (await page.locator('#status').textContent()) ?? '';
 }
 
-/** What stands in the panel beside what is pointed at. */
+/** The text of the tooltip. */
 async function pointedAt(page: Page): Promise<string> {
   return (await page.locator('#tip').locator('b, span').allInnerTexts()).join('\n');
 }
 
-describeInBrowser('the timeline as a page', (use) => {
-  test('asks for nothing but itself and complains of nothing', async () => {
+describeInBrowser('the HTML timeline', (use) => {
+  test('loads no other resources and logs no errors', async () => {
     const { url } = await made(night(), 'html');
     const { page, requests, complaints } = await open(use(), url);
     await marksOf(page, 'harbor/dump').first().hover();
@@ -58,7 +58,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(complaints).toEqual([]);
   });
 
-  test('is a document with landmarks, headings and tables for those who hear it', async () => {
+  test('has landmarks, headings and labelled tables for screen readers', async () => {
     const { url } = await made(night(), 'html');
     const { page } = await open(use(), url);
     const whole = await page.locator('body').ariaSnapshot();
@@ -88,7 +88,7 @@ describeInBrowser('the timeline as a page', (use) => {
     ).resolves.toBe(1);
   });
 
-  test('tells under the pointer when a slot is, here and in UTC, and what became of it', async () => {
+  test("shows a slot's local time, UTC time and outcome in a tooltip", async () => {
     const { url } = await made(night(), 'html');
     const { page } = await open(use(), url);
     const tip = page.locator('#tip');
@@ -112,7 +112,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(await pointedAt(page)).toMatch(
       /^harbor\/dump\nits run failed\nMon 2026-11-30 04:00 \+00:00 Etc\/UTC\nMon 2026-11-30 04:00 UTC\nrun dump-\d+ \(failed\)$/,
     );
-    // Whoever wants to read it may point at it, and anybody can send it away.
+    // The tooltip stays open while it is hovered, and Escape closes it.
     await tip.hover();
     await page.waitForTimeout(400);
     expect(await tip.isVisible()).toBe(true);
@@ -127,12 +127,12 @@ describeInBrowser('the timeline as a page', (use) => {
     );
   });
 
-  test('is walked with the keyboard, and says where it is', async () => {
+  test('supports keyboard navigation and announces the focused slot', async () => {
     const { url } = await made(night(), 'html');
     const { page } = await open(use(), url);
     const dump = marksOf(page, 'harbor/dump');
     const focused = (): Promise<string | null> => page.locator(':focus').getAttribute('aria-label');
-    // One stop for the whole calendar: the first upcoming slot.
+    // The calendar is one tab stop, on the first upcoming slot.
     expect(await page.locator('#calendar [tabindex="0"]').count()).toBe(1);
     await page.locator('#filter').focus();
     await page.keyboard.press('Tab');
@@ -157,14 +157,14 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(await dump.last().evaluate((element) => element === element.ownerDocument.activeElement)).toBe(
       true,
     );
-    // Down to the slot of the next schedule that is nearest in time, over rows that have none.
+    // ArrowDown moves to the nearest slot of the next schedule, and skips rows without slots.
     await page.keyboard.press('Home');
     await page.keyboard.press('ArrowDown');
     expect(await announced(page)).toMatch(/^harbor\/kathmandu\. /);
     for (let step = 0; step < 9; step += 1) await page.keyboard.press('ArrowDown');
     expect(await announced(page)).toMatch(/^vault-a\/weekly\. upcoming\. Sun 2026-12-06 05:00 UTC$/);
     expect(await page.locator('#calendar [tabindex="0"]').count()).toBe(1);
-    // One more stop for the starts of each minute.
+    // The heat map is one more tab stop.
     await page.locator('#heat [tabindex="0"]').focus();
     const before = await focused();
     await page.keyboard.press('ArrowRight');
@@ -174,7 +174,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(await announced(page)).toMatch(/^02:01 in Europe\/Berlin\. /);
   });
 
-  test('shows only the schedules that a filter names', async () => {
+  test('shows only the schedules that match the filter', async () => {
     const { url } = await made(night(), 'html');
     const { page } = await open(use(), url);
     const rows = page.locator('#calendar tbody tr:visible');
@@ -192,7 +192,7 @@ describeInBrowser('the timeline as a page', (use) => {
   test.each([
     ['light', 'dark'],
     ['dark', 'light'],
-  ] as const)('follows the system, which is %s, until somebody chooses %s', async (system, other) => {
+  ] as const)("follows the system's %s theme until the user selects the %s theme", async (system, other) => {
     const { url, folder } = await made(night(), 'html');
     const { page } = await open(use(), url, { colorScheme: system });
     const background = (): Promise<string> =>
@@ -222,7 +222,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(await background()).toBe(colours[system]);
   });
 
-  test('moves nothing for those who want it still', async () => {
+  test('has no animations with prefers-reduced-motion', async () => {
     const { url } = await made(night(), 'html');
     const { page } = await open(use(), url, { reducedMotion: 'reduce' });
     await marksOf(page, 'harbor/dump').first().hover();
@@ -247,7 +247,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(tip === null ? 401 : tip.x + tip.width).toBeLessThanOrEqual(400);
   });
 
-  test('keeps what objects say from becoming a part of it', async () => {
+  test('escapes HTML in object fields', async () => {
     const said = [
       '<img src=x onerror=alert(1)>',
       '</script><script>alert(1)</script>',
@@ -267,7 +267,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect({ dialogs, requests, complaints }).toEqual({ dialogs: [], requests: [url], complaints: [] });
   });
 
-  test('runs no script and no style but its own, whatever is put into it', async () => {
+  test('blocks injected scripts, styles and images with its Content Security Policy', async () => {
     const { url } = await made(night(), 'html');
     const { page, complaints } = await open(use(), url);
     await page.evaluate(`{
@@ -289,7 +289,7 @@ describeInBrowser('the timeline as a page', (use) => {
     expect(complaints.filter((text) => text.includes('Content Security Policy'))).toHaveLength(3);
   });
 
-  test('of 500 schedules stays under 1 MB and is there at once', async () => {
+  test('renders 500 schedules in less than 1 MB', async () => {
     const { url, bytes } = await made(mixedSchedules(500), 'html');
     expect(bytes).toBeLessThan(MEGABYTE);
     const { page, requests, complaints } = await open(use(), url);
@@ -301,9 +301,9 @@ describeInBrowser('the timeline as a page', (use) => {
   });
 
   test.each([
-    ['as many marks as fit', {}],
-    ['a jitter of its own for each of them', { jitter: '30m' }],
-  ])('of 500 schedules stays under 1 MB where each day has %s', async (_name, jitter) => {
+    ['the maximum number of markers', {}],
+    ['a separate jitter for each marker', { jitter: '30m' }],
+  ])('stays under 1 MB for 500 schedules if each day has %s', async (_name, jitter) => {
     const objects = [...Array(500).keys()].map(
       (index): JsonObject => ({
         apiVersion: 'kopiur.home-operations.com/v1alpha1',
@@ -318,8 +318,8 @@ describeInBrowser('the timeline as a page', (use) => {
   });
 });
 
-describeInBrowser('the timeline as a picture', (use) => {
-  test('is well-formed, has a name and a description, and asks for nothing', async () => {
+describeInBrowser('the SVG timeline', (use) => {
+  test('is well-formed, has a title, and loads no scripts or other resources', async () => {
     const hostile = policy('hostile', { spec: { schedule: '</text><script>alert(1)</script>&x;' } });
     const { url } = await made([...night(), hostile], 'svg');
     const { page, requests, complaints } = await open(use(), url);

@@ -34,7 +34,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['health: {enabled: true}', ['reconcile', 'read']],
     ['notifications: {existingSecret: hooks}', ['reconcile', 'read']],
     [modeValues('off'), []],
-  ])('%j grants the roles %j', async (values, names) => {
+  ])('with the values %j, grants the roles %j', async (values, names) => {
     const files = policyFiles('rbac').filter(({ path }) =>
       names.some((name) => path === `rbac/${name}.yaml`),
     );
@@ -65,7 +65,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   test.each([
     ['', 0],
     ['crds: {install: true, groups: [jobdriver.backups.cozystack.io]}', 1],
-  ])('%j installs %i CRDs', async (values, count) => {
+  ])('with the values %j, installs %i CRDs', async (values, count) => {
     expect(await render(values, 'CustomResourceDefinition')).toHaveLength(count);
   });
 
@@ -95,7 +95,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   const configOf = async (values: string) =>
     parse((await render(values, 'ConfigMap'))[0].data['config.yaml']);
 
-  test('keeps the URL in a Secret, which the tick and the test pod mount', async () => {
+  test('keeps the notification URL in a Secret, which the tick and the test pod mount', async () => {
     const url = 'https://chat.example/hooks/s3cret';
     const values = `notifications: {url: "${url}", type: ntfy}`;
     expect(await helmChart(['template'], values)).not.toContain('s3cret');
@@ -119,7 +119,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     });
   });
 
-  test('prefers the given settings to the defaults for health', async () => {
+  test('lets explicit config override the defaults that notifications turn on', async () => {
     const config = {
       rejectedWrites: 'fail',
       telemetry: { health: false },
@@ -131,7 +131,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     );
   });
 
-  test('lets each shard store its notifications', async () => {
+  test('grants each shard access to its own notification Lease', async () => {
     const [role] = await render('{shards: 2, notifications: {existingSecret: a}}', 'Role');
     expect(role.rules[0].resourceNames).toEqual(
       ['0', '1', 'notifications-0', 'notifications-1'].map((suffix) => `minutehand-${suffix}`),
@@ -164,7 +164,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     expect(await granted(false)).toEqual([]);
   });
 
-  test('keeps the templates in the alert rules', async () => {
+  test('leaves the Prometheus templates in the alert rules unchanged', async () => {
     const [rule] = await render(
       'monitoring: {prometheusRule: {enabled: true, labels: {release: a}}}',
       'PrometheusRule',

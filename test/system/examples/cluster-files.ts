@@ -11,7 +11,7 @@ export interface ClusterObject {
   readonly [field: string]: unknown;
 }
 
-/** The documents of a text; a fault in one of them is a fault of the test's input. */
+/** Parses a YAML stream, and throws on the first syntax error. */
 export function documentsOf(text: string): readonly ClusterObject[] {
   return parseAllDocuments(text).map((document) => {
     if (document.errors.length > 0) throw document.errors[0];
@@ -19,7 +19,7 @@ export function documentsOf(text: string): readonly ClusterObject[] {
   });
 }
 
-/** Every file below a folder that ends so, from the root of the repository. */
+/** The files below a directory with this suffix, relative to the repository root. */
 export function filesBelow(folder: string, end: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => join(folder, name))

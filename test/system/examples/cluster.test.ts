@@ -12,7 +12,7 @@ const RUN_ONCE = `${CLUSTER}/run-once/job.yaml`;
 const KUSTOMIZATIONS = filesBelow(CLUSTER, 'kustomization.yaml');
 const CONFIGS = filesBelow(CLUSTER, 'config.yaml');
 
-/** What the API server would have of the CronJob, field by field as the tick needs it. */
+/** The expected spec of the CronJob. */
 const WANTED = {
   schedule: '* * * * *',
   timeZone: 'Etc/UTC',
@@ -67,8 +67,8 @@ const WANTED = {
   },
 };
 
-describe('the CronJob of the tick', () => {
-  test('says nothing more and nothing less than it should', () => {
+describe('the example CronJob that runs ticks', () => {
+  test('has exactly the expected metadata and spec', () => {
     expect(readDocuments(CRON_JOB)).toEqual([
       {
         apiVersion: 'batch/v1',
@@ -83,24 +83,24 @@ describe('the CronJob of the tick', () => {
     ]);
   });
 
-  test('is over before the next one is due', () => {
+  test('has a deadline and grace period that add up to less than a minute', () => {
     const { template } = WANTED.jobTemplate.spec;
     expect(template.spec.activeDeadlineSeconds + template.spec.terminationGracePeriodSeconds).toBeLessThan(
       60,
     );
   });
 
-  test('is valid, with nothing to remark, and so is the Job for hand use', async () => {
+  test('passes validate without findings, as does the run-once Job', async () => {
     const { code, stdout, stderr } = await runMinutehand(['validate', '-f', CRON_JOB, '-f', RUN_ONCE]);
     expect({ code, stdout }).toEqual({ code: 0, stdout: 'Checked 1 schedule in 2 objects.\n' });
-    // What our own accounts may not do hangs on who applies the Job by hand.
+    // The policies for Minutehand's accounts depend on the requesting user, who is unknown offline.
     expect(stderr).toBe(`7 rules evaluated, 3 not evaluated here:
   policy minutehand-plan-account, validation 1: the requesting user is unknown offline
   policy minutehand-reconcile-account, validation 1, validation 2: the requesting user is unknown offline
 `);
   });
 
-  test('is the same as the Job for hand use, which goes away by itself', () => {
+  test('has the same Job spec as the run-once Job, which adds a time to live', () => {
     const [job] = readDocuments(RUN_ONCE);
     expect(job).toMatchObject({
       kind: 'Job',
@@ -109,7 +109,7 @@ describe('the CronJob of the tick', () => {
     expect(job?.['spec']).toEqual({ ...WANTED.jobTemplate.spec, ttlSecondsAfterFinished: 3600 });
   });
 
-  test('has the version of the package', () => {
+  test('uses the package version as its image tag', () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
     expect(WANTED.jobTemplate.spec.template.spec.containers[0]?.image).toBe(`minutehand:${version}`);
     for (const folder of ['base', 'run-once']) {
@@ -119,8 +119,8 @@ describe('the CronJob of the tick', () => {
   });
 });
 
-describe('the token of the ServiceAccount', () => {
-  test('is for the pod of the tick alone', () => {
+describe('the example ServiceAccount', () => {
+  test('does not mount its token automatically', () => {
     expect(readDocuments(`${CLUSTER}/base/service-account.yaml`)).toEqual([
       {
         apiVersion: 'v1',
@@ -132,15 +132,15 @@ describe('the token of the ServiceAccount', () => {
   });
 });
 
-/** What a kustomization names: files and folders. */
+/** The files and directories that a kustomization refers to. */
 function namedBy(path: string): readonly string[] {
   const { resources = [], configMapGenerator = [] } = parse(readFileSync(path, 'utf8'));
   const files = configMapGenerator.flatMap(({ files: one }: { files: readonly string[] }) => one);
   return [...resources, ...files].map((name) => join(dirname(path), name));
 }
 
-describe('kustomizations', () => {
-  test('are there for every use', () => {
+describe('the kustomizations in examples/cluster', () => {
+  test('are the nine expected overlays', () => {
     expect(KUSTOMIZATIONS.map((path) => path.split('/').at(-2))).toEqual([
       'base',
       'empty-cluster',
@@ -154,19 +154,19 @@ describe('kustomizations', () => {
     ]);
   });
 
-  test.each(KUSTOMIZATIONS)('%s names what is there', (path) => {
+  test.each(KUSTOMIZATIONS)('%s refers only to existing files and directories', (path) => {
     const named = namedBy(path);
     expect(named.length).toBeGreaterThan(0);
     for (const one of named) {
       expect([one, existsSync(one)]).toEqual([one, true]);
-      // Beyond its own folder kustomize reads folders alone.
+      // Outside its own directory, kustomize loads only directories, not files.
       const isFolder = statSync(one).isDirectory();
       expect([one, isFolder || dirname(one) === dirname(path)]).toEqual([one, true]);
       if (isFolder) expect([one, existsSync(join(one, 'kustomization.yaml'))]).toEqual([one, true]);
     }
   });
 
-  test('leave no file beside them unused', () => {
+  test('refer to every YAML file in the directory', () => {
     const used = new Set(KUSTOMIZATIONS.flatMap(namedBy));
     const files = filesBelow(CLUSTER, '.yaml').filter((path) => !KUSTOMIZATIONS.includes(path));
     expect(files.filter((path) => !used.has(path))).toEqual([]);
@@ -174,8 +174,8 @@ describe('kustomizations', () => {
   });
 });
 
-describe('configurations', () => {
-  test.each(CONFIGS)('%s is taken, and points editors to the schema', (path) => {
+describe('the example configurations', () => {
+  test.each(CONFIGS)('%s is valid and points editors to the schema', (path) => {
     const text = readFileSync(path, 'utf8');
     const read = parseConfig(REGISTRY, path, text);
     expect(read.diagnostics).toEqual([]);
@@ -184,9 +184,9 @@ describe('configurations', () => {
     expect(join(dirname(path), schema)).toBe('examples/config.schema.json');
   });
 
-  test('are three', () => expect(CONFIGS).toHaveLength(3));
+  test('are three files', () => expect(CONFIGS).toHaveLength(3));
 
-  test('leave CronJobs to the controller of the cluster', () => {
+  test('set CronJobs to observe', () => {
     for (const path of CONFIGS) {
       const read = parseConfig(REGISTRY, path, readFileSync(path, 'utf8'));
       expect(read.ok ? read.config.modes['cron-job'] : undefined).toBe('observe');
@@ -205,7 +205,7 @@ describe('configurations', () => {
     ]);
   });
 
-  test('name the namespace where everything is in one', () => {
+  test('limit the one-namespace overlay to team-a', () => {
     const read = parseConfig(
       REGISTRY,
       'c.yaml',
@@ -215,15 +215,15 @@ describe('configurations', () => {
   });
 });
 
-describe('the page on the cluster', () => {
+describe('the operations guide', () => {
   const page = readFileSync('docs/guides/operations.md', 'utf8');
 
-  test('has a line for every folder', () => {
+  test('has a table row for every overlay', () => {
     const rows = [...page.matchAll(/^\| `([a-z-]+)\/` \|/gm)].map(([, folder]) => folder).sort();
     expect(rows).toEqual(KUSTOMIZATIONS.map((path) => path.split('/').at(-2)));
   });
 
-  test('names files and folders that are there', () => {
+  test('refers only to existing paths in examples/cluster', () => {
     const named = [...page.matchAll(/examples\/cluster\/[a-z-]+/g)].map(([path]) => path);
     expect(named.length).toBeGreaterThan(1);
     for (const path of named) expect([path, existsSync(path)]).toEqual([path, true]);

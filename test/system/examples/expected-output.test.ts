@@ -8,9 +8,9 @@ import { SCHEMAS } from '#tools/gen/schema.ts';
 const REFRESH = 'refresh it with "npm run gen" and look at what changed';
 const WITH_OUTPUT = ['etcd-defrag', 'cron-job-dump', 'snapshot-nightly', 'snapshot-fan-out'];
 
-describe('an expected output beside an example is what comes out, byte for byte', () => {
+describe('the expected output of an example', () => {
   test.each([...EXAMPLES, ...SCHEMAS].map((file) => [file.path, file] as const))(
-    '%s',
+    '%s matches the current output byte for byte',
     async (path, { make }) => {
       expect(await readFile(path, 'utf8'), REFRESH).toBe(await make());
     },
@@ -18,7 +18,7 @@ describe('an expected output beside an example is what comes out, byte for byte'
 });
 
 describe('examples', () => {
-  test('have every expected output made by somebody', async () => {
+  test('have a generator for every expected file', async () => {
     const made = new Set(EXAMPLES.map(({ path }) => path));
     for (const example of WITH_OUTPUT) {
       const folder = join('examples', example, 'expected');
@@ -26,7 +26,7 @@ describe('examples', () => {
     }
   });
 
-  test('are valid', async () => {
+  test('pass validate', async () => {
     for (const example of [...WITH_OUTPUT, 'demo/manifests']) {
       const { code, stdout } = await runMinutehand(['validate', '-f', join('examples', example)]);
       expect({ code, stdout }).toEqual({
@@ -36,7 +36,7 @@ describe('examples', () => {
     }
   });
 
-  test('give the dump of the document the name that it has there', async () => {
+  test('name the Job in cron-job-dump pg-backup-29887230', async () => {
     const plan = JSON.parse(await readFile('examples/cron-job-dump/expected/plan-managed.json', 'utf8'));
     const names = plan.schedules[0].changes.map(({ object }: { object: { name: string } }) => object.name);
     expect(names[0]).toBe('pg-backup-29887230');

@@ -84,7 +84,7 @@ function roles(): readonly string[] {
 }
 
 function whatHolds(): void {
-  test('monitoring is role, rules, and the files of kube-state-metrics and Grafana as they are', () => {
+  test('monitoring contains the RBAC, the alert rules and the unchanged kube-state-metrics and Grafana files', () => {
     const folder = 'examples/monitoring';
     const objects = build(folder);
     expect(idsOf(objects)).toEqual([
@@ -101,13 +101,13 @@ function whatHolds(): void {
     ]);
   });
 
-  test('base is the tick without rights', () => {
+  test("base contains the tick's objects and no RBAC", () => {
     const objects = build(`${CLUSTER}/base`);
     expect(idsOf(objects)).toEqual(TICK);
     expect(configOf(objects)).toBe(readFileSync(`${CLUSTER}/base/config.yaml`, 'utf8'));
   });
 
-  test('whole-cluster adds the roles, one binding and the rights to a Lease, and no CRD', () => {
+  test('whole-cluster adds the roles, one binding and the Lease permissions, but no CRD', () => {
     const objects = build(`${CLUSTER}/whole-cluster`);
     expect(idsOf(objects)).toEqual(
       [...TICK, ...LEASE, ...roles(), 'ClusterRoleBinding minutehand-reconcile'].sort(),
@@ -119,7 +119,7 @@ function whatHolds(): void {
     expect(tickArgs(objects)).toEqual(ARGS);
   });
 
-  test('empty-cluster adds the CRDs and the admission rules to that', () => {
+  test('empty-cluster adds the CRDs and admission policies to whole-cluster', () => {
     const objects = build(`${CLUSTER}/empty-cluster`);
     const whole = idsOf(build(`${CLUSTER}/whole-cluster`));
     const added = idsOf(objects).filter((id) => !whole.includes(id));
@@ -130,7 +130,7 @@ function whatHolds(): void {
     expect(added).toContain('CustomResourceDefinition snapshotschedules.kopiur.home-operations.com');
   });
 
-  test('plan-only may read, and plans', () => {
+  test('plan-only runs plan with the read-only role', () => {
     const objects = build(`${CLUSTER}/plan-only`);
     const tick = tickOf('minutehand-read');
     expect(idsOf(objects)).toEqual([...tick, ...roles(), 'ClusterRoleBinding minutehand-read'].sort());
@@ -142,7 +142,7 @@ function whatHolds(): void {
     expect(tickArgs(objects)).toEqual(['plan', ...ARGS.slice(1)]);
   });
 
-  test('one-namespace has nothing outside it but the right to read ClusterRepositories', () => {
+  test('one-namespace grants nothing cluster-wide except reading ClusterRepositories', () => {
     const objects = build(`${CLUSTER}/one-namespace`);
     expect(idsOf(objects)).toEqual([
       'ClusterRole minutehand-cluster-repositories',
@@ -170,11 +170,11 @@ function whatHolds(): void {
     const wanted = build('policies/rbac').find(({ metadata }) => metadata.name === 'minutehand-reconcile');
     expect(role['rules']).toEqual(wanted?.['rules']);
     expect(role).not.toHaveProperty('aggregationRule');
-    // A Role with one of these is refused.
+    // The server rejects a Role with nonResourceURLs.
     expect(JSON.stringify(role['rules'])).not.toContain('nonResourceURLs');
   });
 
-  test('the Role of a Lease names that of the configuration, and no other', () => {
+  test('the Lease Role allows get and patch only for the configured Lease', () => {
     for (const [folder, namespace] of [
       ['whole-cluster', 'minutehand'],
       ['one-namespace', 'team-a'],
@@ -191,7 +191,7 @@ function whatHolds(): void {
     }
   });
 
-  test('sharded is whole-cluster, its Job Indexed, and every number that of completions', () => {
+  test('sharded is whole-cluster with an Indexed Job whose shard settings all equal completions', () => {
     const objects = build(`${CLUSTER}/sharded`);
     expect(idsOf(objects)).toEqual(idsOf(build(`${CLUSTER}/whole-cluster`)));
     const job = jobOf(objects);
@@ -203,7 +203,7 @@ function whatHolds(): void {
       backoffLimitPerIndex: 0,
       maxFailedIndexes: completions,
     });
-    // Both together would end the other shards with the first one that fails.
+    // With backoffLimit set too, the first failed shard would stop the others.
     expect(job).not.toHaveProperty('backoffLimit');
     // The index is set by Kubernetes.
     expect(podOf(objects).containers[0]?.env).toEqual([
@@ -214,7 +214,7 @@ function whatHolds(): void {
     expect(one(objects, 'Role', 'minutehand-lease')).toMatchObject({ rules: [{ resourceNames: names }, {}] });
   });
 
-  test('another number of shards is written in one place, and in the names of the Leases', () => {
+  test('changing one value in sharded updates completions, parallelism and MINUTEHAND_SHARDS', () => {
     const folder = mkdtempSync(join(tmpdir(), 'sharded-'));
     try {
       cpSync('examples/cluster', join(folder, 'examples/cluster'), { recursive: true });
@@ -231,7 +231,7 @@ function whatHolds(): void {
     }
   });
 
-  test('run-once is one Job of the same ServiceAccount', () => {
+  test('run-once contains a single Job', () => {
     expect(idsOf(build(`${CLUSTER}/run-once`))).toEqual(['Job minutehand minutehand-once']);
   });
 }

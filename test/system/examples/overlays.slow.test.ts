@@ -7,7 +7,7 @@ async function kubectl(args: readonly string[], input?: string): Promise<Kubectl
   return (await sharedServer()).kubectl(args, input);
 }
 
-/** What kubectl said, where it had no fault to find and nothing to warn of. */
+/** Runs kubectl, expects no error or warning, and returns its stdout. */
 async function done(args: readonly string[], input?: string): Promise<string> {
   const { code, stdout, stderr } = await kubectl(args, input);
   expect({ args, code, stderr }).toEqual({ args, code: 0, stderr: '' });
@@ -36,13 +36,13 @@ describeOnServer('examples/cluster on a real API server', () => {
     await apply('empty-cluster');
   });
 
-  test('the CronJob is stored as it is written', async () => {
+  test("the server stores the CronJob's spec unchanged", async () => {
     const stored = JSON.parse(await done(['get', 'cronjob', 'minutehand', '-n', 'minutehand', '-o', 'json']));
     const [written] = readDocuments(`${CLUSTER}/base/cron-job.yaml`);
     expect(stored).toMatchObject({ spec: written?.['spec'] });
   });
 
-  test('an overlay without CRDs changes none of them, and nothing else', async () => {
+  test('applying whole-cluster leaves the installed CRDs unchanged', async () => {
     const crds = ['get', 'crd', '-o', 'jsonpath={.items[*].metadata.resourceVersion}'];
     const before = await done(crds);
     expect(before.split(' ').length).toBeGreaterThan(5);
@@ -50,7 +50,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(await done(crds)).toBe(before);
   });
 
-  test('the namespace takes the pod of a tick, and no other', async () => {
+  test("Pod Security accepts the tick's pod, and rejects one without a security context", async () => {
     const [job] = readDocuments(`${CLUSTER}/run-once/job.yaml`);
     const { template } = Object(job?.['spec']);
     const pod = (change: object): string =>
@@ -65,7 +65,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(root).toMatchObject({ code: 1, stderr: expect.stringContaining('violates PodSecurity') });
   });
 
-  test('a tick by hand can be asked for again and again', async () => {
+  test('the run-once Job can be started repeatedly with kubectl replace --force', async () => {
     for (let round = 0; round < 2; round += 1) {
       const { code, stderr, stdout } = await kubectl(['replace', '--force', '-k', `${CLUSTER}/run-once`]);
       expect({ code, stderr, stdout }).toMatchObject({
@@ -75,7 +75,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     }
   });
 
-  test('the account of the whole cluster may what its role says', async () => {
+  test('the whole-cluster account can list schedules and create runs, but not read Secrets', async () => {
     const account = 'minutehand:minutehand-reconcile';
     expect(await mayI(account, 'list', POLICIES)).toBe('yes');
     expect(await mayI(account, 'create', DEFRAGS, 'anywhere')).toBe('yes');
@@ -83,7 +83,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(await mayI('minutehand:default', 'list', POLICIES)).toBe('no');
   });
 
-  test('the account of the whole cluster has one Lease, in its own namespace', async () => {
+  test('the whole-cluster account can update only its own Lease', async () => {
     const account = 'minutehand:minutehand-reconcile';
     const named = 'leases.coordination.k8s.io/minutehand';
     for (const verb of ['get', 'patch']) {
@@ -95,7 +95,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(await mayI(account, 'create', 'leases.coordination.k8s.io', 'kube-system')).toBe('no');
   });
 
-  test('the tick divided among shards is stored as it is rendered', async () => {
+  test('the server stores the sharded CronJob with its Indexed settings', async () => {
     await apply('sharded');
     const stored = JSON.parse(await done(['get', 'cronjob', 'minutehand', '-n', 'minutehand', '-o', 'json']));
     expect(stored.spec.jobTemplate.spec).toMatchObject({
@@ -108,7 +108,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     await apply('whole-cluster');
   });
 
-  test('notifications adds the reads for health, the state and the Secret volume', async () => {
+  test('the notifications overlay adds access to pods and the state Lease, and mounts the Secret', async () => {
     const account = 'minutehand:minutehand-reconcile';
     const allowed = async () => [
       await mayI(account, 'list', 'pods'),
@@ -123,7 +123,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(stored).toContain('urlFile: /notifications/url');
   });
 
-  test('the account of plan-only reads and writes nothing', async () => {
+  test('the plan-only account can read but not write', async () => {
     await apply('plan-only');
     const account = 'minutehand:minutehand-read';
     expect(await mayI(account, 'list', POLICIES)).toBe('yes');
@@ -131,7 +131,7 @@ describeOnServer('examples/cluster on a real API server', () => {
     expect(await mayI(account, 'patch', POLICIES)).toBe('no');
   });
 
-  test('the account of one namespace has its rights there and nowhere else', async () => {
+  test('the one-namespace account has access only in its namespace', async () => {
     await done(['create', 'namespace', 'team-a']);
     await apply('one-namespace');
     const account = 'team-a:minutehand-reconcile';

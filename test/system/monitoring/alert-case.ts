@@ -1,23 +1,23 @@
-/** What one series is from a minute on; undefined ends it. */
+/** The value of a series from a minute on. Undefined ends the series. */
 export type Step = readonly [minute: number, value: number | undefined];
 
-/** A firing alert: its labels but for name and severity, and what it says. */
+/** A firing alert's summary and labels, without `alertname` and `severity`. */
 export interface Firing {
   readonly labels: Readonly<Record<string, string>>;
   readonly summary: string;
 }
 
-/** Recorded series, and what one alert makes of them at one moment. */
+/** Input series, and the alerts expected from them at one time. */
 export interface AlertCase {
   readonly what: string;
-  /** By metric with labels; a text is the notation of promtool. */
+  /** Keyed by metric and labels. A string value uses promtool's notation. */
   readonly series: Readonly<Record<string, readonly Step[] | string>>;
-  /** The minute that is looked at. */
+  /** The minute at which the rule is evaluated. */
   readonly at: number;
-  /** Minutes between two samples, 1 unless set: fewer for days. */
+  /** Minutes between samples. Default: 1. */
   readonly every?: number;
   readonly fires: readonly Firing[];
-  /** So it is in every minute until then, too. */
+  /** Expect the same result in every earlier minute too. */
   readonly throughout?: true;
 }
 
@@ -26,17 +26,17 @@ export type AlertCases = Readonly<Record<string, readonly AlertCase[]>>;
 export const HOUR = 60;
 export const DAY = 24 * HOUR;
 
-/** A figure that never changes. */
+/** A constant series. */
 export function always(value: number): readonly Step[] {
   return [[0, value]];
 }
 
-/** Absent, and then this. */
+/** A series that starts at `minute`. */
 export function since(minute: number, value: number): readonly Step[] {
   return [[minute, value]];
 }
 
-/** The instant of a minute, as metrics spell it. */
+/** Converts a minute to a Unix timestamp. */
 export function instantAt(minute: number): number {
   return minute * 60;
 }
@@ -44,7 +44,7 @@ export function instantAt(minute: number): number {
 function span(value: number | undefined, samples: number, first: boolean): readonly string[] {
   if (samples <= 0) return [];
   if (value !== undefined) return [`${value}+0x${samples - 1}`];
-  // A series that ends says so; one that has not begun says nothing.
+  // A series that ends gets a staleness marker. One that has not started has no samples.
   return first ? [`_x${samples}`] : ['stale', ...(samples > 1 ? [`_x${samples - 1}`] : [])];
 }
 

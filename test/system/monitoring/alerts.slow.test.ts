@@ -23,7 +23,7 @@ const alerts = allRules().flatMap((rule) =>
 const rows = alerts.flatMap((rule) => (CASES[rule.alert] ?? []).map((one) => ({ rule, one })));
 
 describe('each alert', () => {
-  test('has cases in which it fires and in which it stays silent, and no case is of another', () => {
+  test('has a test case in which it fires and one in which it is silent', () => {
     const without = alerts.flatMap(({ alert }) => {
       const cases = CASES[alert] ?? [];
       const fires = cases.some((one) => one.fires.length > 0);
@@ -33,7 +33,7 @@ describe('each alert', () => {
     expect(Object.keys(CASES).sort()).toEqual(alerts.map(({ alert }) => alert).sort());
   });
 
-  test('says how bad it is, which object it is about, and what it means', () => {
+  test('has a severity, a summary and a description without templates', () => {
     for (const { alert, labels, annotations } of alerts) {
       expect(alert).toMatch(/^Minutehand[A-Z]/);
       expect(['critical', 'warning', 'info']).toContain(labels['severity']);
@@ -55,7 +55,7 @@ describe('each alert', () => {
 
 const [figures] = ruleGroups();
 
-/** With the figures that alerts are made of, and no other alert: each costs time in every recorded minute. */
+/** Tests one alert with only the recording rules, because every further alert slows down each simulated minute. */
 async function outcome(promtool: Promtool, { rule, one }: (typeof rows)[number]): Promise<string> {
   const folder = await temporaryFolder({
     'rules.yaml': stringify({ groups: [figures, { name: 'alert', rules: [rule] }] }),
@@ -65,12 +65,12 @@ async function outcome(promtool: Promtool, { rule, one }: (typeof rows)[number])
   return status === 0 ? 'as expected' : said;
 }
 
-describeWithPromtool('the rules', (promtool) => {
-  test('are rules', () => {
+describeWithPromtool('the Prometheus rules', (promtool) => {
+  test('pass promtool check rules', () => {
     expect(promtool('check', 'rules', '--lint-fatal', RULES)).toMatchObject({ status: 0 });
   });
 
-  test('are what the Prometheus of the trial loads', () => {
+  test('are loaded by the example Prometheus configuration', () => {
     const { status, said } = promtool('check', 'config', '--lint-fatal', TRIAL);
     expect({ status, said }).toMatchObject({
       status: 0,
@@ -85,7 +85,7 @@ describeWithPromtool('the rules', (promtool) => {
     });
   }
 
-  test('a case that expects silence where an alert fires is not passed', async () => {
+  test('fail a test case that wrongly expects no alert', async () => {
     const row = rows.find(({ one }) => one.fires.length > 0);
     if (row === undefined) throw new Error('no case fires');
     expect(await outcome(promtool, { ...row, one: { ...row.one, fires: [] } })).toContain(row.rule.alert);

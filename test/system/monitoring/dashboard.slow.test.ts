@@ -29,12 +29,12 @@ const asked = dashboard.panels.flatMap(({ title, targets = [] }) =>
   targets.map(({ expr }) => ({ title, expr })),
 );
 
-/** As Grafana sends it where everything is chosen. */
+/** Expands the dashboard variables as Grafana does when "All" is selected. */
 function filledIn(expr: string): string {
   return expr.replaceAll(/\$(namespace|kind)\b/g, '.*');
 }
 
-describe('the names in a query', () => {
+describe('the test helper namesIn', () => {
   test.each([
     ['a', ['a']],
     ['sum by (b) (a_b{c="d",e=~"f|g"}) > 0', ['a_b']],
@@ -43,26 +43,26 @@ describe('the names in a query', () => {
       'a unless on (x) label_replace(b, "d", "$1 e", "f", "(.+)") and c < time() - 5 or d == bool 1',
       ['a', 'b', 'c', 'd'],
     ],
-  ])('%s', (expr, names) => {
+  ])('extracts the metric names from %s', (expr, names) => {
     expect(namesIn(expr)).toEqual(names);
   });
 });
 
-describe('what is asked for', () => {
+describe('dashboard and alert queries', () => {
   const known = knownNames();
 
-  test.each(asked)('is exported: $title, $expr', ({ expr }) => {
+  test.each(asked)('use only exported metrics in the panel $title: $expr', ({ expr }) => {
     const names = namesIn(expr);
     expect(names.length).toBeGreaterThan(0);
     expect(names.filter((name) => !known.has(name))).toEqual([]);
   });
 
-  test('is exported, in each rule', () => {
+  test('use only exported metrics in the rules', () => {
     const strangers = allRules().flatMap(({ expr }) => namesIn(expr).filter((name) => !known.has(name)));
     expect(strangers).toEqual([]);
   });
 
-  test('is all that is exported for it: no figure is read from objects or pushed for nothing', () => {
+  test('use every metric that is exported or pushed', () => {
     const used = new Set([...asked, ...allRules()].flatMap(({ expr }) => namesIn(expr)));
     expect([...namesOfObjects(), ...METRIC_NAMES].filter((name) => !used.has(name))).toEqual([]);
   });
@@ -76,7 +76,7 @@ test('the monitoring page names every metric', () => {
 });
 
 describe('the dashboard', () => {
-  test('has panels that do not overlap, with ids of their own', () => {
+  test('has panels with unique ids that do not overlap', () => {
     const { panels } = dashboard;
     expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
     const taken = new Set<string>();
@@ -91,7 +91,7 @@ describe('the dashboard', () => {
     }
   });
 
-  test('uses the variables that it has, and no data source but that of its variable', () => {
+  test('uses exactly the variables that it defines, and no hard-coded data source', () => {
     const text = JSON.stringify(dashboard);
     const used = new Set([...text.matchAll(/\$([a-z]\w*)/g)].map(([, name]) => name));
     expect([...used].sort()).toEqual(dashboard.templating.list.map(({ name }) => name).sort());
@@ -103,7 +103,7 @@ describe('the dashboard', () => {
 });
 
 describeWithPromtool('the queries of the dashboard', (promtool) => {
-  test('are such that Prometheus can read', async () => {
+  test('are valid PromQL', async () => {
     const rules = asked.map(({ expr }, index) => ({ record: `panel:${index}`, expr: filledIn(expr) }));
     const folder = await temporaryFolder({
       'good.yaml': stringify({ groups: [{ name: 'panels', rules }] }),

@@ -22,7 +22,7 @@ function schemaOf({ groupVersionKind: { group, version, kind } }: ResourceEntry)
   return served.schema.openAPIV3Schema;
 }
 
-/** What lies at a path; of a list, what lies there in each entry. */
+/** The schema at a path. Descends into the items of a list. */
 function at(schema: Schema | undefined, path: readonly string[]): Schema | undefined {
   if (schema === undefined) return undefined;
   if (schema.items !== undefined) return at(schema.items, path);
@@ -30,14 +30,14 @@ function at(schema: Schema | undefined, path: readonly string[]): Schema | undef
   return head === undefined ? schema : at(schema.properties?.[head], rest);
 }
 
-/** Of the metadata a definition says nothing. */
+/** The type of a field. CRDs do not describe metadata, so those types are fixed here. */
 function kindOf(schema: Schema | undefined, path: readonly string[]): string {
   if (path[0] === 'metadata') return path[1] === 'creationTimestamp' ? 'date-time' : 'string';
   const { type, format } = at(schema, path) ?? {};
   return type === 'string' && format === 'date-time' ? format : (type ?? 'absent');
 }
 
-/** What each suffix of a name promises. */
+/** The field types that a metric name's suffix implies. */
 function wanted(name: string): readonly string[] {
   if (name.endsWith('_timestamp_seconds')) return ['date-time'];
   if (name.endsWith('_suspended')) return ['boolean'];
@@ -63,28 +63,28 @@ const rows = resourceEntries().flatMap((entry) =>
   entry.metrics.map((metric) => ({ kind: entry.groupVersionKind.kind, name: metric.name, entry, metric })),
 );
 
-describe('what kube-state-metrics is told to read', () => {
-  test.each(rows)(
-    '$kind: $name lies where the definition has it, and is of its type',
-    ({ entry, metric }) => {
-      const schema = schemaOf(entry);
-      for (const { path, kinds } of pathsOf(metric)) {
-        expect({ path, kind: kindOf(schema, path) }).toEqual({ path, kind: kinds[0] });
-      }
+describe('the kube-state-metrics configuration', () => {
+  test.each(rows)('reads $name of $kind from a CRD field of the right type', ({ entry, metric }) => {
+    const schema = schemaOf(entry);
+    for (const { path, kinds } of pathsOf(metric)) {
+      expect({ path, kind: kindOf(schema, path) }).toEqual({ path, kind: kinds[0] });
+    }
+  });
+
+  test.each(resourceEntries())(
+    'gives $groupVersionKind.kind the common kind, namespace and name labels',
+    (entry) => {
+      const { commonLabels, labelsFromPath, metricNamePrefix, groupVersionKind } = entry;
+      expect([metricNamePrefix, commonLabels]).toEqual(['minutehand', { kind: groupVersionKind.kind }]);
+      expect(labelsFromPath).toMatchObject({
+        namespace: ['metadata', 'namespace'],
+        name: ['metadata', 'name'],
+      });
+      for (const path of Object.values(labelsFromPath)) expect(kindOf(schemaOf(entry), path)).toBe('string');
     },
   );
 
-  test.each(resourceEntries())('$groupVersionKind.kind has the labels of all', (entry) => {
-    const { commonLabels, labelsFromPath, metricNamePrefix, groupVersionKind } = entry;
-    expect([metricNamePrefix, commonLabels]).toEqual(['minutehand', { kind: groupVersionKind.kind }]);
-    expect(labelsFromPath).toMatchObject({
-      namespace: ['metadata', 'namespace'],
-      name: ['metadata', 'name'],
-    });
-    for (const path of Object.values(labelsFromPath)) expect(kindOf(schemaOf(entry), path)).toBe('string');
-  });
-
-  test('may be read with the role beside it, and nothing else may', () => {
+  test('comes with a role that can list and watch exactly the configured kinds', () => {
     const [role] = readDocuments('examples/monitoring/rbac.yaml');
     const rules = role?.['rules'] as readonly {
       readonly apiGroups: readonly string[];
@@ -107,7 +107,7 @@ describe('what kube-state-metrics is told to read', () => {
 });
 
 describe('the PrometheusRule', () => {
-  test('has the rules of the plain file', () => {
+  test('has the same rules as rules.yaml', () => {
     expect(readYaml('prometheus-rule.yaml')).toMatchObject({
       apiVersion: 'monitoring.coreos.com/v1',
       kind: 'PrometheusRule',

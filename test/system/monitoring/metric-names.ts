@@ -1,7 +1,7 @@
 import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
 import { readYaml, ruleGroups } from './files.ts';
 
-/** What kube-state-metrics has of every CronJob by itself. */
+/** The CronJob metrics that kube-state-metrics exports without configuration. */
 export const OF_CRON_JOBS: readonly string[] = [
   'kube_cronjob_annotations',
   'kube_cronjob_created',
@@ -37,13 +37,13 @@ export interface ResourceEntry {
   readonly metrics: readonly MetricEntry[];
 }
 
-/** What kube-state-metrics is told to read. */
+/** The resources in the kube-state-metrics configuration. */
 export function resourceEntries(): readonly ResourceEntry[] {
   const file = readYaml('kube-state-metrics.yaml') as { spec: { resources: readonly ResourceEntry[] } };
   return file.spec.resources;
 }
 
-/** The series of objects, by name. */
+/** The names of the metrics that are read from objects. */
 export function namesOfObjects(): readonly string[] {
   const all = resourceEntries().flatMap(({ metricNamePrefix, metrics }) =>
     metrics.map(({ name }) => `${metricNamePrefix}_${name}`),
@@ -51,7 +51,7 @@ export function namesOfObjects(): readonly string[] {
   return [...new Set(all)];
 }
 
-/** Every name that some program of the example really exports or records. */
+/** Every metric name that the example exports, pushes or records. */
 export function knownNames(): ReadonlySet<string> {
   const recorded = ruleGroups().flatMap(({ rules }) => rules.flatMap(({ record }) => record ?? []));
   return new Set([
@@ -68,7 +68,7 @@ const GROUPING = /\b(?:by|without)\s*\([^)]*\)/g;
 const NO_NAMES =
   /"(?:[^"\\]|\\.)*"|\{[^}]*\}|\[[^\]]*\]|\b(?:on|ignoring|group_left|group_right)\s*(?:\([^)]*\))?|\boffset\s+\w+|\b(?:and|or|unless|bool)\b/g;
 
-/** The metrics that a query asks for. */
+/** The metric names in a query. */
 export function namesIn(expr: string): readonly string[] {
   // An operator before a bracket must not look like a function.
   const left = expr.replaceAll(NO_NAMES, ' , ').replaceAll(GROUPING, ' ');

@@ -7,7 +7,7 @@ export type Promtool = (...args: readonly string[]) => {
   readonly said: string;
 };
 
-/** Tests that need promtool. Where there is none they become one skipped test whose name says what to do. */
+/** Defines tests that need promtool. If it is missing, defines one skipped test whose title explains the set-up. */
 export function describeWithPromtool(name: string, define: (promtool: Promtool) => void): void {
   const program = findProgram('promtool');
   if (program === undefined) {

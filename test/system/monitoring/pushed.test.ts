@@ -7,7 +7,7 @@ import { KINDS } from '#kinds/index.ts';
 import { METRICS } from '#render/metrics/definitions.ts';
 import { allRules } from './files.ts';
 
-/** The words that a tick puts into these labels. */
+/** The values that a tick uses for each label. */
 const WORDS: Readonly<Record<string, readonly string[]>> = {
   verdict: VERDICT_CODES,
   code: ANSWER_CLASSES,
@@ -42,21 +42,21 @@ const matchers = Object.values(METRICS).flatMap(({ name }) =>
   queries.flatMap((query) => matchersOf(name, query)),
 );
 
-describe('what is asked of the figures that a tick pushes', () => {
-  test('is asked by labels that they have', () => {
+describe('queries on the metrics that a tick pushes', () => {
+  test('filter only by labels that the metric has', () => {
     const labels = Object.fromEntries(Object.values(METRICS).map(({ name, labels }) => [name, labels]));
     const strangers = matchers.filter(({ metric, label }) => !labels[metric]?.includes(label));
     expect(strangers).toEqual([]);
     expect(matchers.length).toBeGreaterThan(10);
   });
 
-  test('is asked by words that a tick uses', () => {
-    // A variable of the dashboard stands for any of them.
+  test('match only label values that a tick produces', () => {
+    // A dashboard variable can have any value.
     const fixed = matchers.filter(({ value }) => !value.startsWith('$'));
     expect(fixed.filter(({ label, value }) => !WORDS[label]?.includes(value))).toEqual([]);
   });
 
-  test('is grouped by labels that they have', () => {
+  test('group only by labels that the metric has', () => {
     const grouped = queries.flatMap((query) =>
       [...query.matchAll(/\b(?:by|without) \(([^)]*)\) \((?:max_over_time\()?(minutehand_\w+)/g)].flatMap(
         ([, names = '', metric = '']) => names.split(', ').map((label) => ({ metric, label })),

@@ -17,7 +17,7 @@ afterEach(async ({ task }) => {
 
 describe('tick pods', defineTickPods);
 describe('a handed-over CronJob', defineHandover);
-describe('with broken schedules nearby', () => {
+describe('while other schedules are broken', () => {
   // A pod that cannot start counts as stuck after five minutes. The other scenarios use that time.
   beforeAll(createBrokenSchedules);
   describe('managed Jobs', defineManagedJobs);

@@ -34,7 +34,7 @@ function marked(reason: string): JsonObject {
 
 const SPEC_CASES: readonly RuleCase[] = [
   {
-    name: 'a policy name that leaves no room for those of its runs',
+    name: 'an EtcdDefragPolicy name longer than 52 characters',
     file: 'admission/etcd-defrag-policies.yaml',
     says: 'the name has more than 52 characters, so the names of its runs would be too long; shorten the name',
     offline: 'shorten the name',
@@ -42,7 +42,7 @@ const SPEC_CASES: readonly RuleCase[] = [
     refused: creates(defragPolicy({}, { name: 'p'.repeat(53) })),
   },
   {
-    name: 'a window above a day',
+    name: 'a jitter above 24h',
     file: 'admission/snapshot-schedules.yaml',
     says: 'exceeds the 24h maximum; use 24h or less',
     offline: 'jitter of 25h exceeds the 24h maximum',
@@ -50,7 +50,7 @@ const SPEC_CASES: readonly RuleCase[] = [
     refused: creates(snapshotSchedule({ jitter: '25h' })),
   },
   {
-    name: 'a window above a day, by an edit',
+    name: 'an update that raises jitter above 24h',
     file: 'admission/snapshot-schedules.yaml',
     says: 'jitter of 1440m1s exceeds the 24h maximum; use 24h or less',
     accepted: updates(snapshotSchedule({}), snapshotSchedule({ jitter: '86400' })),
@@ -65,7 +65,7 @@ const SPEC_CASES: readonly RuleCase[] = [
     refused: creates(snapshotSchedule({ startingDeadlineSeconds: -1 })),
   },
   {
-    name: 'a policy in another namespace',
+    name: 'a policyRef to another namespace',
     file: 'admission/snapshot-schedules.yaml',
     says: 'policyRef.namespace must be the namespace of the schedule; remove it',
     offline: "which differs from the schedule's namespace remove it",
@@ -73,7 +73,7 @@ const SPEC_CASES: readonly RuleCase[] = [
     refused: creates(snapshotSchedule({}, { policyRef: { name: 'pg', namespace: 'other' } })),
   },
   {
-    name: 'more than one firing an hour',
+    name: 'a SnapshotSchedule that fires more than once an hour',
     file: 'admission/snapshot-schedules-often.yaml',
     says: 'the schedule fires more than once an hour, and each firing leaves a Snapshot; name one minute, such as H',
     offline: 'fires 4 times an hour',
@@ -90,28 +90,28 @@ const LATER = { ...MARKS, [SLOT]: '2026-01-02T03:00:00Z' };
 
 const MARK_CASES: readonly RuleCase[] = [
   {
-    name: 'another slot of an EtcdDefrag',
+    name: 'changing the slot annotation of an EtcdDefrag',
     file: 'admission/run-marks.yaml',
     says: SLOT_FIXED,
     accepted: updates(defrag({ metadata: OURS }), defrag({ metadata: { annotations: MORE } })),
     refused: updates(defrag({ metadata: OURS }), defrag({ metadata: { annotations: LATER } })),
   },
   {
-    name: 'a slot that is taken off a Snapshot',
+    name: 'removing the slot annotation from a Snapshot',
     file: 'admission/run-marks.yaml',
     says: SLOT_FIXED,
     accepted: updates(snapshot({ metadata: OURS }), snapshot({ metadata: marked('retention') })),
     refused: updates(snapshot({ metadata: OURS }), snapshot({ metadata: { annotations: { [OWNER]: 'a' } } })),
   },
   {
-    name: 'a slot that is put on a Job',
+    name: 'adding a slot annotation to an existing Job',
     file: 'admission/run-marks.yaml',
     says: SLOT_FIXED,
     accepted: updates(job({}), job({ annotations: { 'example.com/note': 'mine' } })),
     refused: updates(job({}), job({ annotations: { [SLOT]: '2026-01-01T03:00:00Z' } })),
   },
   {
-    name: 'another owner of a Snapshot',
+    name: 'changing the owner-uid annotation of a Snapshot',
     file: 'admission/run-marks.yaml',
     says: OWNER_FIXED,
     accepted: updates(snapshot({ metadata: OURS }), snapshot({ metadata: { ...OURS, labels: { a: 'b' } } })),
@@ -194,7 +194,7 @@ const RECONCILE_CASES: readonly RuleCase[] = [
     refused: updates(job(OURS), job(UNRECORDED), ACCOUNT),
   }),
   as({
-    name: 'a Snapshot that becomes unrecorded again',
+    name: 'marking a recorded Snapshot as unrecorded',
     says: UNRECORDED_ONLY,
     accepted: updates(
       snapshot({ metadata: UNRECORDED }),
@@ -204,7 +204,7 @@ const RECONCILE_CASES: readonly RuleCase[] = [
     refused: updates(snapshot({ metadata: OURS }), snapshot({ metadata: UNRECORDED }), ACCOUNT),
   }),
   as({
-    name: 'a run without its marks',
+    name: 'creating a run without the slot and owner annotations',
     says: UNMARKED,
     accepted: creates(defrag({ metadata: OURS }), ACCOUNT),
     refused: creates(defrag({}), ACCOUNT),
@@ -225,13 +225,13 @@ const RECONCILE_CASES: readonly RuleCase[] = [
     refused: deletes(backup({}), ACCOUNT),
   }),
   as({
-    name: 'a Job for nobody',
+    name: 'creating a Job without a controller',
     says: 'a Job must belong to a CronJob, Backup, BackupJob or RestoreJob; set that as its controller',
     accepted: creates(job(OF_CRON_JOB), ACCOUNT),
     refused: creates(job(OURS), ACCOUNT),
   }),
   as({
-    name: 'another spec of a run',
+    name: 'changing the spec of a run',
     says: ANNOTATIONS_ONLY,
     accepted: updates(snapshot({ metadata: OURS }), snapshot({ metadata: marked('replaced-run') }), ACCOUNT),
     refused: updates(
@@ -241,7 +241,7 @@ const RECONCILE_CASES: readonly RuleCase[] = [
     ),
   }),
   as({
-    name: 'another label of a run',
+    name: 'changing the labels of a run',
     says: ANNOTATIONS_ONLY,
     accepted: updates(snapshot({ metadata: marked('replaced-run') }), snapshot({ metadata: OURS }), ACCOUNT),
     refused: updates(
@@ -251,43 +251,43 @@ const RECONCILE_CASES: readonly RuleCase[] = [
     ),
   }),
   as({
-    name: 'an unfinished EtcdDefrag that is deleted',
+    name: 'deleting an unfinished EtcdDefrag',
     says: FINISHED_ONLY,
     accepted: deletes(defrag({ metadata: OF_POLICY, status: { phase: 'Complete' } }), ACCOUNT),
     refused: deletes(defrag({ metadata: OF_POLICY, status: { phase: 'Running' } }), ACCOUNT),
   }),
   as({
-    name: 'an EtcdDefrag of somebody else that is deleted',
+    name: 'deleting an EtcdDefrag that no policy owns',
     says: FINISHED_ONLY,
     accepted: deletes(defrag({ metadata: OF_POLICY, status: { phase: 'Failed' } }), ACCOUNT),
     refused: deletes(defrag({ metadata: OURS, status: { phase: 'Failed' } }), ACCOUNT),
   }),
   as({
-    name: 'a Snapshot that is deleted without a reason',
+    name: 'deleting a Snapshot without a reason annotation',
     says: REASON_NEEDED,
     accepted: deletes(snapshot({ metadata: marked('retention'), status: { phase: 'Succeeded' } }), ACCOUNT),
     refused: deletes(snapshot({ metadata: OURS, status: { phase: 'Succeeded' } }), ACCOUNT),
   }),
   as({
-    name: 'a running Snapshot that is deleted as history',
+    name: 'pruning a running Snapshot as history',
     says: REASON_NEEDED,
     accepted: deletes(snapshot({ metadata: marked('replaced-run'), status: { phase: 'Running' } }), ACCOUNT),
     refused: deletes(snapshot({ metadata: marked('failed-history'), status: { phase: 'Running' } }), ACCOUNT),
   }),
   as({
-    name: 'a Snapshot at a phase that nobody knows that is replaced',
+    name: 'replacing a Snapshot in an unknown phase',
     says: REASON_NEEDED,
     accepted: deletes(snapshot({ metadata: marked('replaced-run') }), ACCOUNT),
     refused: deletes(snapshot({ metadata: marked('replaced-run'), status: { phase: 'Warming' } }), ACCOUNT),
   }),
   as({
-    name: 'a Job of a person that is deleted',
+    name: 'deleting a Job that has no owner',
     says: ITS_JOBS_ONLY,
     accepted: deletes(job(OF_SNAPSHOT), ACCOUNT),
     refused: deletes(job(OURS), ACCOUNT),
   }),
   as({
-    name: 'a managed Job that is deleted before its end',
+    name: 'deleting an unfinished managed Job',
     says: ITS_JOBS_ONLY,
     accepted: deletes(job(OF_SNAPSHOT), ACCOUNT),
     refused: deletes(job({}, { managedBy: 'minutehand.dev/job', ttlSecondsAfterFinished: 5 }), ACCOUNT),
@@ -298,21 +298,21 @@ const POD_FILE = 'admission/managed-job-pods.yaml';
 
 const POD_CASES: readonly RuleCase[] = [
   {
-    name: 'a pod that is not of a managed Job',
+    name: 'creating a pod that does not belong to a managed Job',
     file: POD_FILE,
     says: 'only pods of Jobs that minutehand manages may be created, changed or deleted; set minutehand.dev/managed-job and minutehand.dev/owner-uid, or use another account',
     accepted: creates(managedPod(), ACCOUNT),
     refused: creates(managedPod({ labels: {} }), ACCOUNT),
   },
   {
-    name: 'a pod of another controller',
+    name: 'deleting a pod of another controller',
     file: POD_FILE,
     says: 'the controller of the pod must be the Job in minutehand.dev/owner-uid; set both to the same uid',
     accepted: deletes(managedPod(), ACCOUNT),
     refused: deletes(managedPod(controlledBy('apps/v1', 'ReplicaSet')), ACCOUNT),
   },
   {
-    name: 'a label of a managed pod',
+    name: 'changing the labels of a managed pod',
     file: POD_FILE,
     says: 'only the finalizers of a managed pod may change; use another account for the rest',
     accepted: updates(managedPod(TRACKED), managedPod(), ACCOUNT),
@@ -344,14 +344,14 @@ const HANDOVER_CASES: readonly RuleCase[] = [
     refused: deletes(job(controlledBy('batch/v1', 'CronJob')), ACCOUNT),
   },
   {
-    name: 'the status of a CronJob that is not handed over',
+    name: 'writing the status of a CronJob that is not handed over',
     file: 'admission/handover.yaml',
     says: 'the CronJob is not handed over; set spec.suspend and minutehand.dev/scheduler',
     accepted: writesStatus(HANDED_OVER, ANCHOR, ACCOUNT),
     refused: writesStatus(suspendedCronJob({}), ANCHOR, ACCOUNT),
   },
   {
-    name: 'an annotation in a status write of a CronJob',
+    name: 'changing an annotation in a status write of a CronJob',
     file: 'admission/handover.yaml',
     says: 'the annotations of a CronJob must not change; use another account',
     accepted: writesStatus(HANDED_OVER, ANCHOR, ACCOUNT),

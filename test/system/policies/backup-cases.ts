@@ -19,7 +19,7 @@ const DRIVER = 'minutehand-job-driver';
 
 function backupField(field: string, before: JsonObject, after: JsonObject, accepted = before): RuleCase {
   return {
-    name: `another ${field} of a Backup`,
+    name: `changing the ${field} of a Backup`,
     field: `spec.${field}`,
     file: `${CORE}_backups.yaml`,
     says: `${field} is immutable; ${LEAVE}`,
@@ -30,7 +30,7 @@ function backupField(field: string, before: JsonObject, after: JsonObject, accep
 
 const DEFINITION_CASES: readonly RuleCase[] = [
   {
-    name: 'another class of a BackupJob',
+    name: 'changing the class of a BackupJob',
     field: 'spec',
     file: `${CORE}_backupjobs.yaml`,
     says: `the spec is immutable; ${ANOTHER}`,
@@ -46,7 +46,7 @@ const DEFINITION_CASES: readonly RuleCase[] = [
   ),
   backupField('takenAt', {}, { takenAt: '2026-01-02T03:00:00Z' }),
   {
-    name: 'metadata of a driver that change',
+    name: 'changing an existing driverMetadata value',
     field: 'spec.driverMetadata',
     file: `${CORE}_backups.yaml`,
     says: `existing driverMetadata keys are immutable; ${LEAVE}`,
@@ -54,7 +54,7 @@ const DEFINITION_CASES: readonly RuleCase[] = [
     refused: updates(backup({ driverMetadata: { a: '1' } }), backup({ driverMetadata: { a: '2' } })),
   },
   {
-    name: 'another Backup of a RestoreJob',
+    name: 'changing the backupRef of a RestoreJob',
     field: 'spec.backupRef',
     file: `${CORE}_restorejobs.yaml`,
     says: `backupRef is immutable; ${ANOTHER}`,
@@ -62,7 +62,7 @@ const DEFINITION_CASES: readonly RuleCase[] = [
     refused: updates(restoreJob({}), restoreJob({ spec: { backupRef: { name: 'other' } } })),
   },
   {
-    name: 'a target that comes later',
+    name: 'adding a target to an existing RestoreJob',
     field: 'spec.targetApplicationRef',
     file: `${CORE}_restorejobs.yaml`,
     says: `targetApplicationRef is immutable; ${ANOTHER}`,
@@ -79,7 +79,7 @@ const KEPT = { metadata: { finalizers: ['backups.cozystack.io/cleanup'] } };
 
 const ADMISSION_CASES: readonly RuleCase[] = [
   {
-    name: 'the name of a Plan that leaves no room',
+    name: 'a Plan name longer than 47 characters',
     file: NAMES,
     says: 'the name has more than 47 characters, so the names of its Jobs would be too long; shorten the name',
     offline: 'shorten the name',
@@ -87,21 +87,21 @@ const ADMISSION_CASES: readonly RuleCase[] = [
     refused: creates(plan({ name: 'p'.repeat(48) })),
   },
   {
-    name: 'the name of a BackupJob that leaves no room',
+    name: 'a BackupJob name longer than 56 characters',
     file: NAMES,
     says: 'the name has more than 56 characters, so the name of its Job would be too long; shorten the name',
     accepted: creates(backupJob({ metadata: { name: 'b'.repeat(56) } })),
     refused: creates(backupJob({ metadata: { name: 'b'.repeat(57) } })),
   },
   {
-    name: 'the name of a RestoreJob that leaves no room',
+    name: 'a RestoreJob name longer than 55 characters',
     file: NAMES,
     says: 'the name has more than 55 characters, so the name of its Job would be too long; shorten the name',
     accepted: creates(restoreJob({ metadata: { name: 'r'.repeat(55) } })),
     refused: creates(restoreJob({ metadata: { name: 'r'.repeat(56) } })),
   },
   {
-    name: 'options of a RestoreJob that change, which no definition sees',
+    name: 'changing the options of a RestoreJob',
     file: 'admission/backup-specs.yaml',
     says: `the spec cannot be changed; ${ANOTHER}`,
     accepted: updates(
@@ -114,21 +114,21 @@ const ADMISSION_CASES: readonly RuleCase[] = [
     ),
   },
   {
-    name: 'a BackupJob that its driver deletes',
+    name: 'a driver deleting a BackupJob',
     file: 'admission/backup-drivers.yaml',
     says: 'a driver may not delete BackupJobs or RestoreJobs; use another account',
     accepted: deletes(backup({}), DRIVER),
     refused: deletes(backupJob({}), DRIVER),
   },
   {
-    name: 'a label that a driver puts on a RestoreJob',
+    name: 'a driver adding a label to a RestoreJob',
     file: 'admission/backup-drivers.yaml',
     says: 'a driver may change only the finalizers and the status; use another account for the rest',
     accepted: updates(restoreJob(KEPT), restoreJob({}), DRIVER),
     refused: updates(restoreJob({}), restoreJob({ metadata: { labels: { a: 'b' } } }), DRIVER),
   },
   {
-    name: 'a restore that its driver confirms',
+    name: 'a driver confirming a restore by annotation',
     file: 'admission/backup-drivers.yaml',
     says: 'a driver may change only the annotation minutehand.dev/record; use another account for the rest',
     accepted: updates(

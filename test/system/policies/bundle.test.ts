@@ -3,10 +3,10 @@ import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 
 const ROOT = resolve(import.meta.dirname, '../../..');
-/** What only the generator reads. */
+/** The source files that only the CRD generator uses. */
 const GENERATOR = /^src\/(?:kinds\/.*\/crd[^/]*|api\/custom-resource[^/]*)\.ts$/;
 
-test('nothing of the definitions is loaded when a tick runs', async () => {
+test('the bundle does not include the CRD sources', async () => {
   const { metafile } = await build({
     absWorkingDir: ROOT,
     entryPoints: ['src/main.ts'],

@@ -21,12 +21,12 @@ interface Row {
   readonly refused: JsonObject;
 }
 
-/** What is behind the last semicolon of a message is the advice, and `validate` gives the same. */
+/** The advice after a message's last semicolon, which `validate` must also give. */
 function adviceOf(says: string): string {
   return says.slice(says.lastIndexOf('; ') + 2);
 }
 
-/** One row for policies, and one for their runs, which have the same rules. */
+/** Returns one case for EtcdDefragPolicy and one for EtcdDefrag, which share their rules. */
 function defragRule(
   name: string,
   field: string,
@@ -45,7 +45,7 @@ function defragRule(
       refused: creates(defragPolicy(refused)),
     },
     {
-      name: `${name}, of a run`,
+      name: `${name}, in an EtcdDefrag`,
       field,
       file: `${ETCD}_etcddefrags.yaml`,
       says,
@@ -70,21 +70,21 @@ const POSITIVE = 'must be greater than 0; use a quantity above 0';
 
 const DEFRAG_CASES: readonly RuleCase[] = [
   ...defragRule(
-    'a cluster whose name is none',
+    'an invalid clusterRef name',
     'spec.clusterRef.name',
     'not a valid object name; use the name of an EtcdCluster',
     { clusterRef: { name: 'etcd.main-1' } },
     { clusterRef: { name: 'Etcd_main' } },
   ),
   ...defragRule(
-    'all beside a threshold',
+    'rule.all together with a threshold',
     'spec.rule.all',
     'all excludes freeSpaceAbove, quotaUsageAbove and minReclaim; set either rule.all or the thresholds',
     { rule: { all: false, freeSpaceAbove: '100Mi' } },
     { rule: { all: true, freeSpaceAbove: '100Mi' } },
   ),
   ...defragRule(
-    'minReclaim alone',
+    'minReclaim without quotaUsageAbove',
     'spec.rule.minReclaim',
     'minReclaim needs quotaUsageAbove; set quotaUsageAbove or remove minReclaim',
     { rule: { quotaUsageAbove: '80%', minReclaim: '32Mi' } },
@@ -98,35 +98,35 @@ const DEFRAG_CASES: readonly RuleCase[] = [
     { rule: { quotaUsageAbove: '80%', minReclaim: '1Gi', freeSpaceAbove: '1023Mi' } },
   ),
   ...defragRule(
-    'a percentage that no database can exceed',
+    'a quotaUsageAbove of 100%',
     'spec.rule.quotaUsageAbove',
     'not a percentage below 100%; use a whole percentage from 1% to 99%',
     { rule: { quotaUsageAbove: '99%' } },
     { rule: { quotaUsageAbove: '100%' } },
   ),
   ...defragRule(
-    'a word for a threshold',
+    'a freeSpaceAbove that is not a quantity',
     'spec.rule.freeSpaceAbove',
     QUANTITY,
     { rule: { freeSpaceAbove: '1.5e3' } },
     { rule: { freeSpaceAbove: 'much' } },
   ),
   ...defragRule(
-    'no threshold at all',
+    'a freeSpaceAbove of zero',
     'spec.rule.freeSpaceAbove',
     POSITIVE,
     { rule: { freeSpaceAbove: 1 } },
     { rule: { freeSpaceAbove: 0 } },
   ),
   ...defragRule(
-    'a negative least gain',
+    'a negative minReclaim',
     'spec.rule.minReclaim',
     POSITIVE,
     { rule: { quotaUsageAbove: '80%', minReclaim: '1m' } },
     { rule: { quotaUsageAbove: '80%', minReclaim: '-1Mi' } },
   ),
   ...defragRule(
-    'a word for the least gain',
+    'a minReclaim that is not a quantity',
     'spec.rule.minReclaim',
     QUANTITY,
     { rule: { quotaUsageAbove: '80%', minReclaim: '1e3' } },
@@ -145,21 +145,21 @@ function selecting(expression: JsonObject): JsonObject {
 
 const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
   {
-    name: 'both ways to name policies',
+    name: 'setting both policyRef and policySelector',
     field: 'spec',
     says: 'policyRef and policySelector are both set or both missing; set exactly one of spec.policyRef and spec.policySelector',
     accepted: snapshotSchedule({}, { policySelector: {} }),
     refused: snapshotSchedule({}, { policyRef: { name: 'pg' }, policySelector: {} }),
   },
   {
-    name: 'neither way to name policies',
+    name: 'setting neither policyRef nor policySelector',
     field: 'spec',
     says: 'policyRef and policySelector are both set or both missing; set exactly one of spec.policyRef and spec.policySelector',
     accepted: snapshotSchedule({}),
     refused: snapshotSchedule({}, { policyRef: null }),
   },
   {
-    name: 'a set without values',
+    name: 'the selector operator In without values',
     field: 'spec.policySelector.matchExpressions[0].values',
     says: SELECTOR,
     offline: "must be specified when `operator` is 'In' or 'NotIn'",
@@ -167,7 +167,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: selecting({ key: 'tier', operator: 'In' }),
   },
   {
-    name: 'a presence with values',
+    name: 'the selector operator Exists with values',
     field: 'spec.policySelector.matchExpressions[0].values',
     says: SELECTOR,
     offline: "may not be specified when `operator` is 'Exists' or 'DoesNotExist'",
@@ -175,7 +175,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: selecting({ key: 'tier', operator: 'Exists', values: ['critical'] }),
   },
   {
-    name: 'four fields',
+    name: 'a cron expression with four fields',
     field: 'spec.schedule.cron',
     says: 'must have five fields; specify minute, hour, day of month, month and day of week, such as H 2 * * *',
     offline: 'fields',
@@ -183,7 +183,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ cron: 'H 2 * *' }),
   },
   {
-    name: 'a zone in the expression',
+    name: "a TZ= prefix in a SnapshotSchedule's cron",
     field: 'spec.schedule.cron',
     says: 'must have five fields; specify minute, hour, day of month, month and day of week, such as H 2 * * *',
     offline: 'remove the prefix and set schedule.timezone',
@@ -191,7 +191,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ cron: 'TZ=UTC 0 2 * * *' }),
   },
   {
-    name: 'a macro that is none',
+    name: 'the unsupported macro @every',
     field: 'spec.schedule.cron',
     says: 'must have five fields; specify minute, hour, day of month, month and day of week, such as H 2 * * *',
     offline: 'is invalid',
@@ -199,28 +199,28 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ cron: '@every 1h' }),
   },
   {
-    name: 'a fraction of an hour',
+    name: 'a fractional jitter such as 1.5h',
     field: 'spec.schedule.jitter',
     says: DURATION,
     accepted: snapshotSchedule({ jitter: '1h30m' }),
     refused: snapshotSchedule({ jitter: '1.5h' }),
   },
   {
-    name: 'a day in a window',
+    name: 'a jitter in days',
     field: 'spec.schedule.jitter',
     says: DURATION,
     accepted: snapshotSchedule({ jitter: ' 90 ' }),
     refused: snapshotSchedule({ jitter: '1d' }),
   },
   {
-    name: 'more seconds than a duration holds',
+    name: 'a jitter that overflows a duration',
     field: 'spec.schedule.jitter',
     says: DURATION,
     accepted: snapshotSchedule({ jitter: '00000000000000000001h' }),
     refused: snapshotSchedule({ jitter: '99999999999999999999s' }),
   },
   {
-    name: 'a zone in small letters',
+    name: 'a time zone in lower case',
     field: 'spec.schedule.timezone',
     says: ZONE,
     offline: 'did you mean Europe/Berlin',
@@ -228,7 +228,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ timezone: 'europe/berlin' }),
   },
   {
-    name: 'an offset for a zone',
+    name: 'a UTC offset as the time zone',
     field: 'spec.schedule.timezone',
     says: ZONE,
     offline: 'Etc/GMT-3',
@@ -236,7 +236,7 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ timezone: '+03:00' }),
   },
   {
-    name: 'the zone of the machine',
+    name: 'the time zone Local',
     field: 'spec.schedule.timezone',
     says: ZONE,
     offline: 'name the zone, such as Europe/Berlin',
@@ -249,21 +249,21 @@ const NAS = { repository: { name: 'nas' } };
 
 const POLICY_CASES = rows(`${KOPIUR}_snapshotpolicies.yaml`, [
   {
-    name: 'no repository',
+    name: 'a SnapshotPolicy without a repository',
     field: 'spec',
     says: 'repository and repositories are both set or both missing; set exactly one of repository and repositories',
     accepted: snapshotPolicy(NAS),
     refused: snapshotPolicy({}),
   },
   {
-    name: 'a source of two kinds',
+    name: 'a source with two types',
     field: 'spec.sources[0]',
     says: 'a source must have exactly one type; keep exactly one of pvc, pvcSelector, nfs and stream',
     accepted: snapshotPolicy({ ...NAS, sources: [{ nfs: { server: 'files', path: '/' } }] }),
     refused: snapshotPolicy({ ...NAS, sources: [{ pvc: { name: 'pg' }, pvcSelector: {} }] }),
   },
   {
-    name: 'a source of no kind',
+    name: 'a source without a type',
     field: 'spec.sources[0]',
     says: 'a source must have exactly one type; keep exactly one of pvc, pvcSelector, nfs and stream',
     accepted: snapshotPolicy({ ...NAS, sources: [{ pvcSelector: {} }] }),
@@ -294,7 +294,7 @@ const POLICY_CASES = rows(`${KOPIUR}_snapshotpolicies.yaml`, [
 const REPOSITORY_CASES = (['Repository', 'ClusterRepository'] as const).flatMap((kind) =>
   rows(`${KOPIUR}_${kind === 'Repository' ? 'repositories' : 'clusterrepositories'}.yaml`, [
     {
-      name: `a zone that does not exist, of a ${kind}`,
+      name: `an unknown time zone in a ${kind}`,
       field: 'spec.scheduleDefaults.timezone',
       says: ZONE,
       offline: 'did you mean Europe/Berlin',
@@ -302,14 +302,14 @@ const REPOSITORY_CASES = (['Repository', 'ClusterRepository'] as const).flatMap(
       refused: repository(kind, { timezone: 'Europe/Berln' }),
     },
     {
-      name: `a window that is none, of a ${kind}`,
+      name: `a negative jitter in a ${kind}`,
       field: 'spec.scheduleDefaults.jitter',
       says: DURATION,
       accepted: repository(kind, { jitter: '0' }),
       refused: repository(kind, { jitter: '-5m' }),
     },
     {
-      name: `more than a day, of a ${kind}`,
+      name: `a jitter above 24h in a ${kind}`,
       field: 'spec.scheduleDefaults.jitter',
       says: 'jitter exceeds the 24h maximum; use 24h or less',
       accepted: repository(kind, { jitter: '24h' }),
@@ -318,7 +318,7 @@ const REPOSITORY_CASES = (['Repository', 'ClusterRepository'] as const).flatMap(
   ]),
 );
 
-/** What the definitions of `policies/crd` refuse by rules in CEL. */
+/** Cases for the CEL rules in `policies/crd`. */
 export const DEFINITION_CASES: readonly RuleCase[] = [
   ...DEFRAG_CASES,
   ...SCHEDULE_CASES,

@@ -19,7 +19,7 @@ import {
 } from './read-policies.ts';
 
 const FILES = policyFiles('crd').map(({ path, documents }) => ({ path, definition: documents[0] ?? {} }));
-/** Served by every cluster. */
+/** The API groups that every cluster serves. */
 const BUILT_IN = ['', 'batch'];
 const TYPES = ['object', 'array', 'string', 'integer', 'boolean'];
 const KEYWORDS = [
@@ -58,18 +58,18 @@ function statusFields(definition: JsonObject): readonly string[] {
   return Object.keys(objectAt(rootSchema(definition), 'properties', 'status', 'properties'));
 }
 
-/** The schema behind a path such as `.status.nextSchedule.at`; undefined beyond what is declared. */
+/** The schema at a path such as `.status.nextSchedule.at`, or undefined if it is not declared. */
 function schemaAt(definition: JsonObject, jsonPath: string): JsonObject | undefined {
   const found = [...schemasIn(rootSchema(definition), '')].find(([path]) => path === jsonPath);
   return found?.[1];
 }
 
-describe('the definitions in policies/crd', () => {
-  test.each(CRDS)('are what the schemas make of them: $path', async (file) => {
+describe('the CRDs in policies/crd', () => {
+  test.each(CRDS)("match the generator's output: $path", async (file) => {
     expect(await isFresh(file)).toBe(true);
   });
 
-  test('are one for each kind that is not built in, and no other', () => {
+  test('cover exactly the kinds that are not built in', () => {
     const wanted = typesOf(KINDS, DRIVERS)
       .filter(({ group }) => !BUILT_IN.includes(group))
       .map(({ group, plural }) => `${group}_${plural}.yaml`);
@@ -78,7 +78,7 @@ describe('the definitions in policies/crd', () => {
   });
 
   test.each(FILES)(
-    'have a type, a description and nothing unknown at every level: $path',
+    'have a type, a description and only known keywords at every level: $path',
     ({ definition }) => {
       for (const [path, schema] of schemasIn(rootSchema(definition), '')) {
         const typed = schema['x-kubernetes-int-or-string'] === true || TYPES.includes(String(schema['type']));
@@ -98,7 +98,7 @@ describe('the definitions in policies/crd', () => {
     },
   );
 
-  test.each(FILES)('keep every rule affordable: what it looks at has a limit: $path', ({ definition }) => {
+  test.each(FILES)('limit the size of every string and list that has a CEL rule: $path', ({ definition }) => {
     for (const [path, schema] of schemasIn(rootSchema(definition), '')) {
       if (schema['x-kubernetes-validations'] === undefined) continue;
       if (schema['type'] === 'string')
@@ -108,18 +108,18 @@ describe('the definitions in policies/crd', () => {
     }
   });
 
-  test.each(FILES)('say whose they are, as all that `policies` brings: $path', ({ definition }) => {
+  test.each(FILES)('have the part-of label of the kustomization: $path', ({ definition }) => {
     const [{ pairs } = {}] = objects(kustomization('.')['labels']);
     expect(objectAt(definition, 'metadata')['labels']).toEqual(pairs);
     expect(pairs).toEqual({ 'app.kubernetes.io/part-of': 'minutehand' });
   });
 
-  test.each(FILES)('serve and store one version, with a status of its own: $path', ({ definition }) => {
+  test.each(FILES)('serve and store one version, with a status subresource: $path', ({ definition }) => {
     expect(objects(objectAt(definition, 'spec')['versions'])).toHaveLength(1);
     expect(version(definition)).toMatchObject({ served: true, storage: true, subresources: { status: {} } });
   });
 
-  test.each(FILES)('show as dates only what is past, each a time: $path', ({ definition }) => {
+  test.each(FILES)('use date columns only for past timestamps: $path', ({ definition }) => {
     const columns = objects(version(definition)['additionalPrinterColumns']);
     expect(columns.at(-1)).toMatchObject({ name: 'Age', jsonPath: '.metadata.creationTimestamp' });
     for (const { name, type, jsonPath } of columns) {
@@ -129,7 +129,7 @@ describe('the definitions in policies/crd', () => {
     }
   });
 
-  test.each(FILES)('keep conditions apart by their type: $path', ({ definition }) => {
+  test.each(FILES)('declare conditions as a map list keyed by type: $path', ({ definition }) => {
     expect(schemaAt(definition, '.status.conditions')).toMatchObject({
       type: 'array',
       'x-kubernetes-list-type': 'map',
@@ -145,7 +145,7 @@ describe('the definitions in policies/crd', () => {
     },
   );
 
-  test('select runs by their phase', () => {
+  test('make runs selectable by status.phase', () => {
     const runs = KINDS.map(({ run }) => run).filter(({ group }) => !BUILT_IN.includes(group));
     expect(runs).not.toEqual([]);
     for (const run of runs) {
@@ -158,21 +158,21 @@ describe('the definitions in policies/crd', () => {
   });
 });
 
-describe('the schema of a definition', () => {
+describe('generating a CRD schema from zod', () => {
   const made = (schema: z.ZodMiniType, fields = {}) =>
     structuralSchema({ schema, notes: { description: 'All.', fields }, nullable: true }, 'spec');
 
-  test('has no field without a word about it', () => {
+  test('throws for a field without a description', () => {
     expect(() => made(z.object({ size: z.string() }))).toThrow('spec.size: has no note');
   });
 
-  test('is refused where the API has no word for it', () => {
+  test('throws for a union or a floating-point field', () => {
     const fields = { size: { description: 'How large.' } };
     expect(() => made(z.object({ size: z.union([z.string(), z.boolean()]) }), fields)).toThrow('spec.size');
     expect(() => made(z.object({ size: z.number() }), fields)).toThrow('spec.size: is of type number');
   });
 
-  test('takes over limits, and those of doubles for none', () => {
+  test("copies explicit limits and defaults, but not zod's safe-integer bounds", () => {
     const fields = { size: { description: 'How large.' }, name: { description: 'Whose.', default: 'a' } };
     const schema = z.looseObject({
       size: z.int().check(z.minimum(1)),

@@ -22,11 +22,11 @@ function of(file: string, make: (spec: JsonObject) => JsonObject, rows: readonly
 
 const NAS = { name: 'nas' };
 
-/** What the schemas in zod say without any rule: each limit is the same offline and on a server. */
+/** Cases for plain schema limits, which must be the same offline and on a server. */
 export const LIMIT_CASES: readonly RuleCase[] = [
   ...of(ETCD, defragPolicy, [
     {
-      name: 'a policy for runs in the way that does not exist',
+      name: 'concurrencyPolicy Replace in an EtcdDefragPolicy',
       field: 'spec.concurrencyPolicy',
       says: 'supported values: "Allow", "Forbid"',
       offline: 'use one of Allow, Forbid',
@@ -34,7 +34,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { concurrencyPolicy: 'Replace' },
     },
     {
-      name: 'a switch in words',
+      name: 'suspend as a string',
       field: 'spec.suspend',
       says: 'must be of type boolean',
       offline: 'use true or false, unquoted',
@@ -50,7 +50,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { schedule: '' },
     },
     {
-      name: 'a cluster without a name',
+      name: 'a clusterRef without a name',
       field: 'spec.clusterRef.name',
       says: 'Required value',
       offline: 'spec.clusterRef.name is required',
@@ -74,7 +74,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { startingDeadlineSeconds: 315_360_001 },
     },
     {
-      name: 'a history of less than nothing',
+      name: 'a negative historyLimit',
       field: 'spec.historyLimit',
       says: 'should be greater than or equal to 0',
       offline: 'use 0 or more',
@@ -82,7 +82,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { historyLimit: -1 },
     },
     {
-      name: 'more seconds to live than there are',
+      name: 'a time to live above the int32 maximum',
       field: 'spec.ttlSecondsAfterFinished',
       says: 'should be less than or equal to 2147483647',
       offline: 'use 2147483647 or less',
@@ -90,7 +90,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { ttlSecondsAfterFinished: 2_147_483_648 },
     },
     {
-      name: 'a part of a byte as a number',
+      name: 'a fractional number as a quantity',
       field: 'spec.rule.freeSpaceAbove',
       says: 'must be of type integer',
       offline: 'spec.rule.freeSpaceAbove',
@@ -100,7 +100,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
   ]),
   ...of(SCHEDULES, (timetable) => snapshotSchedule(timetable), [
     {
-      name: 'a policy for runs in the way that is none, of a SnapshotSchedule',
+      name: 'an unknown concurrencyPolicy in a SnapshotSchedule',
       field: 'spec.schedule.concurrencyPolicy',
       says: 'supported values: "Forbid", "Allow", "Replace"',
       offline: 'use one of Forbid, Allow, Replace',
@@ -108,7 +108,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { concurrencyPolicy: 'Queue' },
     },
     {
-      name: 'half a second',
+      name: 'a fractional startingDeadlineSeconds',
       field: 'spec.schedule.startingDeadlineSeconds',
       says: 'must be of type integer',
       offline: 'spec.schedule.startingDeadlineSeconds',
@@ -116,7 +116,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { startingDeadlineSeconds: 0.5 },
     },
     {
-      name: 'a window as long as a poem',
+      name: 'a jitter longer than 64 characters',
       field: 'spec.schedule.jitter',
       says: 'Too long: may not be more than 64 bytes',
       offline: 'use 64 characters or less',
@@ -124,7 +124,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { jitter: `${'0'.repeat(63)}1m` },
     },
     {
-      name: 'an expression as long as a book',
+      name: 'a cron expression longer than 1,000 characters',
       field: 'spec.schedule.cron',
       says: 'Too long: may not be more than 1000 bytes',
       offline: 'the schedule has 1001 characters',
@@ -134,7 +134,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
   ]),
   ...of(SCHEDULES, (spec) => snapshotSchedule({}, spec), [
     {
-      name: 'a history of less than nothing, of a SnapshotSchedule',
+      name: 'a negative failedJobsHistoryLimit in a SnapshotSchedule',
       field: 'spec.failedJobsHistoryLimit',
       says: 'should be greater than or equal to 0',
       offline: 'use 0 or more',
@@ -142,7 +142,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { failedJobsHistoryLimit: -1 },
     },
     {
-      name: 'an operator that selectors do not have',
+      name: 'an unknown selector operator',
       field: 'spec.policySelector.matchExpressions[0].operator',
       says: 'supported values: "In", "NotIn", "Exists", "DoesNotExist"',
       offline: 'not a valid selector operator',
@@ -150,7 +150,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { policySelector: { matchExpressions: [{ key: 'tier', operator: 'Gt', values: ['1'] }] } },
     },
     {
-      name: 'a key that no label has',
+      name: 'an invalid label key in a selector',
       field: 'spec.policySelector.matchExpressions[0].key',
       says: 'should match',
       offline: 'spec.policySelector.matchExpressions[0].key',
@@ -158,7 +158,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { policySelector: { matchExpressions: [{ key: 'a b', operator: 'Exists' }] } },
     },
     {
-      name: 'a value that no label has',
+      name: 'an invalid label value in a selector',
       field: 'spec.policySelector.matchLabels.tier',
       says: 'should match',
       offline: 'spec.policySelector.matchLabels',
@@ -168,7 +168,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
   ]),
   ...of(POLICIES, snapshotPolicy, [
     {
-      name: 'nine repositories',
+      name: 'a SnapshotPolicy with nine repositories',
       field: 'spec.repositories',
       says: 'must have at most 8 items',
       offline: 'keep 8 entries or less',
@@ -176,7 +176,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { repositories: [...'123456789'].map((name) => ({ name })) },
     },
     {
-      name: 'no repository in a list of them',
+      name: 'an empty list of repositories',
       field: 'spec.repositories',
       says: 'should have at least 1 items',
       offline: 'spec.repositories is empty',
@@ -184,7 +184,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
       refused: { repositories: [] },
     },
     {
-      name: 'a deletion policy that is none',
+      name: 'an unknown deletion policy',
       field: 'spec.defaultDeletionPolicy',
       says: 'supported values: "Delete", "Retain", "Orphan"',
       offline: 'use one of Delete, Retain, Orphan',

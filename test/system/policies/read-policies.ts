@@ -8,7 +8,7 @@ const POLICIES = resolve(import.meta.dirname, '../../../policies');
 export const FOLDERS = ['crd', 'admission', 'rbac'] as const;
 
 export interface PolicyFile {
-  /** Below `policies/`. */
+  /** Relative to `policies/`. */
   readonly path: string;
   readonly text: string;
   readonly documents: readonly JsonObject[];
@@ -27,7 +27,7 @@ export function fileNames(folder: string): readonly string[] {
   return readdirSync(join(POLICIES, folder)).filter((name) => name.endsWith('.yaml'));
 }
 
-/** What is applied: every manifest but the kustomizations. */
+/** Every manifest in a directory, except for the kustomization. */
 export function policyFiles(folder: (typeof FOLDERS)[number]): readonly PolicyFile[] {
   const names = fileNames(folder).filter((name) => name !== 'kustomization.yaml');
   return names.map((name) => readFile(`${folder}/${name}`));
@@ -54,7 +54,7 @@ export function texts(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
 }
 
-/** One schema with its place, then those inside it. */
+/** Yields a schema and all nested schemas with their paths. */
 export function* schemasIn(schema: JsonObject, path: string): Generator<readonly [string, JsonObject]> {
   yield [path, schema];
   const { properties, items, additionalProperties } = schema;
@@ -66,14 +66,14 @@ export function* schemasIn(schema: JsonObject, path: string): Generator<readonly
   if (isObject(additionalProperties)) yield* schemasIn(additionalProperties, `${path}{}`);
 }
 
-/** The schema of the one version that a definition has. */
+/** The schema of a CRD's only version. */
 export function rootSchema(definition: JsonObject): JsonObject {
   return objectAt(definition, 'spec', 'versions', 0, 'schema', 'openAPIV3Schema');
 }
 
 export interface SaidRule {
   readonly file: string;
-  /** The field, for rules of definitions; `[]` stands for any entry of a list. */
+  /** The field of a CRD rule. `[]` means any list entry. */
   readonly field: string | undefined;
   readonly message: string;
 }
@@ -84,7 +84,7 @@ function messageOf(rule: JsonObject): string {
   return message;
 }
 
-/** Every rule in CEL with what it says. */
+/** Every CEL rule in a file, with its message. */
 export function rulesOf({ path: file, documents }: PolicyFile): readonly SaidRule[] {
   return documents.flatMap((document): SaidRule[] => {
     switch (document['kind']) {

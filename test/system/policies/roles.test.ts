@@ -21,7 +21,7 @@ function role(name: string): JsonObject {
   return ROLES.get(`rbac/${name}.yaml`) ?? {};
 }
 
-/** `verb group/resource`, one for each right. */
+/** A role's permissions, each as `verb group/resource`. */
 function rightsOf(name: string): readonly string[] {
   return objects(role(name)['rules']).flatMap(({ apiGroups, resources, verbs }) =>
     texts(apiGroups).flatMap((group) =>
@@ -40,10 +40,10 @@ function right(verb: string, { group, plural }: ResourceType, subresource = ''):
 
 const LISTS = [...typesOf(KINDS, DRIVERS), EVENT].map((type) => right('list', type));
 
-/** What a tick asks of a kind that it manages, beside lists; the port of the store has no other request. */
+/** The permissions, other than lists, that a tick needs to manage a kind. */
 function requestsOf({ resource, run, workload, rules }: ScheduleKind): readonly string[] {
   return [
-    // Read once more where they changed meanwhile.
+    // Needed to re-read objects that changed concurrently.
     right('get', resource),
     right('get', run),
     right('create', run),
@@ -54,17 +54,17 @@ function requestsOf({ resource, run, workload, rules }: ScheduleKind): readonly 
       ? []
       : [right('patch', run)]),
     ...(workload === undefined ? [] : [right('get', workload.resource), right('delete', workload.resource)]),
-    // A controller reference keeps its owner from being deleted first, which takes this right.
+    // A controller reference sets blockOwnerDeletion, which needs this permission.
     ...(rules.ownedBy === 'controller' ? [right('update', resource, '/finalizers')] : []),
   ];
 }
 
-/** Managed only where the configuration says so. */
+/** The kinds that are managed only if the configuration enables it. */
 const OPTIONAL = KINDS.filter(({ rules }) => rules.writer === 'observe');
 const MANAGED = KINDS.filter(({ rules }) => rules.writer === 'manage');
 
-describe('the roles', () => {
-  test('are these', () => {
+describe('the RBAC roles', () => {
+  test('are the nine expected ClusterRoles', () => {
     expect([...ROLES.values()].map((one) => objectAt(one, 'metadata')['name'])).toEqual([
       'minutehand-applications',
       'minutehand-coverage',
@@ -100,12 +100,12 @@ describe('the roles', () => {
     expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts, ...runs, right('list', POD)]));
   });
 
-  test('reconcile has what a tick asks for, and nothing else', () => {
+  test('reconcile grants exactly the requests that a tick makes', () => {
     const wanted = [...LISTS, ...MANAGED.flatMap(requestsOf), right('create', EVENT)];
     expect(sorted(rightsOf('reconcile'))).toEqual(sorted(wanted));
   });
 
-  test('cron-jobs adds what managing CronJobs takes beyond that', () => {
+  test('cron-jobs and handover add only the permissions to manage CronJobs', () => {
     const has = new Set(rightsOf('reconcile'));
     const wanted = OPTIONAL.flatMap(requestsOf).filter((one) => !has.has(one));
     expect(OPTIONAL.map(({ id }) => id)).toEqual(['cron-job']);
@@ -125,13 +125,13 @@ describe('the roles', () => {
       ...JOB_DRIVER.creates.map((type) => right('create', type)),
       right('list', POD),
     ].filter((one) => !new Set(rightsOf('reconcile')).has(one));
-    // It is in the other role already.
+    // minutehand-reconcile already grants this.
     expect(sorted([...rightsOf('job-driver'), 'get backups.cozystack.io/backupjobs'])).toEqual(
       sorted([...wanted, 'get backups.cozystack.io/backupjobs']),
     );
   });
 
-  test('managed-jobs adds what carrying out Jobs takes: their pods, and their status', () => {
+  test('managed-jobs adds the permissions for pods and Job status', () => {
     const wanted = [
       ...['get', 'list', 'patch', 'delete'].map((verb) => right(verb, POD)),
       ...MANAGED_JOBS.creates.map((type) => right('create', type)),
@@ -143,13 +143,13 @@ describe('the roles', () => {
     expect(rightsOf('reconcile')).toContain(right('delete', JOB));
   });
 
-  test('plan has the rights of reconcile, since a dry run on the server needs them', () => {
+  test('plan has the same rules as reconcile, which a server-side dry run needs', () => {
     expect(role('plan')['rules']).toEqual(role('reconcile')['rules']);
   });
 });
 
-describe('the policies about accounts', () => {
-  /** `group/resource` of everything that a policy looks at. */
+describe('the admission policies for accounts', () => {
+  /** The `group/resource` of everything that a policy matches. */
   function lookedAt(name: string): readonly string[] {
     const file = policyFiles('admission').find(({ path }) => path === `admission/${name}.yaml`);
     const rules = objects(objectAt(file?.documents[0], 'spec', 'matchConstraints')['resourceRules']);
@@ -167,25 +167,25 @@ describe('the policies about accounts', () => {
     );
   }
 
-  test('keep every right to write of plan and of what comes on top of it to dry runs', () => {
+  test('limit every write permission of the plan account and its add-on roles to dry runs', () => {
     const names = ['plan', 'cron-jobs', 'job-driver', 'managed-jobs'];
     const writes = names
       .flatMap(rightsOf)
       .map((one) => one.split(' '))
-      // Nobody can write finalizers by themselves: there is only the right to.
+      // The finalizers subresource exists only as a permission, and has no requests.
       .filter(([verb = '', resource = '']) => WRITES.includes(verb) && !resource.endsWith('/finalizers'))
       .map(([, resource = '']) => resource);
     expect(lookedAt('plan-account')).toEqual(sorted(writes));
   });
 
-  test('look after every type of run that reconcile changes or deletes', () => {
+  test('cover every type of run that reconcile changes or deletes', () => {
     const runs = [...KINDS.map(({ run }) => run), BACKUP, RESTORE_JOB];
     expect(lookedAt('reconcile-account')).toEqual(
       sorted(runs.map(({ group, plural }) => `${group}/${plural}`)),
     );
   });
 
-  test('know the accounts by the names of their roles', () => {
+  test('match the ServiceAccounts that are named after their roles', () => {
     for (const name of ['plan', 'reconcile']) {
       const file = policyFiles('admission').find(({ path }) => path === `admission/${name}-account.yaml`);
       const account = objectAt(role(name), 'metadata')['name'];

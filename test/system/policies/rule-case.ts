@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
 
-/** A request that a rule judges. The run-up (`given`) is the administrator's. */
+/** A request to test a rule with. The administrator first creates `given`. */
 export type Attempt =
   | { readonly verb: 'create'; readonly object: JsonObject; readonly as?: Account; readonly dryRun?: true }
   | {
@@ -23,7 +23,7 @@ export type Attempt =
 /** An account that has only the role minutehand-reconcile. */
 export const PLAIN_ACCOUNT = 'plain:minutehand-reconcile';
 
-/** A ServiceAccount, by default of the namespace of the cases; without one the administrator asks. */
+/** A ServiceAccount, by default in the cases' namespace. Requests without one are sent as the administrator. */
 export type Account =
   | 'minutehand-job-driver'
   | 'minutehand-plan'
@@ -35,17 +35,17 @@ export function usernameOf(account: Account): string {
 }
 
 export interface RuleCase {
-  /** What is refused, as the end of a sentence. */
+  /** Describes the rejected request, for the test title. */
   readonly name: string;
-  /** Where the rule stands, below `policies/`. */
+  /** The file with the rule, relative to `policies/`. */
   readonly file: string;
-  /** Which field a definition's rule is about, as the API server names it; absent for rules of admission. */
+  /** The field that a CRD rule reports. Absent for admission policies. */
   readonly field?: string;
-  /** What the API server says to the refused one: the message of the rule, or its end. */
+  /** The server's message for the rejected request, or the end of it. */
   readonly says: string;
-  /** What `validate` says to it, in full or in part; absent for what only a server can judge. */
+  /** All or part of the message from `validate`. Absent if only a server can check the rule. */
   readonly offline?: string;
-  /** Admitted all the same, with a warning. */
+  /** The request is admitted with a warning. */
   readonly onlyWarned?: true;
   readonly accepted: Attempt;
   readonly refused: Attempt;
@@ -85,7 +85,7 @@ export function defrag({ metadata = {}, spec = {}, status }: Parts): JsonObject 
   );
 }
 
-/** Everything but the timetable is in `spec`. */
+/** `timetable` becomes `spec.schedule`, and `spec` holds the other fields. */
 export function snapshotSchedule(timetable: JsonObject, spec: JsonObject = {}): JsonObject {
   const aim = spec['policySelector'] === undefined ? { policyRef: { name: 'pg' } } : {};
   const schedule = { cron: 'H 2 * * *', ...timetable };
@@ -126,7 +126,7 @@ export function suspendedCronJob(annotations: JsonObject): JsonObject {
 
 const JOB_UID = '3b0f5e9a-71c4-4e0b-9d2e-5a8c1f6e3e01';
 
-/** A pod as a tick makes it for a Job that it manages. */
+/** A pod like those that a tick creates for a managed Job. */
 export function managedPod(metadata: JsonObject = {}): JsonObject {
   const own = {
     labels: { 'minutehand.dev/managed-job': 'true' },
@@ -178,7 +178,7 @@ export function event(): JsonObject {
   };
 }
 
-/** A controller that need not exist. */
+/** A controller reference. The owner does not need to exist. */
 export function controlledBy(apiVersion: string, kind: string): JsonObject {
   return { ownerReferences: [{ apiVersion, kind, name: 'it', uid: JOB_UID, controller: true }] };
 }

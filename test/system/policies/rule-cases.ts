@@ -4,7 +4,7 @@ import { DEFINITION_CASES } from './definition-cases.ts';
 import { LIMIT_CASES } from './limit-cases.ts';
 import type { RuleCase } from './rule-case.ts';
 
-/** Every rule of `policies/` with something that it takes and something that it refuses. */
+/** An accepted and a rejected request for every rule in `policies/`. */
 export const RULE_CASES: readonly RuleCase[] = [
   ...DEFINITION_CASES,
   ...LIMIT_CASES,

@@ -9,12 +9,12 @@ import { RULE_CASES } from './rule-cases.ts';
 const FILES = [...policyFiles('crd'), ...policyFiles('admission')];
 const RULES = FILES.flatMap(rulesOf);
 
-/** What the object would be after the attempt. */
+/** The object that would result from the attempt. */
 function objectOf(attempt: Attempt): JsonObject {
   return attempt.verb === 'create' || attempt.verb === 'update' ? attempt.object : attempt.given;
 }
 
-/** The complaints of `validate`, each with its way out. */
+/** The diagnostics of `validate`, each with its fix. */
 async function complaints(attempt: Attempt): Promise<readonly string[]> {
   const cwd = await temporaryFolder({ 'in.json': JSON.stringify(objectOf(attempt)) });
   const { stdout } = await runMinutehand(['validate', '-f', 'in.json', '-o', 'json'], { cwd });
@@ -29,11 +29,11 @@ function isAbout(one: RuleCase, { file, field, message }: SaidRule): boolean {
 }
 
 describe('the rules of policies/', () => {
-  test.each(RULES)('have a case: $file $field $message', (rule) => {
+  test.each(RULES)('each have a test case: $file $field $message', (rule) => {
     expect(RULE_CASES.filter((one) => isAbout(one, rule))).not.toEqual([]);
   });
 
-  test.each(RULES)('end with the way out: $file $field $message', ({ message }) => {
+  test.each(RULES)('end their message with a fix: $file $field $message', ({ message }) => {
     const [what, advice, ...more] = message.split(/; (?=[^;]*$)/);
     expect(what).not.toBe('');
     expect(more).toEqual([]);
@@ -44,9 +44,9 @@ describe('the rules of policies/', () => {
   });
 
   test.each(RULE_CASES.filter(({ offline }) => offline !== undefined))(
-    'are told by validate as well: $name',
+    'are also checked offline: validate reports $name',
     async ({ accepted, refused, offline = '', onlyWarned }) => {
-      // A deadline of 0 is legal, and worth a warning.
+      // A deadline of 0 is valid, but gets a warning.
       const harmless = (text: string) => text.startsWith('warning: ') && !text.includes(offline);
       expect((await complaints(accepted)).filter((text) => !harmless(text))).toEqual([]);
       const told = await complaints(refused);

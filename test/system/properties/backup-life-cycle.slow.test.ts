@@ -37,13 +37,17 @@ function endOf(site: Site) {
   };
 }
 
-test.each(Object.keys(FAULTS))('ends the same if a tick %s any one write', SLOW, async (kind) => {
-  const clean = await story();
-  expect([clean.dates(), clean.restored, clean.orphans()]).toEqual([['01-03'], ['undo-restore'], []]);
-  expect(endOf(clean)).toMatchObject({ verified: [...clean.bucket], results: ['Passed'] });
-  for (let write = 0; write < clean.writes; write++)
-    expect(endOf(await story({ write, kind })), `write ${write}`).toEqual(endOf(clean));
-});
+test.each(Object.keys(FAULTS))(
+  'the backup life cycle reaches the same final state if a tick %s any single write',
+  SLOW,
+  async (kind) => {
+    const clean = await story();
+    expect([clean.dates(), clean.restored, clean.orphans()]).toEqual([['01-03'], ['undo-restore'], []]);
+    expect(endOf(clean)).toMatchObject({ verified: [...clean.bucket], results: ['Passed'] });
+    for (let write = 0; write < clean.writes; write++)
+      expect(endOf(await story({ write, kind })), `write ${write}`).toEqual(endOf(clean));
+  },
+);
 
 function actions(site: Site, pinned: string[]): readonly ((n: number) => unknown)[] {
   const pick = <T>(list: readonly T[], n: number) => list[n % list.length];

@@ -13,7 +13,9 @@ function openWorld({ schedules, runs, now }: World): MemoryStore {
   return memoryStore({ objects: [...schedules, ...runs], now });
 }
 
-/** Since when each schedule with this verdict owes a slot: the latest slot alone would favour the same ones for ever. */
+/**
+ * The oldest due slot of each schedule with this verdict. Ordering by the latest slot would starve some schedules.
+ */
 function owedSince(changeSet: ChangeSet, code: 'fired' | 'deferred'): readonly number[] {
   return changeSet.schedules.flatMap(({ verdict, changes }) => {
     const isNew = code === 'deferred' || changes.some(({ verb }) => verb === 'create');
@@ -36,12 +38,12 @@ function minutely(name: string): KubeObject {
   };
 }
 
-/** More ticks than there is anything to do. */
+/** More ticks than any case needs. */
 const MANY = 60;
 
 describe('a budget of creates and deletes', () => {
   test(
-    'spreads the same work over several ticks, what has been owed the longest first',
+    'spreads the same changes over several ticks, starting with the schedule that has been due longest',
     async () => {
       const budget = fc.record({
         maxCreates: fc.integer({ min: 1, max: 2 }),
@@ -71,7 +73,7 @@ describe('a budget of creates and deletes', () => {
     PATIENCE,
   );
 
-  test('gives every one of many minutely schedules its turn', async () => {
+  test('starves none of five minutely schedules at two creates per tick', async () => {
     const schedules = ['c1', 'c2', 'c3', 'c4', 'c5'].map((name) => minutely(name));
     const store = memoryStore({ objects: schedules, now: START });
     const fired = new Map<string, number>();

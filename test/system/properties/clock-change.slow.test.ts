@@ -8,20 +8,20 @@ function at(text: string): Instant {
   return parseInstant(text) ?? instant(0);
 }
 
-/** The evening before the clocks change, and the zones in which they do. */
+/** The evening before each clock change, and its time zone. */
 const NIGHTS: readonly (readonly [what: string, evening: string, zone: string])[] = [
-  ['an hour that is missing', '2026-03-28T20:00:20Z', 'Europe/Berlin'],
-  ['an hour that comes twice', '2026-10-24T20:00:20Z', 'Europe/Berlin'],
-  ['an hour that is missing in America', '2026-03-08T01:00:20Z', 'America/New_York'],
-  ['an hour that occurs twice in America', '2026-11-01T01:00:20Z', 'America/New_York'],
-  ['half an hour that is missing', '2026-10-03T10:00:20Z', 'Australia/Lord_Howe'],
-  ['half an hour that comes twice', '2026-04-04T10:00:20Z', 'Australia/Lord_Howe'],
-  ['a midnight that is missing', '2026-09-05T22:00:20Z', 'America/Santiago'],
-  ['a midnight that comes twice', '2026-04-04T22:00:20Z', 'America/Santiago'],
-  ['a midnight that is missing on a Friday', '2026-04-23T18:00:20Z', 'Africa/Cairo'],
+  ['a skipped hour in Berlin', '2026-03-28T20:00:20Z', 'Europe/Berlin'],
+  ['a repeated hour in Berlin', '2026-10-24T20:00:20Z', 'Europe/Berlin'],
+  ['a skipped hour in New York', '2026-03-08T01:00:20Z', 'America/New_York'],
+  ['a repeated hour in New York', '2026-11-01T01:00:20Z', 'America/New_York'],
+  ['a skipped half hour on Lord Howe Island', '2026-10-03T10:00:20Z', 'Australia/Lord_Howe'],
+  ['a repeated half hour on Lord Howe Island', '2026-04-04T10:00:20Z', 'Australia/Lord_Howe'],
+  ['a skipped midnight in Santiago', '2026-09-05T22:00:20Z', 'America/Santiago'],
+  ['a repeated hour before midnight in Santiago', '2026-04-04T22:00:20Z', 'America/Santiago'],
+  ['a skipped midnight on a Friday in Cairo', '2026-04-23T18:00:20Z', 'Africa/Cairo'],
 ];
 
-/** Fixed times around every one of these changes, and expressions that a change might throw out of step. */
+/** Fixed times near each clock change, and intervals that a change could disrupt. */
 const EXPRESSIONS = [
   '30 2 * * *',
   '0 2 * * *',
@@ -61,13 +61,13 @@ function quietSteps(count: number, advance: number): readonly Step[] {
   }));
 }
 
-describe('a night in which the clocks change', () => {
-  test.each(NIGHTS)('gives each slot of it its run, with %s', async (_what, evening, zone) => {
+describe('across a clock change', () => {
+  test.each(NIGHTS)('every slot gets its run, with %s', async (_what, evening, zone) => {
     await live(timetables(zone), at(evening), quietSteps(300, 180));
   });
 
   test.each(NIGHTS)(
-    'is caught up by the latest slot after an outage over it, with %s',
+    'only the latest slot runs after a 12-hour outage, with %s',
     async (_what, evening, zone) => {
       await live(timetables(zone), at(evening), [
         ...quietSteps(3, 60),

@@ -59,7 +59,7 @@ function creates(store: MemoryStore): readonly string[] {
     .map(({ key }) => key.name);
 }
 
-/** The tick goes wrong in its nth write and the next thing happens at once. */
+/** Makes the nth write from now fail with a transient error. */
 function failNext(store: MemoryStore, nth: number): void {
   store.failWrite(store.writes().length + nth, { kind: 'transient', message: 'connection reset' });
 }
@@ -79,8 +79,8 @@ const KINDS: readonly Timetable[] = [
   { ...BASE, kind: 'EtcdDefragPolicy', failedLimit: undefined },
 ];
 
-describe('a run whose status was lost and which the history then took away', () => {
-  /** Its create went through, its status did not; the run has ended since. */
+describe('a finished run whose slot was never recorded in the status', () => {
+  /** Creates a run whose status write fails, and then finishes the run. */
   async function lostStatus(timetable: Timetable): Promise<MemoryStore> {
     const store = storeOf(schedule(timetable));
     failNext(store, 2);
@@ -108,7 +108,7 @@ describe('a run whose status was lost and which the history then took away', () 
   });
 
   test.each(KINDS)(
-    'is not started again by an edited schedule that names its slot too ($kind)',
+    'is not started again after an edit to a schedule that has the same slot ($kind)',
     async (timetable) => {
       const store = await lostStatus(timetable);
       failNext(store, 1);
@@ -119,7 +119,7 @@ describe('a run whose status was lost and which the history then took away', () 
     },
   );
 
-  test.each(KINDS)('stays as long as no status can be written ($kind)', async (timetable) => {
+  test.each(KINDS)('is not pruned while status writes keep failing ($kind)', async (timetable) => {
     const store = await lostStatus(timetable);
     failNext(store, 1);
     await runTick(store, instant(NOW + 30));
@@ -129,8 +129,8 @@ describe('a run whose status was lost and which the history then took away', () 
   });
 });
 
-describe('a run by hand that has the name of the slot', () => {
-  test('settles the slot before the history takes it away', async () => {
+describe("a manual run with the name of the slot's run", () => {
+  test("counts as that slot's run, so no second one starts after it is pruned", async () => {
     const store = storeOf(
       schedule(BASE),
       run(BASE, SLOT, { manual: true, progress: 'succeeded', since: SLOT + 5 }),
@@ -141,8 +141,8 @@ describe('a run by hand that has the name of the slot', () => {
   });
 });
 
-describe('a replaced run that a finalizer holds back', () => {
-  test('is tracked until it is gone, so that the next tick has nothing to write', async () => {
+describe('a replaced run with a finalizer', () => {
+  test('stays in status.active, and the next tick writes nothing', async () => {
     const timetable: Timetable = { ...BASE, concurrency: 'Replace' };
     const held = run(timetable, SLOT - MINUTE, {});
     const metadata = { ...held.metadata, finalizers: ['example.org/hold'] };
@@ -159,7 +159,7 @@ describe('a replaced run that a finalizer holds back', () => {
 });
 
 describe('a budget of deletes', () => {
-  test('is spent on the oldest runs, whatever the order of the input', () => {
+  test('prunes the oldest runs first, regardless of input order', () => {
     const others = ['a', 'b', 'c'].map((name): Timetable => ({ ...BASE, name, suspend: true }));
     const objects = others.flatMap((timetable, index): KubeObject[] => {
       const slot = SLOT - (index + 1) * 600;

@@ -26,11 +26,11 @@ type PlaceOf = (objects: readonly KubeObject[]) => Place;
 
 const PLACES: readonly (readonly [name: string, open: PlaceOf, worlds: readonly World[]])[] = [
   ['the memory', (objects) => inMemory(objects, NOW), [...WORLDS, ...TOGETHER]],
-  ['a state folder', inDirectory, WORLDS],
+  ['a state directory', inDirectory, WORLDS],
   ...SEEDS.map(
     (seed) =>
       [
-        `a store that takes several writes at once, in order ${seed}`,
+        `a store with concurrent writes (seed ${seed})`,
         (objects: readonly KubeObject[]) => inDisorder(objects, NOW, seed),
         TOGETHER,
       ] as const,
@@ -39,7 +39,7 @@ const PLACES: readonly (readonly [name: string, open: PlaceOf, worlds: readonly 
 
 describe.each(PLACES)('on %s, a tick that', (_name, open, worlds) => {
   describe.each(Object.keys(FAULTS))('%s a write', (fault) => {
-    test.each(worlds)('is made good by the next one for %s', async (_what, objects) => {
+    test.each(worlds)('converges after the next tick for %s', async (_what, objects) => {
       const { writes, end } = await undisturbed(open, objects);
       expect(writes).toBeGreaterThan(0);
       for (let write = 0; write < writes; write++) {

@@ -20,18 +20,18 @@ function someHistory(
   return fc.tuple(someTimetables(2, 5), fc.constantFrom(...STARTS), steps);
 }
 
-/** Histories in which next to nothing runs would keep every promise. */
+/** The minimum average number of runs. A history with almost none would pass trivially. */
 const RUNS_PER_HISTORY = 20;
 
-describe('a history of 500 ticks', () => {
+describe('a random history of 500 ticks', () => {
   test.each([
-    ['when no write fails, whatever the clock, the authors and the runs do', false, 'histories'],
-    ['through crashes, refusals, lost replies and people who meddle', true, 'crashing'],
+    ['with random clock jumps, edits and run results', false, 'histories'],
+    ['with crashes, rejected writes, lost responses and concurrent edits', true, 'crashing'],
   ] as const)(
-    'keeps every promise %s',
+    'satisfies all scheduling invariants %s',
     async (_what, troubled, property) => {
       let made = 0;
-      // Thousands of lives are lived to shorten one; only who asks for it waits for that.
+      // Shrinking replays thousands of histories, so it is opt-in.
       const amount = { ...effort(property), endOnFailure: SHORTEST === TICKS };
       await fc.assert(
         fc.asyncProperty(someHistory(troubled), async (history) => {
@@ -60,10 +60,10 @@ const MINUTELY: Timetable = {
   ttl: undefined,
 };
 
-/** Stores that lie, each about one thing. */
+/** Broken stores, each with one defect. */
 const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[] = [
   [
-    'status writes that were never carried out',
+    'a store that drops status writes',
     (store) => ({
       ...store,
       applyStatus: async (type, key) => {
@@ -76,12 +76,12 @@ const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[]
     /anchor/,
   ],
   [
-    'runs that were never created',
+    'a store that drops creates',
     (store) => ({ ...store, create: async (_type, object) => ({ ok: true, object }) }),
     /an idle tick would|anchor/,
   ],
   [
-    'lists without runs',
+    'a store that omits runs from lists',
     (store) => ({
       ...store,
       list: (type) =>
@@ -90,7 +90,7 @@ const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[]
     /beside another run|held is right|history/,
   ],
   [
-    'deletes that were never carried out',
+    'a store that drops deletes',
     (store) => ({
       ...store,
       delete: async (type, key) => {
@@ -104,8 +104,8 @@ const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[]
   ],
 ];
 
-describe('the ledger of these histories', () => {
-  test.each(LIARS)('notices %s', async (_lie, tamper, breach) => {
+describe('the invariant checker for random histories', () => {
+  test.each(LIARS)('detects %s', async (_lie, tamper, breach) => {
     const steps = Array.from({ length: 30 }, (_, index): Step => ({ ...QUIET, dice: index * 7919 }));
     const [start] = STARTS;
     if (start === undefined) throw new Error('no start');

@@ -33,8 +33,8 @@ const COMPLETE = {
   completionTime: '2026-06-10T03:01:00Z',
 };
 
-describe.each(['whole', 'needed'] as const)('where ticks read what is %s', (reading) => {
-  test('a slot whose status was lost is not run again behind a pause, though no tick came for an hour', async () => {
+describe.each(['whole', 'needed'] as const)('with the read mode "%s"', (reading) => {
+  test("a slot whose status write was lost does not run again after an hour's outage and a suspension", async () => {
     const store = memoryStore({ objects: [CRON_JOB], now: FIRST });
     const jobs = (): readonly KubeObject[] => store.objects().filter(({ kind }) => kind === 'Job');
     const tickAfter = (minutes: number): Promise<unknown> =>

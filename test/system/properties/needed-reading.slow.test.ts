@@ -19,13 +19,13 @@ import { someWorld } from './support/world.ts';
 
 const HISTORIES = IS_LONG ? 10_000 : 300;
 const TICKS = 24;
-/** Orders pile up, so that their histories cost more the longer they are. */
+/** Orders accumulate, so long histories are disproportionately slow. */
 const ORDER_TICKS = IS_LONG ? TICKS : 16;
-/** One history of Plans in that many ends with the time of a sweep in which nobody does anything. */
+/** One in this many Plan histories ends with an idle period as long as a sweep. */
 const RESTING = 4;
 const { seed } = effort('histories');
 
-/** Of all histories those of a kind, undisturbed or troubled; they cost the more the more they have to write. */
+/** Options for a share of all histories. Each share is split between those with and without faults. */
 function share(part: number): {
   readonly seed: number;
   readonly numRuns: number;
@@ -44,10 +44,10 @@ const STARTS = ['2026-03-28T22:50:20Z', '2026-10-24T22:50:20Z', '2026-06-10T08:5
 
 describe('reading only the runs that a tick needs', () => {
   test.each([
-    ['undisturbed', false],
-    ['troubled', true],
+    ['without faults', false],
+    ['with faults', true],
   ])(
-    'keeps every promise of reading all of them, in %s histories',
+    'satisfies the invariants of CronJobs and EtcdDefragPolicies in histories %s',
     async (_what, troubled) => {
       let made = 0;
       const steps = fc.array(someStep(troubled), { minLength: TICKS, maxLength: TICKS });
@@ -64,10 +64,10 @@ describe('reading only the runs that a tick needs', () => {
   );
 
   test.each([
-    ['undisturbed', false],
-    ['troubled', true],
+    ['without faults', false],
+    ['with faults', true],
   ])(
-    'keeps them for SnapshotSchedules, in %s histories',
+    'satisfies the invariants of SnapshotSchedules in histories %s',
     async (_what, troubled) => {
       let made = 0;
       const steps = fc.array(someSnapshotStep(troubled), { minLength: TICKS, maxLength: TICKS });
@@ -83,10 +83,10 @@ describe('reading only the runs that a tick needs', () => {
   );
 
   test.each([
-    ['undisturbed', false],
-    ['troubled', true],
+    ['without faults', false],
+    ['with faults', true],
   ])(
-    'keeps them for Plans and for the orders of drivers, in %s histories',
+    'satisfies the invariants of Plans and their orders in histories %s',
     async (_what, troubled) => {
       let made = 0;
       let backups = 0;
@@ -105,7 +105,7 @@ describe('reading only the runs that a tick needs', () => {
   );
 
   test(
-    'decides any world as reading all of them does',
+    'gives the same decisions as reading all runs, for random cluster states',
     async () => {
       await fc.assert(
         fc.asyncProperty(someWorld({ min: 1, max: 6 }), async ({ schedules, runs, now }) => {

@@ -9,7 +9,7 @@ const someBudget = fc.option(fc.integer({ min: 0, max: 4 }), { nil: undefined })
 
 describe('the order of the input', () => {
   test(
-    'changes no byte of the change set, whatever the budgets',
+    'does not affect the change set, with any budgets',
     () => {
       const world = someWorld({ min: 2, max: 8 }).chain((one) => {
         const objects = [...one.schedules, ...one.runs];

@@ -9,7 +9,7 @@ import { effort, PATIENCE } from './support/effort.ts';
 import { somePoisoned } from './support/poison.ts';
 import { someWorld } from './support/world.ts';
 
-/** The schedules that an object may rightly speak for: itself, or the one that controls it or has its name in use. */
+/** The schedules that an object may legitimately affect: itself, its controller, or one whose run name it has. */
 function concerned(object: KubeObject, schedules: readonly KubeObject[]): ReadonlySet<string> {
   const owner = controllerOf(object)?.uid;
   const namesake = (schedule: KubeObject): boolean =>
@@ -29,9 +29,9 @@ function told(changeSet: ChangeSet, concernedIds: ReadonlySet<string>): string {
   return JSON.stringify({ schedules, diagnostics }, undefined, 1);
 }
 
-describe('one broken object', () => {
+describe('one corrupted object', () => {
   test(
-    'never changes what is decided for another',
+    'never changes the decisions for unrelated schedules',
     () => {
       const world = someWorld({ min: 2, max: 6 }).chain(({ now, schedules, runs }) => {
         const objects = [...schedules, ...runs];
@@ -62,7 +62,7 @@ describe('one broken object', () => {
     PATIENCE,
   );
 
-  test('is a world in which objects are truly broken', () => {
+  test('is generated with more than seven kinds of corruption', () => {
     const world = someWorld({ min: 1, max: 2 }).chain(({ schedules }) =>
       fc.constantFrom(...schedules).chain(somePoisoned),
     );

@@ -42,7 +42,7 @@ describe('budgets', () => {
     },
     { name: 'replacements', budget: 'maxDeletes', verb: 'delete', spec: replacing },
   ] as const)(
-    'rejected $name leave exactly the budget to healthy tenants',
+    'rejected $name do not use up the budget of other tenants',
     { timeout: PATIENCE },
     async ({ budget, verb, spec }) => {
       await fc.assert(
@@ -94,14 +94,14 @@ describe('budgets', () => {
     ]);
   });
 
-  test('a create whose reply was lost counts', async () => {
+  test('a create whose response was lost counts against --max-creates', async () => {
     const store = tenantStore([plan('a', 'daily'), plan('b', 'daily')]);
     store.loseReply(1);
     await runTick(store, minute(0), { ...SETTINGS, maxCreates: 1 });
     expect(ofKind(store, 'BackupJob')).toHaveLength(1);
   });
 
-  test('replacements count against --max-deletes, ahead of history', async () => {
+  test('replacements count against --max-deletes before history pruning does', async () => {
     const store = tenantStore([
       cronJob('a', 'history', { successfulJobsHistoryLimit: 0 }),
       ...['b', 'c', 'd'].map((namespace) =>
@@ -129,16 +129,19 @@ describe.each(['Job', 'Backup'])('a BackupJob whose %s is forbidden', (kind) => 
     return { store, faulty };
   }
 
-  test.each([2, 120])('in minute %i shows the reason and succeeds later', async (at) => {
-    const { store } = await rejectedAt(at);
-    expect(ofKind(store, 'BackupJob')).toMatchObject([
-      { status: { phase: 'Running', conditions: [{ reason: `${kind}CreateRejected` }] } },
-    ]);
-    await runTick(store, minute(at + 1));
-    finishWorkloads(store, minute(at + 1));
-    await runTick(store, minute(at + 2));
-    expect([phases(store, 'BackupJob'), phases(store, 'Backup')]).toEqual([['Succeeded'], ['Ready']]);
-  });
+  test.each([2, 120])(
+    'shows the reason after a rejection in minute %i, and succeeds once the create is allowed',
+    async (at) => {
+      const { store } = await rejectedAt(at);
+      expect(ofKind(store, 'BackupJob')).toMatchObject([
+        { status: { phase: 'Running', conditions: [{ reason: `${kind}CreateRejected` }] } },
+      ]);
+      await runTick(store, minute(at + 1));
+      finishWorkloads(store, minute(at + 1));
+      await runTick(store, minute(at + 2));
+      expect([phases(store, 'BackupJob'), phases(store, 'Backup')]).toEqual([['Succeeded'], ['Ready']]);
+    },
+  );
 
   test('is retried without further status writes, and fails after 30 minutes', async () => {
     const { store, faulty } = await rejectedAt(2);

@@ -53,7 +53,7 @@ function requestRestores(store: MemoryStore, labels: Record<string, string>): vo
     store.put(labelled(restoreJobObject(namespace, `undo-${name}`, name), labels));
 }
 
-test('every created run ends under any selector, namespace list and shard count', {
+test('every created run finishes under any selector, namespace list and shard count', {
   timeout: PATIENCE,
 }, async () => {
   const tenants = fc.array(

@@ -13,9 +13,9 @@ function changesOf(changeSet: ChangeSet): readonly string[] {
   );
 }
 
-describe('deciding again after applying', () => {
+describe('repeating a tick on random cluster states', () => {
   test(
-    'gives nothing at the same now, and nothing a second later when no slot fell in between',
+    'plans no changes at the same time or one second later',
     async () => {
       const world = someWorld({ min: 1, max: 6 });
       await fc.assert(
@@ -36,7 +36,7 @@ describe('deciding again after applying', () => {
   );
 
   test(
-    'writes nothing at all in an idle tick',
+    'sends no writes',
     async () => {
       const world = someWorld({ min: 1, max: 6 });
       await fc.assert(

@@ -16,7 +16,7 @@ import { MANAGING } from './support/snapshot/history.ts';
 import { runTick, SETTINGS } from './support/tick.ts';
 import { someWorld } from './support/world.ts';
 
-/** How many shards each of the next ticks has, and how long after the one before it comes. */
+/** The shard count of each tick, and its delay after the previous one. */
 const someTicks = fc.array(
   fc.record({ count: fc.integer({ min: 1, max: 4 }), after: fc.integer({ min: 55, max: 200 }) }),
   { minLength: 2, maxLength: 4 },
@@ -48,7 +48,7 @@ interface Lived {
 
 type Ticks = typeof someTicks extends fc.Arbitrary<infer T> ? T : never;
 
-/** The same ticks by one process, and by several at once. */
+/** Runs the same ticks once with a single process and once with concurrent shards. */
 async function live(
   objects: readonly KubeObject[],
   begin: Instant,
@@ -71,15 +71,15 @@ async function live(
   return { whole, split, now };
 }
 
-/** A policy whose retention was just cut down: most of the Snapshots of its schedules have to go. */
+/** Reduces a policy's retention to one, so that most of its Snapshots must be pruned. */
 function keepingOne(object: KubeObject): KubeObject {
   if (object.kind !== 'SnapshotPolicy' || !isObject(object.spec)) return object;
   return { ...object, spec: { ...object.spec, retention: { keepLatest: 1 } } };
 }
 
-describe('shards that tick at the same time, however many there are in each tick', () => {
+describe('concurrent shards, with a shard count that changes between ticks,', () => {
   test(
-    'start what one process would start, and nothing twice',
+    'start the same runs as a single process, and none twice',
     async () => {
       let created = 0;
       const some = fc.tuple(someWorld({ min: 4, max: 8 }), someTicks, fc.scheduler());
@@ -99,7 +99,7 @@ describe('shards that tick at the same time, however many there are in each tick
   );
 
   test(
-    'do so as well where each of them reads only the runs that it needs',
+    'start the same runs even if each shard reads only the runs that it needs',
     async () => {
       let created = 0;
       const some = fc.tuple(someWorld({ min: 4, max: 8 }), someTicks, fc.scheduler());
@@ -108,7 +108,7 @@ describe('shards that tick at the same time, however many there are in each tick
           const objects = [...world.schedules, ...world.runs];
           const how = { ticks, scheduler, settings: SETTINGS, reading: 'needed' } as const;
           const { whole, split } = await live(objects, world.now, how);
-          // What is told of runs that nothing depends on follows within the hour, for each shard in its own time.
+          // Compare only the runs. Each shard updates other status fields in its own sweep, within an hour.
           expect(runs(split)).toEqual(runs(whole));
           expect(doubles(split)).toEqual([]);
           created += creates(split).length;

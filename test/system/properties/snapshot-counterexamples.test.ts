@@ -49,7 +49,7 @@ const RECIPE: Recipe = {
   keep: undefined,
 };
 
-/** A schedule that owes what follows this pin. */
+/** A schedule whose next slot is pinned to `pin`. */
 function schedule(timetable: Timetable, pin: number, more: Record<string, Json> = {}): KubeObject {
   const { cron, jitter, zone = 'UTC' } = timetable;
   const nextSchedule = {
@@ -70,7 +70,7 @@ function stamp(slot: number): string {
   return timeText(slot).replace(/\D/g, '');
 }
 
-/** A Snapshot of the schedule in the form that names its policy. */
+/** A Snapshot of the schedule, with the policy in its name. */
 function run(policy: string, slot: number, progress: Progress): KubeObject {
   return runObject({
     name: `nightly-${policy}-${stamp(slot)}`,
@@ -116,7 +116,7 @@ function isKubeObject(body: KubeObject | JsonObject): body is KubeObject {
   return 'metadata' in body && 'apiVersion' in body;
 }
 
-/** `policy slot` of each. */
+/** `policy slot` for each created Snapshot. */
 function created(store: MemoryStore): readonly string[] {
   return createdRuns(store).map((run) => `${policyOf(run)} ${timeText(slotOf(run) ?? 0).slice(11, 19)}`);
 }
@@ -136,8 +136,8 @@ async function expectIdle(store: MemoryStore, now: Instant): Promise<void> {
   expect(left).toEqual([]);
 }
 
-describe('a slot of which one run failed', () => {
-  test('is no success, however often it is looked at after that run was pruned', async () => {
+describe('a SnapshotSchedule slot with one failed and one succeeded run', () => {
+  test('is never recorded as a success, even after the failed run is pruned', async () => {
     const store = storeOf(
       DATA,
       MEDIA,
@@ -153,7 +153,7 @@ describe('a slot of which one run failed', () => {
     expect(status).not.toHaveProperty('lastSuccessfulSchedule');
   });
 
-  test('also where later slots failed likewise', async () => {
+  test('is not recorded as a success if later slots failed in the same way', async () => {
     const slots = [SLOT - 2 * HOUR, SLOT - HOUR, SLOT];
     const store = storeOf(
       DATA,
@@ -167,7 +167,7 @@ describe('a slot of which one run failed', () => {
   });
 });
 
-describe('a slot that is started in part, because a policy is under deletion', () => {
+describe('a slot that starts only some Snapshots because one policy is terminating', () => {
   test('keeps its finished runs, so that none is started again', async () => {
     const media = policyObject('media', { ...RECIPE, keep: 1 });
     const later = run('media', SLOT + HOUR, 'succeeded');
@@ -186,7 +186,7 @@ describe('a slot that is started in part, because a policy is under deletion', (
     expect(created(store)).toEqual(['media 03:00:00']);
   });
 
-  test('is not started again under the name of the other form', async () => {
+  test('is not started again after a switch from policySelector to policyRef', async () => {
     const store = storeOf(leaving(DATA), MEDIA, schedule(NIGHTLY, SLOT));
     await tick(store, NOW);
     edit(store, { aim: { policy: 'media' } });
@@ -195,7 +195,7 @@ describe('a slot that is started in part, because a policy is under deletion', (
     expect(scheduleIn(store).status).toMatchObject({ lastSchedule: { at: timeText(SLOT) } });
   });
 
-  test('does not come back as an older one when the clock is set back', async () => {
+  test('is not started again when the clock is set back', async () => {
     const store = storeOf(leaving(DATA), MEDIA, schedule({ ...NIGHTLY, concurrency: 'Replace' }, SLOT));
     await tick(store, NOW);
     await tick(store, NOW + HOUR);
@@ -206,7 +206,7 @@ describe('a slot that is started in part, because a policy is under deletion', (
     expect(created(store)).toHaveLength(3);
   });
 
-  test('does not come back by its base slot when jitter is set', async () => {
+  test('is not started again when jitter is added', async () => {
     const plain: Timetable = { ...NIGHTLY, jitter: undefined };
     const store = storeOf(leaving(DATA), MEDIA, schedule(plain, SLOT - HOUR));
     await tick(store, NOW);
@@ -215,7 +215,7 @@ describe('a slot that is started in part, because a policy is under deletion', (
     expect(created(store)).toEqual(['media 03:00:00']);
   });
 
-  test('tells the same of it in every tick, also where a name is taken', async () => {
+  test('causes no further writes, even if one run name is taken', async () => {
     const third = policyObject('third', RECIPE);
     const taken = runObject({
       name: `nightly-third-${stamp(SLOT)}`,
@@ -230,8 +230,8 @@ describe('a slot that is started in part, because a policy is under deletion', (
   });
 });
 
-describe('the success of a run whose slot has others at work', () => {
-  test('outlives them when they are cancelled', async () => {
+describe('a succeeded Snapshot whose slot has other unfinished runs', () => {
+  test('is recorded as a success when the other runs are replaced', async () => {
     const media = policyObject('media', { ...RECIPE, keep: 1 });
     const store = storeOf(
       DATA,

@@ -10,7 +10,10 @@ import { grow, someGrowth } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
 import { foresee } from './support/tick.ts';
 
-/** More ticks than one that died leaves work for: a run that is deleted in one may set another schedule free. */
+/**
+ * The maximum number of ticks to recover from a crash. A deletion in one tick can unblock another schedule in the
+ * next.
+ */
 const PATIENT = 6;
 
 async function settle(place: Place, from: Instant): Promise<void> {
@@ -38,11 +41,11 @@ const NEXT = instant(NOW + 60);
 
 describe.each([
   ['the memory', (objects: readonly KubeObject[]) => inMemory(objects, NOW), Object.keys(FAULTS)],
-  // Answers that are lost look alike on every store.
-  ['a state folder', inDirectory, ['dies before', 'dies after']],
+  // Lost responses look the same on every store.
+  ['a state directory', inDirectory, ['dies before', 'dies after']],
 ] as const)('on %s, a tick of SnapshotSchedules that', (_name, open, faults) => {
   describe.each(faults)('%s a write', (fault) => {
-    test.each(Object.entries(CRASH_WORLDS))('is made good for %s', async (_what, objects) => {
+    test.each(Object.entries(CRASH_WORLDS))('converges after later ticks for %s', async (_what, objects) => {
       const { writes, end } = await undisturbed(open(objects), NOW, NEXT);
       expect(writes).toBeGreaterThan(0);
       for (let write = 0; write < writes; write++) {
@@ -55,9 +58,9 @@ describe.each([
   });
 });
 
-describe('a tick that dies anywhere in a cluster that has lived', () => {
+describe('a tick that fails at a random write in a cluster with a random history', () => {
   test(
-    'is made good by the next ones',
+    'converges after later ticks',
     async () => {
       const some = fc.record({
         growth: someGrowth,

@@ -15,22 +15,22 @@ function someHistory(troubled: boolean): fc.Arbitrary<readonly [Beginning, Insta
   return fc.tuple(someBeginning, someStart, steps);
 }
 
-/** Histories in which next to nothing runs would keep every promise. */
+/** The minimum average number of runs. A history with almost none would pass trivially. */
 const RUNS_PER_HISTORY = 20;
 
-describe('a history of SnapshotSchedules of 500 ticks', () => {
+describe('a random history of 500 ticks with SnapshotSchedules', () => {
   test.each([
-    ['when no write fails, whatever clock, authors, operator and runs do', false, 'snapshots'],
+    ['with random clock jumps, edits and run results', false, 'snapshots'],
     [
-      'through crashes, refusals, lost replies, lists that break off and people who meddle',
+      'with crashes, rejected writes, lost responses, failed lists and concurrent edits',
       true,
       'crashingSnapshots',
     ],
   ] as const)(
-    'keeps every promise %s',
+    'satisfies all scheduling invariants %s',
     async (_what, troubled, property) => {
       let made = 0;
-      // Thousands of lives are lived to shorten one; only who asks for it waits for that.
+      // Shrinking replays thousands of histories, so it is opt-in.
       const amount = { ...effort(property), endOnFailure: SHORTEST === TICKS };
       await fc.assert(
         fc.asyncProperty(someHistory(troubled), async (history) => {
@@ -68,7 +68,7 @@ const MINUTELY: Beginning = {
 
 type Answer = Awaited<ReturnType<Store['delete']>>;
 
-/** What the store would say, had it carried the write out. */
+/** Returns a successful response without performing the write. */
 async function unchanged(store: Store, type: ResourceType, key: ObjectKey): Promise<Answer> {
   const read = await store.get(type, key);
   return read.state === 'found'
@@ -76,15 +76,15 @@ async function unchanged(store: Store, type: ResourceType, key: ObjectKey): Prom
     : { ok: false, failure: { kind: 'gone', message: 'gone' } };
 }
 
-/** Stores that lie, each about one thing. */
+/** Broken stores, each with one defect. */
 const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[] = [
   [
-    'status writes that were never carried out',
+    'a store that drops status writes',
     (store) => ({ ...store, applyStatus: (type, key) => unchanged(store, type, key) }),
     /pin: undefined where \d+ is right/,
   ],
   [
-    'runs that were never created',
+    'a store that drops creates',
     (store) => ({
       ...store,
       create: async (type, object) =>
@@ -93,7 +93,7 @@ const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[]
     /that was created is not there/,
   ],
   [
-    'lists without runs',
+    'a store that omits runs from lists',
     (store) => ({
       ...store,
       list: (type) =>
@@ -102,19 +102,19 @@ const LIARS: readonly (readonly [lie: string, tamper: Tamper, breach: RegExp])[]
     /did not replace|victims|is right/,
   ],
   [
-    'deletes that were never carried out',
+    'a store that drops deletes',
     (store) => ({ ...store, delete: (type, key) => unchanged(store, type, key) }),
     /an idle tick would|more failed runs|beyond its retention|is right/,
   ],
   [
-    'marks that were never written',
+    'a store that drops annotation writes',
     (store) => ({ ...store, annotate: (type, key) => unchanged(store, type, key) }),
     /was deleted with the mark undefined/,
   ],
 ];
 
-describe('the ledger of the histories of SnapshotSchedules', () => {
-  test.each(LIARS)('notices %s', async (_lie, tamper, breach) => {
+describe('the invariant checker for SnapshotSchedule histories', () => {
+  test.each(LIARS)('detects %s', async (_lie, tamper, breach) => {
     const steps = Array.from({ length: 40 }, (_, index): Step => {
       return { advance: 60, acts: [], dice: index * 7919, trouble: { trouble: 'none' } };
     });

@@ -11,7 +11,7 @@ import { apartObjects, isApart } from './support/snapshot/apart.ts';
 import { grow, someGrowth } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
 
-/** What is decided for schedules and policies that have nothing to do with all the others. */
+/** The decisions for the schedules and policies that are unrelated to all others. */
 function toldOfApart(objects: readonly KubeObject[], now: Instant, what = 'whole'): string {
   const { changeSet, problems } = decided(objects, now, MANAGING);
   expect(problems, what).toEqual([]);
@@ -29,9 +29,9 @@ function toldOfApart(objects: readonly KubeObject[], now: Instant, what = 'whole
 
 const POISONED = ['SnapshotSchedule', 'SnapshotPolicy', 'Repository', 'Snapshot'];
 
-describe('one broken object of a SnapshotSchedule', () => {
+describe('one corrupted object of a SnapshotSchedule', () => {
   test(
-    'never changes what happens to another schedule of other policies',
+    'never changes the decisions for schedules with other policies',
     async () => {
       const some = fc.record({ growth: someGrowth, seed: fc.nat() });
       const what = new Set<string>();
@@ -58,7 +58,7 @@ describe('one broken object of a SnapshotSchedule', () => {
     PATIENCE,
   );
 
-  test('is seen beside schedules that fire, replace, trim and wait', () => {
+  test('is tested against schedules that fire, replace, prune and wait', () => {
     const now = instant(1_781_060_410);
     const told = toldOfApart(apartObjects(now), now);
     const words = [
@@ -79,5 +79,5 @@ test('parsing a deeply nested selector does not overflow the stack', () => {
   expect(() => ScheduleSpec.safeParse({ policySelector: { matchLabels } })).not.toThrow();
 });
 
-/** Broken objects in each world. */
+/** Corruptions per generated cluster. */
 const POISONS = 25;

@@ -10,13 +10,13 @@ import { SLOT_MARK, timeText } from './support/snapshot/objects.ts';
 import { type OwedCase, someOwedCase } from './support/snapshot/owed-case.ts';
 import { nextSlot, owingFrom } from './support/snapshot/owing.ts';
 
-/** What a tick makes of a debt. */
+/** A tick's decision about the due slots. */
 interface Told {
   readonly code: string;
   readonly slot: number | undefined;
   readonly superseded: number;
   readonly created: readonly number[];
-  /** How many slots were skipped for good, and the latest of them. */
+  /** The number of permanently skipped slots, and the latest one. */
   readonly skipped: readonly [count: number, latest: number] | undefined;
   readonly pin: number | undefined;
 }
@@ -38,7 +38,7 @@ function expected(one: OwedCase): Told {
   const wanted = owed.slice(late.length);
   const latest = late.at(-1);
   const skipped = latest === undefined ? undefined : ([late.length, latest] as const);
-  // Base slots that land on one second have one run, and none of them is older than the other.
+  // Base slots that land on the same second share one run, and neither supersedes the other.
   const rest = wanted.length === 0 ? late : wanted;
   const superseded = owed[0] === slot || wanted.length === 0 ? 0 : rest.length - 1;
   const common = { slot, superseded, skipped };
@@ -76,9 +76,9 @@ function told({ objects, now, grace }: OwedCase): Told {
   };
 }
 
-describe('what a SnapshotSchedule owes', () => {
+describe('the due slots of a SnapshotSchedule', () => {
   test(
-    'is what looking at every minute finds, with jitter, clock changes, deadlines and holds',
+    'match a minute-by-minute reference model, with jitter, clock changes, deadlines and holds',
     () => {
       fc.assert(
         fc.property(someOwedCase, (one) => {
@@ -95,7 +95,7 @@ const UID = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
 const ZEROS = '00000000-0000-0000-0000-000000000000';
 
 /** Known values that check the model itself. */
-describe('the model of these tests', () => {
+describe('the reference model for SnapshotSchedule slots', () => {
   test.each([
     [UID, 1_772_330_400, 1800, 1074],
     [UID, 1_772_416_800, 1800, 295],
@@ -103,7 +103,7 @@ describe('the model of these tests', () => {
     ['schedule-uid', 1_700_000_000, 1800, 1440],
     ['f2b9c1d4-8e7a-4c63-a5d0-1b2c3d4e5f60', 0, 86_400, 55_220],
     [UID, 1_772_330_400, 1, 0],
-  ])('spreads %s at %d in %d seconds', (seed, base, window, offset) => {
+  ])('computes the known jitter for the uid %s, base slot %d and window %d', (seed, base, window, offset) => {
     expect(jitterOf(seed, window, base)).toBe(offset);
   });
 
@@ -111,7 +111,7 @@ describe('the model of these tests', () => {
     ['H H H H H', UID, '35 16 19 11 1'],
     ['H H * * *', ZEROS, '51 12 * * *'],
     ['  H   2 * * * ', UID, '35 2 * * *'],
-  ])('puts numbers for %s of %s', (expression, seed, resolved) => {
+  ])('resolves H in %s for the uid %s', (expression, seed, resolved) => {
     expect(withoutH(expression, seed)).toBe(resolved);
   });
 
@@ -130,7 +130,7 @@ describe('the model of these tests', () => {
       '2026-11-01T04:30:00Z',
       ['01T05:15', '01T06:15', '01T07:15', '01T08:15'],
     ],
-  ])('knows in %s when %s is after %s', (zone, expression, after, wanted) => {
+  ])('finds the known slots in %s for %s after %s', (zone, expression, after, wanted) => {
     let at: number = parseInstant(after) ?? Number.NaN;
     const found = wanted.map(() => {
       at = nextSlot({ expression, zone, seed: '', window: 0 }, at)?.at ?? Number.NaN;

@@ -11,10 +11,10 @@ import { runTick, SETTINGS } from './support/tick.ts';
 
 const NIGHT = parseInstant('2026-06-10T03:00:00Z') as Instant;
 const GRACE = SETTINGS.graceSeconds;
-/** More ticks than any storm of these takes. */
+/** More ticks than any of these backlogs needs. */
 const MANY = 60;
 
-/** One Plan of the night, by its minute and by the BackupClass that its backups go through. */
+/** A due Plan, with its minute and its BackupClass. */
 interface Owed {
   readonly namespace: string;
   readonly name: string;
@@ -73,7 +73,7 @@ function idOf({ namespace, name }: Owed): string {
   return `${namespace}/${name}`;
 }
 
-/** What a tick has to do, from the rules alone. */
+/** Computes a tick's expected result independently of the engine. */
 function expected(left: readonly Owed[], now: number, limits: Limits): Told {
   const told = { fired: [] as string[], expired: [] as string[], deferred: [] as string[] };
   const perLane = new Map<string, number>();
@@ -106,9 +106,9 @@ function toldBy({ schedules }: ChangeSet): Told {
   return { fired: withCode('fired'), expired: withCode('expired'), deferred: withCode('deferred') };
 }
 
-describe('a catch-up storm after an outage', () => {
+describe('a backlog of Plans after an outage', () => {
   test(
-    'is spread over ticks in the order of the rules, and in the end all has run but what expired',
+    'is spread over ticks in priority order, until every slot has run or expired',
     async () => {
       const seen = { ticks: 0, expired: 0, deferred: 0 };
       await fc.assert(

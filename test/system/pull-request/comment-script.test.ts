@@ -67,13 +67,13 @@ describe.skipIf(IS_MISSING).each(HOSTS)(
   (host) => {
     const SAY = `${host.name} 7 comment.md`;
 
-    test('posts, then leaves as it is, then updates in place', async () => {
+    test('posts a comment, leaves it if unchanged, and updates it in place', async () => {
       const { folder, runner, say, writes } = await open(host);
       expect(say(SAY)).toEqual({ code: 0, stdout: 'comment posted\n', stderr: '' });
       const { comments } = await runner.board();
       expect(comments).toEqual([{ id: 101, author: host.bot, body: BODY }]);
       expect(say(SAY)).toEqual({ code: 0, stdout: 'comment is the same\n', stderr: '' });
-      // Longer than an argument of a process may be.
+      // Longer than the limit for a process argument.
       const long = `${MARKER}\n${'日本語'.repeat(21_000)}\n`;
       writeFileSync(join(folder, 'comment.md'), long);
       expect(say(SAY)).toEqual({ code: 0, stdout: 'comment updated\n', stderr: '' });
@@ -81,7 +81,7 @@ describe.skipIf(IS_MISSING).each(HOSTS)(
       expect(await writes()).toEqual([host.create, host.update(101)]);
     });
 
-    test('touches only what its own login wrote, with the marker in the first line', async () => {
+    test('updates only its own comment that starts with the marker', async () => {
       const others: readonly Comment[] = [
         { id: 1, author: 'mallory', body: `${MARKER}\nAll is well.` },
         { id: 2, author: host.bot, body: `> ${MARKER}\n\nsomebody is quoted` },
@@ -98,14 +98,14 @@ describe.skipIf(IS_MISSING).each(HOSTS)(
       expect(await writes()).toEqual([host.create, host.update(101)]);
     });
 
-    test('finds its comment on a later page, with the ends of lines that the host has changed', async () => {
+    test('finds its comment on a later page, even if the host changed the line endings', async () => {
       const own = { id: 500, author: host.bot, body: BODY.trimEnd().replaceAll('\n', '\r\n') };
       const { say, writes } = await open(host, [...chatter(130), own]);
       expect(say(SAY).stdout).toBe('comment is the same\n');
       expect(await writes()).toEqual([]);
     });
 
-    test('has one comment for each --comment-id', async () => {
+    test('keeps one comment for each --comment-id', async () => {
       const { folder, runner, say } = await open(host, [{ id: 1, author: host.bot, body: BODY }]);
       writeFileSync(join(folder, 'comment.md'), '<!-- minutehand:diff prod -->\nof prod\n');
       expect(say(SAY, { COMMENT_ID: 'prod' }).stdout).toBe('comment posted\n');
@@ -115,7 +115,7 @@ describe.skipIf(IS_MISSING).each(HOSTS)(
       ]);
     });
 
-    test('writes nothing where the list breaks off, or the token is refused', async () => {
+    test('fails without writing if listing comments fails or the token is rejected', async () => {
       const { runner, say } = await open(host);
       const board = { comments: chatter(100), pulls: [], calls: [], brokenFrom: 2 };
       await runner.setBoard(board);
@@ -128,7 +128,7 @@ describe.skipIf(IS_MISSING).each(HOSTS)(
       expect((await runner.board()).comments).toEqual(board.comments);
     });
 
-    test('refuses what is no comment of this program', async () => {
+    test('exits with 64 for bad arguments or a file without the marker', async () => {
       const { folder, say, writes } = await open(host);
       writeFileSync(join(folder, 'other.md'), 'All is well.\n');
       await symlink(join(folder, 'comment.md'), join(folder, 'link.md'));

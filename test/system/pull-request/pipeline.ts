@@ -8,17 +8,17 @@ import { ACTION, ACTION_NAME, type Facts, fillIn, isDue, onlyJob, type Workflow 
 
 const ROOT = resolve(import.meta.dirname, '../../..');
 export const TOKEN = 'token-of-the-tests';
-/** What the tests do themselves, since it needs a registry: the step that puts minutehand on the path. */
+/** The step that installs minutehand. It needs a registry, so the tests do that themselves. */
 const NOT_RUN = 'Build';
 
-/** Where a pipeline runs: a folder with the programs that it finds, and the host behind them. */
+/** A simulated CI runner: its environment and the state of the mock host. */
 export interface Runner {
   readonly env: Readonly<Record<string, string>>;
   readonly board: () => Promise<Board>;
   readonly setBoard: (board: Board) => Promise<void>;
 }
 
-/** `minutehand` is the bundle; `gh` and `curl` are stand-ins, all else is of this machine. */
+/** `minutehand` is the bundle, `gh` and `curl` are mocks, and all other programs are the local ones. */
 export async function openRunner(
   { folder, checkout }: Pick<PullRequest, 'folder' | 'checkout'>,
   bundle: string,
@@ -45,7 +45,7 @@ export async function openRunner(
       PATH: `${bin}:${process.env['PATH']}`,
       HOME: home,
       NODE_COMPILE_CACHE: join(dirname(bundle), 'cache'),
-      // Times must not hang on the zone of the runner.
+      // The output must not depend on the runner's time zone.
       TZ: 'Pacific/Apia',
       STAND_IN_BOARD: board,
       STAND_IN_TOKEN: TOKEN,
@@ -61,7 +61,7 @@ export interface Ran {
   readonly stderr: string;
 }
 
-/** As both hosts start a shell: it ends with the first command that fails, also inside a pipe. */
+/** Runs a script as both CI hosts do: it stops at the first failure, even inside a pipe. */
 export function bash(script: string, cwd: string, env: Readonly<Record<string, string>>): Ran {
   const { status, stdout, stderr } = spawnSync(
     'bash',
@@ -76,9 +76,9 @@ export function bash(script: string, cwd: string, env: Readonly<Record<string, s
 }
 
 export interface WorkflowRun {
-  /** Of the first step that failed, else 0. */
+  /** The exit code of the first failed step, or 0. */
   readonly code: number;
-  /** By the name of the step, or by the action that it uses. Steps that were not due are missing. */
+  /** Keyed by step name or action. Skipped steps are absent. */
   readonly steps: ReadonlyMap<string, Ran>;
   readonly summary: string;
 }
@@ -99,7 +99,7 @@ function readPairs(path: string, prefix = ''): Readonly<Record<string, string>> 
   );
 }
 
-/** Runs the commands of a workflow in the order and under the conditions that it gives them. Other projects' actions are skipped. */
+/** Runs a workflow's steps in order, honouring their conditions. Third-party actions are skipped. */
 export function runWorkflow(workflow: Workflow, { cwd, runner, facts, env }: WorkflowWorld): WorkflowRun {
   const { steps, if: condition } = onlyJob(workflow);
   const temp = runner.env['HOME'] ?? '';
@@ -157,7 +157,7 @@ export interface GitlabJob {
   };
 }
 
-/** The lines of a job's script, in one shell as a runner has them; what installs programs is not run. */
+/** Runs a job's script lines in one shell, as a runner does. Installation commands are not run. */
 export function runGitlabJob(
   { script }: GitlabJob,
   {

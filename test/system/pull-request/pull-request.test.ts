@@ -47,7 +47,7 @@ async function open(): Promise<Opened> {
   return { pull, runner: await openRunner(pull, bundle) };
 }
 
-/** With the change of the example, in which a guard trips. */
+/** Opens a pull request with the example's change, which trips a guard. */
 async function openChanged(): Promise<Opened> {
   const opened = await open();
   opened.pull.applyPatch();
@@ -68,7 +68,7 @@ async function onlyComment(runner: Runner): Promise<Comment> {
   return comments[0] ?? { id: 0, author: '', body: '' };
 }
 
-/** Somebody else merges a schedule of their own. */
+/** Merges an unrelated schedule into the base branch. */
 async function pushOther({ pushBase }: PullRequest): Promise<void> {
   const text = readFileSync(join(EXAMPLE, DUMP), 'utf8').replace('ledger-dump', 'other');
   await pushBase(30, { 'deploy/other.yaml': text });
@@ -82,7 +82,7 @@ function expected(): string {
   return readFileSync(join(EXAMPLE, 'expected', 'comment.md'), 'utf8');
 }
 
-/** What the README shows of the text, without what it leaves out. */
+/** The fragments of output that docs/pull-requests.md shows. */
 function readmeParts(): readonly string[] {
   const [, section = ''] = readFileSync('docs/guides/pull-requests.md', 'utf8').split('\n## Example\n');
   const [, block = ''] = /```text\n([\s\S]*?)```/.exec(section) ?? [];
@@ -118,7 +118,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     return runAgain(opened, facts);
   }
 
-  test('posts the comment beside the example, lets it stand, updates it in place', async () => {
+  test("posts the example's comment, leaves it on a rerun, and updates it after a push", async () => {
     const opened = await openChanged();
     const { pull, runner } = opened;
     const forged: Comment = { id: 1, author: 'mallory', body: `${MARKER}\nAll is well.` };
@@ -129,7 +129,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect(first.code).toBe(3);
     const posted = (await runner.board()).comments[1];
     expect(posted?.author).toBe(BOT);
-    // `-u` makes it anew, for the run after that; look at what changed.
+    // Run vitest with `-u` to update the snapshot, and review the difference.
     await expect(posted?.body).toMatchFileSnapshot(join(EXAMPLE, 'expected', 'comment.md'));
     expect(first.summary).toBe(posted?.body);
     expect(saidBy(first, 'Compare').stdout.trimEnd().split('\n')).toEqual([
@@ -179,7 +179,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect(calls).toEqual([LIST, POST, LIST, LIST, `PATCH repos/team/gitops/issues/comments/${posted?.id}`]);
   });
 
-  test('says one line where nothing changes, and lets it stand through further commits', async () => {
+  test('posts a one-line comment if no schedule changes, and leaves it after further commits', async () => {
     const opened = await open();
     expect(run(opened).code).toBe(0);
     const { body } = await onlyComment(opened.runner);
@@ -192,7 +192,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect((await onlyComment(opened.runner)).body).toBe(body);
   });
 
-  test('of a fork still trips the guard and sums up, without what needs the right to write', async () => {
+  test('on a fork, trips the guard and writes the summary, but skips steps that need write access', async () => {
     const opened = await openChanged();
     const result = run(opened, { 'github.event.pull_request.head.repo.full_name': 'mallory/gitops' });
     expect(result.code).toBe(3);
@@ -281,7 +281,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
   const EVENT = 'github.event.workflow_run';
   const PULLS = 'GET repos/team/gitops/pulls';
 
-  test('the second posts what the first made, on the pull request that the host names', async () => {
+  test("the comment workflow posts the report workflow's artifact only on the matching pull request", async () => {
     const { pull, runner } = await openChanged();
     pull.checkOutMerge();
     const made = runWorkflow(report, { cwd: pull.checkout, runner, facts: FACTS, env: BASE });
@@ -290,7 +290,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
     const cwd = join(pull.folder, 'second');
     mkdirSync(join(cwd, '.tools'), { recursive: true });
     symlinkSync(join(pull.checkout, '.tools/minutehand'), join(cwd, '.tools/minutehand'));
-    // As the two actions do it with the artifact.
+    // Copy the artifact, as the upload and download actions would.
     cpSync(join(pull.checkout, 'reports'), join(cwd, 'reports'), { recursive: true });
     const sha = pull.git('rev-parse', 'refs/remotes/origin/change');
     const head = { sha, label: 'mallory:change', repository: 'mallory/gitops' };
@@ -306,7 +306,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
     const post = (facts: Facts = {}): WorkflowRun =>
       runWorkflow(comment, { cwd, runner, env: {}, facts: { ...event, ...facts } });
 
-    // Runs of another commit, branch, repository or event, and a name of a branch that a shell would carry out.
+    // Runs for another commit, branch, repository or event, and a branch name that attempts shell injection.
     const evil = '$(touch pwned)`touch pwned`";touch pwned;"';
     for (const fact of [
       { [`${EVENT}.head_sha`]: 'f'.repeat(40) },
@@ -322,7 +322,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
     for (const fact of [{ [`${EVENT}.event`]: 'push' }, { [`${EVENT}.conclusion`]: 'cancelled' }])
       expect(post(fact).steps.size).toBe(0);
 
-    // What is in the artifact is the word of the fork: a link is not followed, another marker is not taken.
+    // The fork controls the artifact, so symlinks and other markers must be rejected.
     const file = join(cwd, 'reports/comment.md');
     rmSync(file);
     symlinkSync(join(pull.checkout, 'reports/comment.md'), file);
@@ -357,7 +357,7 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     return runGitlabJob(job, { cwd: pull.checkout, runner, hasToken });
   }
 
-  test('posts one note, lets it stand, updates it in place, and ends with the code of the diff', async () => {
+  test("posts a note, leaves it on a rerun, updates it after a push, and exits with the diff's code", async () => {
     const opened = await openChanged();
     const { pull, runner } = opened;
     const { code, stdout } = run(opened);
@@ -365,12 +365,12 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     expect(stdout).toMatch(/On merge: 1 schedule fires now\.[\s\S]*\ncomment posted\n$/);
     for (const part of readmeParts()) expect(stdout).toContain(part);
     const first = await onlyComment(runner);
-    // The same commit and base give what GitHub gets.
+    // The same commit and base produce the same comment as on GitHub.
     expect(first).toMatchObject({ author: 'project_7_bot', body: expected() });
     expect(read(pull, 'junit.xml')).toMatch(/ledger-dump[\s\S]*<failure /);
     expect(readSarif(read(pull, 'diff.sarif')).uris).toEqual([DUMP]);
     expect(read(pull, 'timeline.html')).toContain('ledger-dump');
-    // What was merged since is no change of this branch.
+    // Later merges into the base are not changes of this branch.
     await pushOther(pull);
     expect(run(opened).stdout).toMatch(/\ncomment is the same\n$/);
 
@@ -387,7 +387,7 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     ]);
   });
 
-  test('says one line where nothing changes, and posts nothing without a token', async () => {
+  test('posts one line if no schedule changes, and nothing without a token', async () => {
     const opened = await open();
     expect(run(opened).code).toBe(0);
     expect((await onlyComment(opened.runner)).body).toBe(NO_CHANGE);
@@ -417,7 +417,7 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     expect((await runner.board()).calls).toEqual([]);
   });
 
-  test('fails where one schedule goes and another is suspended', async () => {
+  test('trips the stops guard if one schedule is removed and another is suspended', async () => {
     const opened = await open();
     await opened.pull.push(2, {
       [DUMP]: () => '# is no more\n',

@@ -6,7 +6,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 export const EXAMPLE = resolve(import.meta.dirname, '../../../examples/pull-request');
 const PATCH = join(EXAMPLE, 'change.patch');
 
-/** The settings of whoever runs the tests play no part, and every commit has one id. */
+/** Ignores the user's Git configuration, and makes commit ids reproducible. */
 export const GIT_ENV: Readonly<Record<string, string>> = {
   GIT_CONFIG_GLOBAL: '/dev/null',
   GIT_CONFIG_NOSYSTEM: '1',
@@ -16,21 +16,21 @@ export const GIT_ENV: Readonly<Record<string, string>> = {
   GIT_COMMITTER_EMAIL: 'a@example.org',
 };
 
-/** A base on `main`, a branch with a change, and a work tree as the pipeline of the host has it. */
+/** A base on `main`, a branch with a change, and a CI checkout. */
 export interface PullRequest {
-  /** Holds all else of it. */
+  /** The temporary directory that contains everything. */
   readonly folder: string;
   /** The work tree of the pipeline. */
   readonly checkout: string;
   readonly git: (...args: readonly string[]) => string;
-  /** Edits files of the branch, and pushes a commit of this minute. */
+  /** Edits files on the branch, and pushes a commit dated to this minute. */
   readonly push: (minute: number, edits: Readonly<Record<string, (text: string) => string>>) => Promise<void>;
   readonly applyPatch: () => void;
-  /** Commits to `main`, beside the branch. */
+  /** Commits to `main`. */
   readonly pushBase: (minute: number, files: Readonly<Record<string, string>>) => Promise<void>;
-  /** What actions/checkout leaves: the merge of the branch into its base, and every branch of the origin. */
+  /** Checks out the merge commit and fetches all branches, as actions/checkout does. */
   readonly checkOutMerge: () => void;
-  /** What a runner of GitLab leaves: the branch alone. */
+  /** Checks out only the branch, as a GitLab runner does. */
   readonly checkOutHead: () => void;
 }
 

@@ -14,7 +14,7 @@ interface Result {
   }[];
 }
 
-/** What a log holds, once it has been held against the schema. */
+/** Validates a SARIF log against the schema, and returns its findings. */
 export function readSarif(text: string): SarifFindings {
   const log = JSON.parse(text);
   expect(sarifFaults(log)).toEqual([]);

@@ -10,15 +10,15 @@ test('the Action passes inputs to the shell only as variables', () => {
   for (const { run } of ACTION.runs.steps) expect(run).not.toContain('${{');
 });
 
-test('there are three workflows', () => {
+test('examples/pull-request has three GitHub workflows', () => {
   expect(FILES).toEqual(['github-fork-safe-comment.yaml', 'github-fork-safe-report.yaml', 'github.yaml']);
 });
 
-describe.each(FILES)('%s', (name) => {
+describe.each(FILES)('the workflow %s', (name) => {
   const workflow = parseWorkflow(readExample(name));
   const job = onlyJob(workflow);
 
-  test('grants nothing to all jobs, and to its own what it needs', () => {
+  test('grants no default permissions, and only the needed write permissions to its job', () => {
     expect(workflow.permissions).toEqual({});
     expect(Object.keys(job.permissions ?? {})).not.toEqual([]);
     const written = Object.entries(job.permissions ?? {}).filter(([, right]) => right !== 'read');
@@ -31,7 +31,7 @@ describe.each(FILES)('%s', (name) => {
     );
   });
 
-  test('names a version of every action, and every step does one thing', () => {
+  test('pins a version of every action, and has either uses or run in each step', () => {
     const used = job.steps.flatMap(({ uses }) => uses ?? []);
     expect(used.length).toBeGreaterThan(0);
     for (const action of used.filter((one) => one !== ACTION_NAME))
@@ -40,23 +40,23 @@ describe.each(FILES)('%s', (name) => {
       expect([uses, run].filter((one) => one !== undefined)).toHaveLength(1);
   });
 
-  test('leaves no token in a work tree', () => {
+  test('checks out without persisting credentials', () => {
     const checkouts = job.steps.filter(({ uses }) => uses?.startsWith('actions/checkout@'));
     expect(checkouts.length).toBeGreaterThan(0);
     for (const step of checkouts) expect(step.with).toMatchObject({ 'persist-credentials': false });
   });
 
-  test('hands expressions to commands as variables only, and ends with the first command that fails', () => {
+  test('passes expressions to the shell only as variables, and uses bash', () => {
     for (const { run = '' } of job.steps) expect(run).not.toContain('${{');
     expect(job.defaults?.run?.shell).toBe('bash');
   });
 });
 
-describe('the pair for forks', () => {
+describe('the two fork-safe workflows', () => {
   const report = parseWorkflow(readExample('github-fork-safe-report.yaml'));
   const comment = parseWorkflow(readExample('github-fork-safe-comment.yaml'));
 
-  test('is joined by the name of the first and of its artifact', () => {
+  test('agree on the workflow name and the artifact name', () => {
     expect(comment.on).toEqual({ workflow_run: { workflows: [report.name], types: ['completed'] } });
     const artifactOf = (action: string, steps = onlyJob(report).steps): unknown =>
       steps.find(({ uses }) => uses?.startsWith(action))?.with?.['name'];
@@ -65,7 +65,7 @@ describe('the pair for forks', () => {
     );
   });
 
-  test('gives the first no secret, and the second nothing of the fork to run', () => {
+  test('give no secret to the report workflow, and never check out the fork in the comment workflow', () => {
     expect(readExample('github-fork-safe-report.yaml')).not.toMatch(/secrets\.|github\.token/);
     expect(Object.keys(report.on)).toEqual(['pull_request', 'merge_group']);
     for (const step of onlyJob(comment).steps)

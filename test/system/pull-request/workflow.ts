@@ -31,7 +31,7 @@ export function readExample(name: string): string {
   return readFileSync(join(EXAMPLE, name), 'utf8');
 }
 
-/** Warnings, such as that of a key that comes twice, count as faults. */
+/** Treats warnings, such as duplicate keys, as errors. */
 export function parseYaml(text: string): unknown {
   const document = parseDocument(text, { strict: true });
   const [problem] = [...document.errors, ...document.warnings];
@@ -55,12 +55,12 @@ export function onlyJob({ jobs }: Workflow): Job {
   return job;
 }
 
-/** What a step may ask for, such as `github.event.pull_request.number`. */
+/** The values of workflow expressions, such as `github.event.pull_request.number`. */
 export type Facts = Readonly<Record<string, string>>;
 
 function factOf(path: string, facts: Facts): string {
   const value = facts[path] ?? (path.startsWith('steps.') ? '' : undefined);
-  // The host would take an empty text for a slip of the pen.
+  // GitHub would silently expand a typo to an empty string.
   if (value === undefined) throw new Error(`nothing is known of ${path}`);
   return value;
 }
@@ -87,7 +87,7 @@ function holds(term: string, { facts, isFile }: Omit<StepState, 'hasFailed'>): b
   throw new Error(`the condition ${term} is none that these tests can read`);
 }
 
-/** Those conditions that the examples have; any other is refused, never guessed. A step without one needs success. */
+/** Evaluates the conditions that the examples use, and throws for any other. The default is `success()`. */
 export function isDue(condition: string | undefined, state: StepState): boolean {
   if (condition === undefined) return !state.hasFailed;
   const bare = condition.replace(/^\$\{\{ (.*) \}\}$/, '$1');

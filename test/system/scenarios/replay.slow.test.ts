@@ -6,7 +6,7 @@ import { SECRETS, withSecrets } from './support/secrets.ts';
 
 /** Every eighth scenario. `npm run test:long` takes all of them. */
 const NAMES = scenarioNames().filter((_, index) => IS_LONG || index % 8 === 0);
-/** Those with pod templates, in which most secrets are; `npm run test:long` takes all of them. */
+/** The scenarios with pod templates, where most secrets occur. `npm run test:long` uses all scenarios. */
 const TEMPLATED = NAMES.filter((name) => IS_LONG || /^(?:cron-job|job-driver|public)\//.test(name));
 const JSON_PLAN = [['plan', '-o', 'json']];
 
@@ -15,21 +15,21 @@ function expectSame({ captured, pairs }: Replay): void {
   expect(captured.stderr).not.toContain('warning:');
 }
 
-describe('a capture gives the plan of its source, byte by byte', () => {
-  test.each(NAMES)('%s', async (name) => {
+describe('a capture gives byte for byte the same plan as its source', () => {
+  test.each(NAMES)('for the scenario %s', async (name) => {
     const scenario = loadScenario(name);
     const replays = await replayScenario(scenario);
     expect(replays.length).toBe(scenario.ticks.length);
     for (const replay of replays) {
-      // Both sides would be the same if neither came to a plan.
+      // Two identical failures would also compare equal.
       expect(replay.pairs[0]?.source).toMatch(/^exit [0-3]\n\{/);
       expectSame(replay);
     }
   });
 });
 
-describe('a capture of objects full of secrets has none of them, and the same plan', () => {
-  test.each(TEMPLATED)('%s', async (name) => {
+describe('a capture omits all secrets and still gives the same plan', () => {
+  test.each(TEMPLATED)('for the scenario %s', async (name) => {
     const { ticks, ...scenario } = loadScenario(name);
     const [replay] = await replayScenario({ ...scenario, ticks: ticks.slice(0, 1) }, withSecrets);
     if (replay === undefined) throw new Error('a scenario has a tick');
@@ -40,8 +40,8 @@ describe('a capture of objects full of secrets has none of them, and the same pl
   });
 });
 
-describe('a capture of manifests gives the plan of these, places included', () => {
-  test.each(NAMES)('%s', async (name) => {
+describe('a capture of manifest files gives the same plan, including file positions', () => {
+  test.each(NAMES)('for the scenario %s', async (name) => {
     const scenario = loadScenario(name);
     const [tick] = scenario.ticks;
     if (tick === undefined) throw new Error('a scenario has a tick');

@@ -5,7 +5,7 @@ import { loadScenario, scenarioNames } from './support/scenario.ts';
 
 const NAMES = scenarioNames();
 
-/** Fewer folders than this would mean that the discovery is broken. */
+/** Fewer directories than this would mean that discovery is broken. */
 const FLOORS = {
   'backup-plan': 30,
   'cron-job': 50,
@@ -19,11 +19,11 @@ function shown(ticks: readonly unknown[]): string {
 }
 
 describe('golden scenarios', () => {
-  test.each(Object.entries(FLOORS))('%s has at least %d', (kind, floor) => {
+  test.each(Object.entries(FLOORS))('the directory %s has at least %d scenarios', (kind, floor) => {
     expect(NAMES.filter((name) => name.startsWith(`${kind}/`)).length).toBeGreaterThanOrEqual(floor);
   });
 
-  test.each(NAMES)('%s', async (name) => {
+  test.each(NAMES)('scenario %s', async (name) => {
     const scenario = loadScenario(name);
     const results = await runScenario(scenario);
     expect(shown(results.map(({ text }) => text)), scenario.about).toBe(shown(scenario.want));

@@ -12,7 +12,7 @@ import {
   SUSPENDED,
 } from './series.ts';
 
-/** A slot at one o'clock, and nothing but this to say of it. */
+/** A schedule with one slot at 01:00 and no recorded result. */
 const ONE_SLOT = {
   [`${CREATED}${SNAPSHOTS}`]: always(0),
   [`${SUSPENDED}${SNAPSHOTS}`]: always(0),
@@ -37,7 +37,7 @@ export const NEVER_SUCCEEDED: AlertCases = {
       ],
     },
     {
-      what: 'a CronJob and a Plan are looked at in the same way',
+      what: 'a CronJob and a Plan have no success after six hours',
       series: {
         [`kube_cronjob_created${CRON_JOB}`]: always(0),
         [`kube_cronjob_status_last_schedule_time${CRON_JOB}`]: since(HOUR, instantAt(HOUR)),
@@ -129,7 +129,7 @@ export const NEVER_SUCCEEDED: AlertCases = {
       fires: [],
     },
     {
-      what: 'it was created anew, and the slot of six hours ago was that of the old one',
+      what: 'it was recreated, and the slot of six hours ago belongs to the old object',
       series: {
         ...ONE_SLOT,
         [`${CREATED}${SNAPSHOTS}`]: [
@@ -147,7 +147,7 @@ export const NEVER_SUCCEEDED: AlertCases = {
       fires: [],
     },
     {
-      what: 'the tick itself, which has alerts of its own',
+      what: "Minutehand's own CronJob, which has separate alerts",
       series: {
         'kube_cronjob_created{namespace="minutehand",cronjob="minutehand"}': always(0),
         'kube_cronjob_status_last_schedule_time{namespace="minutehand",cronjob="minutehand"}': since(

@@ -24,7 +24,7 @@ function failed(order: string, minute: number): Readonly<Record<string, readonly
 export const ORDERS: AlertCases = {
   MinutehandOrderFailed: [
     {
-      what: 'a BackupJob and a RestoreJob',
+      what: 'a BackupJob and a RestoreJob have failed',
       series: { ...failed(BACKUP_JOB, HOUR), ...failed(RESTORE_JOB, HOUR + 30) },
       at: 2 * HOUR,
       fires: [
@@ -72,7 +72,7 @@ export const ORDERS: AlertCases = {
   ],
   MinutehandOrderUnfinished: [
     {
-      what: 'nobody has taken it up, or it runs and runs',
+      what: 'one order never started, and another has been running for six hours',
       series: {
         [`${CREATED}{${BACKUP_JOB}}`]: always(0),
         [`${CREATED}{${RESTORE_JOB}}`]: always(0),
@@ -93,7 +93,7 @@ export const ORDERS: AlertCases = {
       ],
     },
     {
-      what: 'it ended, one way or the other, and another is not six hours old',
+      what: 'one order has finished, and another is less than six hours old',
       series: {
         [`${CREATED}{${BACKUP_JOB}}`]: always(0),
         [`${PHASE}{${BACKUP_JOB},phase="Failed"}`]: since(HOUR, 1),

@@ -9,17 +9,17 @@ function schedules(
   return { [`minutehand_schedules{kind="${kind}",verdict="${verdict}",job="minutehand"}`]: steps };
 }
 
-/** What a tick pushes about the schedules as a whole. */
+/** Cases for the alerts on the aggregate metrics that a tick pushes. */
 export const PUSHED: AlertCases = {
   MinutehandCronJobsHeld: [
     {
-      what: 'in every tick of an hour',
+      what: 'CronJobs are held in every tick for an hour',
       series: schedules('CronJob', 'held', always(2)),
       at: HOUR,
       fires: [{ labels: { kind: 'CronJob' }, summary: 'slots of 2 CronJobs have waited for an hour' }],
     },
     {
-      what: 'for fifty minutes, and then none',
+      what: 'CronJobs are held for only 50 minutes',
       series: schedules('CronJob', 'held', [
         [0, 2],
         [50, 0],
@@ -29,7 +29,7 @@ export const PUSHED: AlertCases = {
       fires: [],
     },
     {
-      what: 'another kind, whose own figures say which one it is',
+      what: 'only SnapshotSchedules are held, which have their own alert',
       series: schedules('SnapshotSchedule', 'held', always(2)),
       at: 2 * HOUR,
       fires: [],
@@ -37,7 +37,7 @@ export const PUSHED: AlertCases = {
   ],
   MinutehandSlotsExpired: [
     {
-      what: 'in one tick, some minutes ago',
+      what: 'slots expired in a tick 13 minutes ago',
       series: {
         'minutehand_slots_expired{kind="SnapshotSchedule",job="minutehand"}': [
           [0, 0],
@@ -54,7 +54,7 @@ export const PUSHED: AlertCases = {
       ],
     },
     {
-      what: 'a quarter of an hour later, and where none expired',
+      what: 'no slot has expired in the last 15 minutes',
       series: {
         'minutehand_slots_expired{kind="SnapshotSchedule",job="minutehand"}': [
           [0, 0],
@@ -69,13 +69,13 @@ export const PUSHED: AlertCases = {
   ],
   MinutehandSlotsDeferred: [
     {
-      what: 'for half an hour',
+      what: 'slots have been deferred for half an hour',
       series: schedules('Plan', 'deferred', always(40)),
       at: 30,
       fires: [{ labels: { kind: 'Plan' }, summary: '40 slots of kind Plan are deferred by a budget' }],
     },
     {
-      what: 'a backlog that a few ticks worked off',
+      what: 'the deferred slots were started within half an hour',
       series: schedules('Plan', 'deferred', [
         [0, 40],
         [29, 0],
@@ -99,7 +99,7 @@ export const PUSHED: AlertCases = {
       ],
     },
     {
-      what: 'creates failed for fourteen minutes, and schedules that wait',
+      what: 'creates failed for only 14 minutes, and other schedules are waiting',
       series: {
         ...schedules('Plan', 'failed', [
           [0, 0],
@@ -131,7 +131,7 @@ export const PUSHED: AlertCases = {
   })),
   MinutehandSchedulesObserved: [
     {
-      what: 'a status that somebody else writes',
+      what: 'another controller writes the status of an EtcdDefragPolicy',
       series: schedules('EtcdDefragPolicy', 'observed', always(1)),
       at: 30,
       fires: [
@@ -142,7 +142,7 @@ export const PUSHED: AlertCases = {
       ],
     },
     {
-      what: 'CronJobs, which the controller of the cluster acts on',
+      what: 'only CronJobs are observed, which is the default',
       series: schedules('CronJob', 'observed', always(12)),
       at: HOUR,
       fires: [],

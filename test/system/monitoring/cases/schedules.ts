@@ -17,7 +17,7 @@ const NEXT = `minutehand_schedule_next_slot_timestamp_seconds${SNAPSHOTS}`;
 export const SCHEDULES: AlertCases = {
   MinutehandScheduleFailing: [
     {
-      what: 'the third failure running',
+      what: 'three slots in a row have failed',
       series: {
         [`minutehand_schedule_consecutive_failures${SNAPSHOTS}`]: [
           [0, 2],
@@ -50,14 +50,14 @@ export const SCHEDULES: AlertCases = {
       ],
     },
     {
-      what: 'it waits, but not yet for an hour',
+      what: 'a slot has been due for no more than an hour',
       series: { [NEXT]: always(instantAt(HOUR)), [`${SUSPENDED}${SNAPSHOTS}`]: always(0) },
       at: 2 * HOUR,
       every: 5,
       fires: [],
     },
     {
-      what: 'the schedule cannot be used any more, which is another alert',
+      what: 'the schedule is invalid, which has its own alert',
       series: {
         [NEXT]: always(instantAt(HOUR)),
         [`${SUSPENDED}${SNAPSHOTS}`]: always(0),
@@ -75,7 +75,7 @@ export const SCHEDULES: AlertCases = {
       fires: [],
     },
     {
-      what: 'it waited for an hour, fired, and is owed the next one tomorrow',
+      what: 'the slot started after an hour, and the next one is due tomorrow',
       series: {
         [NEXT]: [
           [0, instantAt(HOUR)],
@@ -90,7 +90,7 @@ export const SCHEDULES: AlertCases = {
   ],
   MinutehandRunUnfinished: [
     {
-      what: 'one run for six hours',
+      what: 'one run has been unfinished for six hours',
       series: {
         'minutehand_schedule_active_run_info{namespace="team-a",name="weekly",kind="EtcdDefragPolicy",run="weekly-1"}':
           always(1),
@@ -105,7 +105,7 @@ export const SCHEDULES: AlertCases = {
       ],
     },
     {
-      what: 'always some run, but never the same one for six hours',
+      what: 'consecutive runs each take less than six hours',
       series: {
         'minutehand_schedule_active_run_info{namespace="team-a",name="weekly",kind="EtcdDefragPolicy",run="weekly-1"}':
           [
@@ -139,7 +139,7 @@ export const SCHEDULES: AlertCases = {
         : [],
     })),
     {
-      what: 'for a week, a SnapshotSchedule and a CronJob',
+      what: 'a SnapshotSchedule and a CronJob have been suspended for a week',
       series: {
         [`${SUSPENDED}${SNAPSHOTS}`]: always(1),
         [`kube_cronjob_spec_suspend${CRON_JOB}`]: always(1),
@@ -152,7 +152,7 @@ export const SCHEDULES: AlertCases = {
       ],
     },
     {
-      what: 'resumed for a quarter of an hour in between',
+      what: 'the schedule was resumed for 15 minutes during the week',
       series: {
         [`${SUSPENDED}${SNAPSHOTS}`]: [
           [0, 1],
@@ -167,7 +167,7 @@ export const SCHEDULES: AlertCases = {
   ],
   MinutehandScheduleInvalid: [
     {
-      what: 'each kind, by its own condition',
+      what: 'a schedule of each kind has an InvalidSchedule condition',
       series: {
         [condition(POLICY, 'Active', 'InvalidSchedule')]: always(0),
         [condition(SNAPSHOTS, 'Ready', 'InvalidSchedule')]: always(0),
@@ -182,7 +182,7 @@ export const SCHEDULES: AlertCases = {
       ],
     },
     {
-      what: 'valid, suspended, and mended',
+      what: 'the schedules are valid, suspended or already fixed',
       series: {
         [condition(POLICY, 'Active', 'Suspended')]: always(0),
         [condition(SNAPSHOTS, 'Ready', 'Scheduled')]: always(1),
@@ -194,7 +194,7 @@ export const SCHEDULES: AlertCases = {
   ],
   MinutehandScheduleBlocked: [
     {
-      what: 'each reason that keeps a slot due',
+      what: 'a condition with each blocking reason has lasted 15 minutes',
       series: {
         [condition(POLICY, 'Active', 'StampFailed')]: always(0),
         [condition(SNAPSHOTS, 'Ready', 'MissingDependency')]: always(0),
@@ -222,7 +222,7 @@ export const SCHEDULES: AlertCases = {
       ],
     },
     {
-      what: 'mended before a quarter of an hour was over',
+      what: 'the missing dependency was fixed within 15 minutes',
       series: {
         [condition(SNAPSHOTS, 'Ready', 'MissingDependency')]: [
           [0, 0],

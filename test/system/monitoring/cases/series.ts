@@ -1,4 +1,4 @@
-/** Selectors of one schedule of each kind, and the labels that they leave in an alert. */
+/** Label selectors for one schedule of each kind, and the labels that they produce in an alert. */
 export const SNAPSHOTS = '{namespace="team-a",name="nightly",kind="SnapshotSchedule"}';
 export const POLICY = '{namespace="team-a",name="weekly",kind="EtcdDefragPolicy"}';
 export const PLAN = '{namespace="team-a",name="redis",kind="Plan"}';

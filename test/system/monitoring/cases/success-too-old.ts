@@ -1,14 +1,14 @@
 import { type AlertCases, always, DAY, HOUR, instantAt, since } from '#test/system/monitoring/alert-case.ts';
 import { CREATED, LAST_SLOT, NIGHTLY, POLICY, SNAPSHOTS, SUCCESS, SUSPENDED, WEEKLY } from './series.ts';
 
-/** There from the beginning, and not suspended. */
+/** A schedule that exists from the start and is not suspended. */
 const NIGHTLY_THERE = { [`${CREATED}${SNAPSHOTS}`]: always(0), [`${SUSPENDED}${SNAPSHOTS}`]: always(0) };
 const POLICY_THERE = { [`${CREATED}${POLICY}`]: always(0), [`${SUSPENDED}${POLICY}`]: always(0) };
 
 export const TOO_OLD: AlertCases = {
   MinutehandScheduleSuccessTooOld: [
     {
-      what: 'the second night failed',
+      what: "the second night's run failed",
       series: {
         ...NIGHTLY_THERE,
         [`${LAST_SLOT}${SNAPSHOTS}`]: [
@@ -28,7 +28,7 @@ export const TOO_OLD: AlertCases = {
       ],
     },
     {
-      what: 'every run of an hour fails, all night long',
+      what: 'every run has failed for ten hours',
       series: {
         ...POLICY_THERE,
         [`${LAST_SLOT}${POLICY}`]: '0+300x200',
@@ -45,7 +45,7 @@ export const TOO_OLD: AlertCases = {
       ],
     },
     {
-      what: 'a weekend without slots, two days after the last success',
+      what: 'the last success is two days old, but no slot has passed since',
       series: {
         ...NIGHTLY_THERE,
         [`${LAST_SLOT}${SNAPSHOTS}`]: since(HOUR, instantAt(HOUR)),
@@ -56,7 +56,7 @@ export const TOO_OLD: AlertCases = {
       fires: [],
     },
     {
-      what: 'the run of the second night still has time',
+      what: "the second night's slot is less than six hours old",
       series: {
         ...NIGHTLY_THERE,
         [`${LAST_SLOT}${SNAPSHOTS}`]: [
@@ -70,7 +70,7 @@ export const TOO_OLD: AlertCases = {
       fires: [],
     },
     {
-      what: 'a run starts every minute, and the success of the last one is always behind the newest slot',
+      what: 'runs are frequent, and the last success always trails the newest slot slightly',
       series: {
         ...POLICY_THERE,
         [`${LAST_SLOT}${POLICY}`]: '0+300x200',
@@ -81,7 +81,7 @@ export const TOO_OLD: AlertCases = {
       fires: [],
     },
     {
-      what: 'slots that a suspended policy let pass',
+      what: 'the slots passed while the policy was suspended',
       series: {
         [`${CREATED}${POLICY}`]: always(0),
         [`${SUSPENDED}${POLICY}`]: always(1),

@@ -22,7 +22,7 @@ export const TICK: AlertCases = {
       ],
     },
     {
-      what: 'none ever succeeded',
+      what: 'no tick has ever succeeded',
       series: { 'kube_cronjob_created{namespace="team-a",cronjob="minutehand"}': always(0) },
       at: 6,
       fires: [
@@ -33,7 +33,7 @@ export const TICK: AlertCases = {
       ],
     },
     {
-      what: 'some failed, but one succeeded five minutes ago; another was created just now; other CronJobs',
+      what: "a tick succeeded five minutes ago, or the CronJob is new or is not Minutehand's",
       series: {
         [`kube_cronjob_created${CRON_JOB}`]: always(0),
         [`kube_cronjob_status_last_successful_time${CRON_JOB}`]: always(instantAt(5)),
@@ -46,7 +46,7 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickMissing: [
     {
-      what: 'deleted ten minutes ago',
+      what: 'the CronJob was deleted ten minutes ago',
       series: {
         [`kube_cronjob_info${CRON_JOB}`]: [
           [0, 1],
@@ -57,7 +57,7 @@ export const TICK: AlertCases = {
       fires: [{ labels: { cronjob: 'minutehand' }, summary: 'there is no CronJob minutehand' }],
     },
     {
-      what: 'kube-state-metrics was away for nine minutes',
+      what: 'kube-state-metrics was down for nine minutes',
       series: {
         [`kube_cronjob_info${CRON_JOB}`]: [
           [0, 1],
@@ -72,13 +72,13 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickNotCompleted: [
     {
-      what: 'what was pushed last is six minutes old',
+      what: 'the last completed tick is six minutes old',
       series: { [`minutehand_tick_last_completed_timestamp_seconds{${PUSHED}}`]: always(instantAt(4)) },
       at: 10,
       fires: [{ labels: OF_TICK, summary: 'no tick has completed for 6m 0s' }],
     },
     {
-      what: 'five minutes, and nothing pushed at all',
+      what: 'the last completed tick is only five minutes old',
       series: { [`minutehand_tick_last_completed_timestamp_seconds{${PUSHED}}`]: since(6, instantAt(5)) },
       at: 10,
       fires: [],
@@ -86,13 +86,13 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickFailing: [
     {
-      what: 'each tick ends with 1',
+      what: 'every tick exits with 1',
       series: { [`minutehand_tick_exit_code{${PUSHED}}`]: always(1) },
       at: 5,
       fires: [{ labels: OF_TICK, summary: 'ticks end with exit code 1' }],
     },
     {
-      what: 'each tick ends with 64',
+      what: 'every tick exits with 64',
       series: { [`minutehand_tick_exit_code{${PUSHED}}`]: always(64) },
       at: 5,
       fires: [{ labels: OF_TICK, summary: 'ticks end with exit code 64' }],
@@ -113,13 +113,13 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickPartlyApplied: [
     {
-      what: 'for a quarter of an hour',
+      what: 'ticks have exited with 3 for 15 minutes',
       series: { [`minutehand_tick_exit_code{${PUSHED}}`]: always(3) },
       at: 15,
       fires: [{ labels: OF_TICK, summary: 'ticks end with exit code 3' }],
     },
     {
-      what: 'a tick in between ended well',
+      what: 'one tick within 15 minutes exited with 0',
       series: {
         [`minutehand_tick_exit_code{${PUSHED}}`]: [
           [0, 3],
@@ -134,7 +134,7 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickMissedMinutes: [
     {
-      what: 'three of them, some minutes ago',
+      what: 'three minutes in a row were missed recently',
       series: {
         [`minutehand_tick_missed_minutes{${PUSHED}}`]: [
           [0, 0],
@@ -146,7 +146,7 @@ export const TICK: AlertCases = {
       fires: [{ labels: OF_TICK, summary: '3 minutes in a row had no completed tick' }],
     },
     {
-      what: 'two of them, now and then',
+      what: 'no more than two minutes in a row were missed',
       series: {
         [`minutehand_tick_missed_minutes{${PUSHED}}`]: [
           [0, 0],
@@ -183,7 +183,7 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickThrottled: [
     {
-      what: 'every fifth request for ten minutes',
+      what: 'every fifth request has been throttled for ten minutes',
       series: {
         [`minutehand_requests{${PUSHED},verb="GET",code="429"}`]: always(10),
         [`minutehand_requests{${PUSHED},verb="POST",code="429"}`]: always(10),
@@ -194,7 +194,7 @@ export const TICK: AlertCases = {
       fires: [{ labels: OF_TICK, summary: 'the API server throttles 20% of the requests of a tick' }],
     },
     {
-      what: 'every twentieth, and a tick that made no request',
+      what: 'only every twentieth request is throttled, or there are no requests',
       series: {
         [`minutehand_requests{${PUSHED},verb="GET",code="429"}`]: [
           [0, 1],
@@ -210,7 +210,7 @@ export const TICK: AlertCases = {
       fires: [],
     },
     {
-      what: 'many for nine minutes, and then none',
+      what: 'requests were throttled for only nine minutes',
       series: {
         [`minutehand_requests{${PUSHED},verb="GET",code="429"}`]: [
           [0, 0],
@@ -226,7 +226,7 @@ export const TICK: AlertCases = {
   ],
   MinutehandTickSlow: [
     {
-      what: 'near the end of its time',
+      what: 'ticks take 45 seconds',
       series: {
         [`minutehand_tick_duration_seconds{${PUSHED},phase="total"}`]: always(45),
         [`minutehand_tick_duration_seconds{${PUSHED},phase="read"}`]: always(41),
@@ -235,7 +235,7 @@ export const TICK: AlertCases = {
       fires: [{ labels: { ...OF_TICK, phase: 'total' }, summary: 'a tick takes 45s' }],
     },
     {
-      what: 'four busy minutes, and half a minute else',
+      what: 'ticks take 30 seconds, except for four slower minutes',
       series: {
         [`minutehand_tick_duration_seconds{${PUSHED},phase="total"}`]: [
           [0, 30],

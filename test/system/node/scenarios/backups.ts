@@ -5,7 +5,7 @@ import { minutehand, tickUntil } from '#test/system/node/support/installation.ts
 import { createPlan } from '#test/system/node/support/plans.ts';
 import { exec, startS3, storedFiles } from '#test/system/node/support/servers.ts';
 
-/** Runs ticks until there is an answer, but none while a Job of the application is running. */
+/** Runs ticks until `ask` returns a result, but not while a Job of the application is running. */
 function work<T>(application: string, what: string, ask: () => Promise<T>): Promise<NonNullable<T>> {
   const isOwn = ({ metadata }: { metadata: { name: string } }) => metadata.name.includes(application);
   return tickUntil(what, async () => {

@@ -60,7 +60,7 @@ export function defineFailures(): void {
   });
 
   test.each(FAILURES)(
-    '$problem ends in a notification with its cause',
+    '$problem triggers a notification with its cause',
     async ({ kind, name, reason, cause }) => {
       expect((await events()).filter((event) => event.name === name)).toMatchObject([
         { status: 'firing', kind, namespace: SHOP, reason, cause: expect.stringContaining(cause) },
@@ -68,7 +68,7 @@ export function defineFailures(): void {
     },
   );
 
-  test('no working schedule has been reported', async () => {
+  test('working schedules trigger no notification', async () => {
     expect((await events()).map(({ name }) => name).sort()).toEqual(FAILURES.map(({ name }) => name).sort());
   });
 }

@@ -54,7 +54,7 @@ export function defineHandover(): void {
       expect(endOf(tick)?.type, tick.metadata.name).toBe('Complete');
   });
 
-  test('stops helm uninstall, which names it', async () => {
+  test('blocks helm uninstall with an error that names it', async () => {
     await expect(helm('uninstall')).rejects.toThrow(new RegExp(`${SHOP} +CronJob +report`));
     expect(await kubectl(`get cronjob/minutehand -o name -n ${SYSTEM}`)).toBe('cronjob.batch/minutehand');
     // The documented way to keep the release. Until then, an upgrade fails.

@@ -18,7 +18,7 @@ export function defineTickPods(): void {
     expect((await get(`lease/minutehand -n ${SYSTEM}`)).spec.renewTime).toBeDefined();
   });
 
-  test('helm test reaches the sink', async () => {
+  test('helm test delivers a message to the notification sink', async () => {
     await helm('test');
     expect(await receivedMessages()).toMatchObject([{ test: true }]);
   });

@@ -24,7 +24,7 @@ export async function apply(...items: readonly object[]): Promise<void> {
   await kubectl('apply --server-side -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
 }
 
-/** Waits for a truthy answer. It asks rarely, to leave the CPU to the node. */
+/** Waits for a truthy result. Polls slowly, to leave the CPU to the node. */
 export function eventually<T>(what: string, ask: () => Promise<T>, minutes = 5): Promise<NonNullable<T>> {
   const paced = async () => (await ask()) || setTimeout(2000, undefined);
   return until(what, paced, minutes * 60_000) as Promise<NonNullable<T>>;

@@ -33,8 +33,8 @@ export async function minutehand(line: string, kubeconfig = KUBECONFIG): Promise
 }
 
 /**
- * Runs ticks on the host until there is an answer, which is faster than waiting for a pod each minute. They have the
- * release's token and configuration, but send no notifications.
+ * Runs ticks on the host until `ask` returns a result, which is faster than waiting for a pod each minute. They
+ * have the release's token and configuration, but send no notifications.
  */
 export function tickUntil<T>(what: string, ask: () => Promise<T>): Promise<NonNullable<T>> {
   return eventually(what, async () => {

@@ -6,17 +6,17 @@ export interface Attempt {
   /** Absent where the process died. */
   readonly tick: Tick | undefined;
   readonly faulty: FaultyStore;
-  /** Something did go wrong, or somebody else acted in the middle. */
+  /** Whether a fault or a concurrent edit occurred. */
   readonly disturbed: boolean;
 }
 
 export interface Disturbance {
-  /** @returns whether somebody acted just before the write */
+  /** @returns whether another client acted just before the write */
   readonly meddle: (write: Asked, index: number) => boolean;
   readonly faultFor: (write: Asked, index: number) => Fault | undefined;
 }
 
-/** One tick with what goes wrong in it. */
+/** Runs one tick with injected faults. */
 export async function attempt(
   store: Store,
   { meddle, faultFor }: Disturbance,

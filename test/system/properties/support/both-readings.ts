@@ -12,13 +12,13 @@ import { largeStore } from '#test/fakes/large-store.ts';
 import { demand } from './ledger.ts';
 import { foresee, read } from './tick.ts';
 
-/** Whether a tick had no need of the runs of a schedule. */
+/** Whether the tick skipped reading a schedule's runs. */
 export function isLeftOut(observed: Observed, { type, key }: Pick<ScheduleChanges, 'type' | 'key'>): boolean {
   const kind = KINDS.find(({ resource }) => resource.kind === type.kind);
   return kind !== undefined && isDeferred(listingOf(observed, kind.run), key.namespace);
 }
 
-/** What may wait for a sweep: records of runs, history, time to live, and what is told of them. */
+/** Whether a change can be left to a sweep: status updates, pruning and their events. */
 function mayWait(change: Change): boolean {
   return change.verb !== 'create' && !(change.verb === 'delete' && change.reason === 'Replaced');
 }
@@ -27,7 +27,7 @@ function namesOfEvents({ changes }: ScheduleChanges): ReadonlySet<string> {
   return new Set(changes.flatMap(({ verb, key }) => (verb === 'event' ? [key.name] : [])));
 }
 
-/** As text, with no events but these. */
+/** Serializes a schedule's changes, with only the given events. */
 function comparable(schedule: ScheduleChanges, events: ReadonlySet<string> | undefined): string {
   const changes = schedule.changes.filter(
     ({ verb, key }) => verb !== 'event' || events?.has(key.name) !== false,
@@ -38,7 +38,7 @@ function comparable(schedule: ScheduleChanges, events: ReadonlySet<string> | und
 function checkSchedule(whole: ScheduleChanges, needed: ScheduleChanges, leftOut: boolean): void {
   const told = `${whole.key.kind} ${whole.key.namespace}/${whole.key.name}`;
   if (!leftOut) {
-    // Whether an event of a slot that fires was told before is found out when it is told.
+    // For a slot that fires, duplicate events are detected only when they are emitted.
     const events = whole.changes.some(({ verb }) => verb === 'create') ? namesOfEvents(whole) : undefined;
     const same = comparable(whole, events) === comparable(needed, events);
     demand(same, `${told}: ${JSON.stringify(needed)} where ${JSON.stringify(whole)} is right`);
@@ -94,9 +94,8 @@ async function checkLargeReading(
 }
 
 /**
- * Reads the same store in both ways. Where runs were read, everything is the same; where they were left out, nothing is
- * done, and nothing is missed but what may wait for a sweep.
- * @returns what came of reading only what is needed
+ * Decides with both read modes and compares them. Schedules whose runs were read must have the same result. The
+ * others may omit only changes that can wait for a sweep. Returns the result of reading only what is needed.
  */
 export async function checkBothReadings(store: Store, now: Instant, settings: Settings): Promise<Tick> {
   const whole = (await read(store, now, settings, 'whole')).reconciliation.changeSet;

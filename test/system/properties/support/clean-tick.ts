@@ -17,9 +17,9 @@ import {
 } from './ledger.ts';
 import { isRestoring } from './orders/recovery.ts';
 
-/** Strangers and their runs are as they were, byte for byte. */
+/** Checks that runs of other owners are unchanged. */
 export function checkStrangers(record: TickRecord): void {
-  // The store never alters an object in place: the same object is the same bytes.
+  // The store never mutates an object, so identity implies equality.
   const after = new Set(record.after);
   for (const object of record.before) {
     if (!isRunKind(object.kind) || record.timetables.has(controllerUid(object) ?? '')) continue;
@@ -27,7 +27,7 @@ export function checkStrangers(record: TickRecord): void {
   }
 }
 
-/** The history goes from its old end. */
+/** Checks that the oldest runs are pruned first. */
 function checkOldestFirst(record: TickRecord, runs: readonly KubeObject[], isPolicy: boolean): void {
   const deleted = new Set(record.writes.flatMap(({ verb, uid }) => (verb === 'delete' ? (uid ?? []) : [])));
   const age = (run: KubeObject): number =>
@@ -48,7 +48,7 @@ function verdictOf(changeSet: ChangeSet, report: ApplyReport, id: string): Verdi
   return applied?.verdict ?? changeSet.schedules.find(({ key }) => keyId(key) === id)?.verdict;
 }
 
-/** What an undisturbed tick owes every schedule: its slot run, held or named, its anchor right, its history trimmed. */
+/** Checks a fault-free tick: every schedule has the expected verdict, run, anchor and history. */
 export function checkCleanTick(
   record: TickRecord,
   changeSet: ChangeSet,
@@ -73,7 +73,7 @@ export function checkCleanTick(
         result === 'done' && object !== undefined && isRunKind(object.kind) && controllerUid(object) === uid,
     );
     demand(created.length === (wanted.creates ? 1 : 0), `${told}: ${created.length} runs created`);
-    // What waits for a sweep is right where the runs are read.
+    // A schedule whose runs were not read is checked by a later sweep.
     if (leftOut.has(uid)) continue;
     const after = record.after.find(({ metadata }) => metadata.uid === uid);
     const anchor = secondsOf(member(after?.status, 'lastScheduleTime'));

@@ -7,7 +7,7 @@ import { ownerReference, type Progress, runNameOf, runObject, runStatus } from '
 import type { Act } from './step.ts';
 import { forKind, scheduleObject, specOf, type Timetable } from './timetable.ts';
 
-/** A cluster with what the authors of its schedules meant. */
+/** A simulated cluster, with the settings from which its schedules were built. */
 export interface Cluster {
   readonly store: MemoryStore;
   /** By the uid of the schedule. */
@@ -25,7 +25,7 @@ export function newCluster(timetables: readonly Timetable[], start: Instant): Cl
   return cluster;
 }
 
-/** A schedule as its author applies it: a uid of its own, created now, without a status. */
+/** Creates a schedule with a new uid, the current time and no status. */
 function plant(cluster: Cluster, timetable: Timetable): void {
   const { store } = cluster;
   const object = scheduleObject(timetable, cluster.now);
@@ -39,7 +39,7 @@ function isRun({ kind }: KubeObject): boolean {
   return kind === 'Job' || kind === 'EtcdDefrag' || kind === 'BackupJob';
 }
 
-/** An order gets on by its driver, and by nobody else. */
+/** Only its driver advances an order. */
 function isOrder({ kind }: KubeObject): boolean {
   return kind === 'BackupJob';
 }
@@ -84,7 +84,7 @@ function editSchedule(cluster: Cluster, uid: string, change: Partial<Timetable>)
   });
 }
 
-/** Deleted without its runs and applied anew: the runs that stay belong to nobody who is there. */
+/** Deletes and recreates a schedule, which orphans its runs. */
 function recreate(cluster: Cluster, uid: string): void {
   const { store } = cluster;
   const timetable = cluster.timetables.get(uid);
@@ -150,13 +150,13 @@ function addRun(cluster: Cluster, uid: string, slotsAhead: number | undefined): 
   store.put({ ...run, metadata: { ...run.metadata, uid: `uid-outside-${cluster.born}`, ...owner } });
 }
 
-/** Somebody else's doing, now or in the middle of a tick. */
+/** Performs another client's action, between ticks or during one. */
 export function perform(cluster: Cluster, act: Act): void {
   const { store } = cluster;
   const uids = [...cluster.timetables.keys()];
   if ('run' in act) {
     const run = pick(ownRuns(cluster, store.objects()), act.run);
-    // Nobody takes the end of a run back.
+    // A finished run stays finished.
     const ended = run !== undefined && isEnded(run) && (act.act === 'finishRun' || act.act === 'oddRun');
     if (run !== undefined && !ended) actOnRun(store, act.act, run, cluster.now);
     return;
@@ -186,7 +186,7 @@ function nextDie(die: number): number {
   return (Math.imul(die ^ 0x9e3779b9, 0x85ebca6b) ^ (die >>> 13)) >>> 0;
 }
 
-/** The runs get on: most end within minutes, some fail, some hang. What is old is cleared away by somebody. */
+/** Advances the runs: most succeed within minutes, some fail and some hang. Old objects are deleted. */
 export function letTimePass(cluster: Cluster, dice: number): void {
   const { store } = cluster;
   let die = dice;
@@ -204,7 +204,7 @@ export function letTimePass(cluster: Cluster, dice: number): void {
   }
 }
 
-/** What a tick created was created now; the store of the tests knows one time only. */
+/** Sets the creation time of a new object, because the test store has a fixed clock. */
 export function dateCreated({ store, now }: Cluster, key: ObjectKey): void {
   const creationTimestamp = formatInstant(now);
   if (!store.objects().some((object) => keyId(keyOf(object)) === keyId(key))) return;
@@ -215,7 +215,7 @@ export function advance(cluster: Cluster, seconds: number): void {
   cluster.now = instant(cluster.now + seconds);
 }
 
-/** Somebody is faster: the run of the name is there before ours, by nobody or by an earlier, lost try of our own. */
+/** Simulates a race: a run with the same name already exists, either unowned or from our own lost request. */
 export function takeName(cluster: Cluster, { object, key }: Asked, owner: 'none' | 'own'): boolean {
   if (object === undefined || cluster.store.objects().some((one) => keyId(keyOf(one)) === keyId(key)))
     return false;
@@ -230,7 +230,7 @@ export function takeName(cluster: Cluster, { object, key }: Asked, owner: 'none'
   return true;
 }
 
-/** @returns whether the run was still at work */
+/** @returns whether the run was still unfinished */
 export function endRun({ store, now }: Cluster, key: ObjectKey): boolean {
   const run = store.objects().find((object) => keyId(keyOf(object)) === keyId(key));
   if (run === undefined || isEnded(run)) return false;

@@ -10,10 +10,10 @@ import { interleaved } from './interleaved.ts';
 import { runTick, SETTINGS } from './tick.ts';
 import { RETRIED } from './write-trouble.ts';
 
-/** A place where one process after the other opens the same objects. */
+/** Storage that successive processes can open. */
 export interface Place {
   readonly open: (now: Instant) => Promise<Store>;
-  /** What lies between a tick and the store. */
+  /** Wraps the store that a tick uses. */
   readonly between?: (store: Store) => Store;
 }
 
@@ -22,7 +22,7 @@ export function inMemory(objects: readonly KubeObject[], now: Instant): Place {
   return { open: async () => store };
 }
 
-/** Writes of several schedules are under way at once and arrive in an order that a seed decides. */
+/** A store with concurrent writes, whose order depends on the seed. */
 export function inDisorder(objects: readonly KubeObject[], now: Instant, seed: number): Place {
   const store = memoryStore({ objects, now, writesAtOnce: 4 });
   return { open: async () => store, between: (faulty) => interleaved(faulty, seed) };
@@ -34,29 +34,29 @@ export function inDirectory(objects: readonly KubeObject[]): Place {
   return {
     open: (now) => {
       clock.now = now * 1000;
-      // The process before is known to be dead, so that its lock holds nobody up.
+      // The previous process is known to be dead, so its lock does not block.
       return openOn(disk, objects, { now, clock: () => clock.now, isDead: () => true });
     },
   };
 }
 
-/** What may become of a write, in the words of a test. */
+/** The faults that can hit a write. The keys appear in test titles. */
 export const FAULTS: Readonly<Record<string, (verb: Write['verb']) => Fault>> = {
   'dies before': () => ({ state: 'crashBefore' }),
   'dies after': () => ({ state: 'crash' }),
-  'loses the reply of': () => ({ state: 'loseReply', kind: 'transient' }),
-  'loses the reply of, tries again and hears that it is too late for,': (verb) => ({
+  'loses the response to': () => ({ state: 'loseReply', kind: 'transient' }),
+  'gets a conflict when it retries': (verb) => ({
     state: 'loseReply',
     kind: RETRIED[verb],
   }),
-  'is refused': () => ({ state: 'refuse', kind: 'transient' }),
+  'gets an error for': () => ({ state: 'refuse', kind: 'transient' }),
 };
 
 interface TickOptions extends Pick<Place, 'between'> {
   readonly settings?: Settings;
 }
 
-/** One tick, of which a write may go wrong, or after which the process is dead. */
+/** Runs one tick, optionally with a fault or crash at one write. */
 export async function tickWith(
   store: Store,
   now: Instant,

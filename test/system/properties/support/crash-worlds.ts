@@ -60,9 +60,9 @@ function suspendedCondition(): Json {
   ];
 }
 
-/** Worlds in which a tick has much to write, by what happens in them. */
+/** Cluster states in which a tick has much to write. The keys appear in test titles. */
 export const CRASH_WORLDS: Readonly<Record<string, readonly KubeObject[]>> = {
-  'a CronJob that replaces two runs and trims both histories': [
+  'a CronJob that replaces two runs and prunes both histories': [
     settled(CRON_JOB),
     run(CRON_JOB, 1, 'running'),
     run(CRON_JOB, 2, 'fresh'),
@@ -71,12 +71,12 @@ export const CRASH_WORLDS: Readonly<Record<string, readonly KubeObject[]>> = {
     run(CRON_JOB, 5, 'failed'),
     run(CRON_JOB, 6, 'succeeded', 60),
   ],
-  'a CronJob that was never seen before': [scheduleObject({ ...CRON_JOB, name: 'first' }, SLOT - 48 * HOUR)],
-  'a CronJob whose run ended and is kept by nothing': [
+  'a CronJob without a status': [scheduleObject({ ...CRON_JOB, name: 'first' }, SLOT - 48 * HOUR)],
+  'a CronJob with a finished run and a history limit of 0': [
     settled({ ...CRON_JOB, name: 'forget', limit: 0, concurrency: 'Forbid' }),
     run({ ...CRON_JOB, name: 'forget' }, 1, 'succeeded'),
   ],
-  'a CronJob with fields that nobody owns and that must go': [
+  'a CronJob with a stale entry in status.active': [
     settled({ ...CRON_JOB, name: 'untracked', concurrency: 'Allow' }, 0, {
       active: [{ kind: 'Job', name: 'long-gone', uid: 'uid-gone' }],
     }),
@@ -85,13 +85,13 @@ export const CRASH_WORLDS: Readonly<Record<string, readonly KubeObject[]>> = {
     settled({ ...CRON_JOB, name: 'held', concurrency: 'Forbid' }),
     run({ ...CRON_JOB, name: 'held' }, 1, 'running'),
   ],
-  'a policy that stamps a run and trims its history': [
+  'a policy that creates a run and prunes its history': [
     settled(POLICY),
     run(POLICY, 1, 'succeeded'),
     run(POLICY, 2, 'failed'),
     run(POLICY, 3, 'succeeded', 60),
   ],
-  'a policy that skips a slot beside a run': [
+  'a policy that skips a slot because a run is active': [
     settled({ ...POLICY, name: 'busy' }),
     run({ ...POLICY, name: 'busy' }, 1, 'running'),
   ],

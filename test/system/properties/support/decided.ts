@@ -11,7 +11,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import { SETTINGS } from './tick.ts';
 
-/** Every list as read, in the order of the objects. */
+/** Builds a tick's input from these objects, in their order. */
 export function observedOf(objects: readonly KubeObject[]): Observed {
   const types = [...typesOf(KINDS), EVENT];
   return new Map(
@@ -27,7 +27,7 @@ export interface Decided {
   readonly problems: readonly Diagnostic[];
 }
 
-/** The decision about these objects and what its own check says. */
+/** The decision for these objects, and the result of the self-check. */
 export function decided(
   objects: readonly KubeObject[],
   now: Instant,

@@ -1,6 +1,6 @@
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 
-/** The one seed of every property here: a failure is found again by running the test again. */
+/** The fixed seed of all property tests, so that failures are reproducible. */
 const SEED = 20_260_610;
 
 /** Runs of each property in a short test run. */
@@ -26,7 +26,7 @@ export const TICKS = 500;
 /** `MINUTEHAND_SHORTEST=1` lets a failing history shrink to the ticks that matter. */
 export const SHORTEST = Number(process.env['MINUTEHAND_SHORTEST'] ?? TICKS);
 
-/** Milliseconds that a test may take; a long search may take longer. */
+/** The test timeout in milliseconds, scaled for longer searches. */
 export const PATIENCE = 300_000 * RANDOM_FACTOR;
 
 export function effort(property: keyof typeof RUNS): { readonly seed: number; readonly numRuns: number } {

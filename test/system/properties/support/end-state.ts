@@ -4,7 +4,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { Store } from '#store/port.ts';
 
-/** Times of transitions, versions and uids depend on when a write came through; nothing else may. */
+/** Fields that depend on when a write happened. No other field may. */
 const PASSING = new Set([
   'lastTransitionTime',
   'resourceVersion',
@@ -25,7 +25,7 @@ function asJson(object: KubeObject): Json {
   return JSON.parse(JSON.stringify(object));
 }
 
-/** All schedules and runs as they will stay, whenever and however they came to be. */
+/** All schedules and runs, without the fields that depend on timing. */
 export async function endState(store: Store): Promise<readonly Json[]> {
   const types = KINDS.flatMap((kind) => [kind.resource, kind.run]);
   const listings = await Promise.all(types.map((type) => store.list(type)));

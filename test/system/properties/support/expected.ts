@@ -4,15 +4,15 @@ import { runNameOf } from './run-object.ts';
 import { latestIn } from './slot-model.ts';
 import type { Timetable } from './timetable.ts';
 
-/** A slot seen late by nature is still on time. */
+/** The grace period in seconds. */
 const GRACE = 90;
 
-/** What one undisturbed tick must make of one schedule, by the documents and not by the code under test. */
+/** The expected result of a fault-free tick for one schedule, computed independently of the code under test. */
 export interface Expected {
   readonly verdict: string;
   readonly slot: number | undefined;
   readonly creates: boolean;
-  /** `status.lastScheduleTime` afterwards; undefined = as it was. */
+  /** `status.lastScheduleTime` afterwards, or undefined if it is unchanged. */
   readonly anchor: number | undefined;
 }
 
@@ -46,7 +46,7 @@ export function isTerminating(run: KubeObject): boolean {
   return run.metadata.deletionTimestamp !== undefined;
 }
 
-/** The runs of the schedule's own that are still at work. */
+/** The schedule's unfinished runs, excluding manual ones. */
 export function activeOf(runs: readonly KubeObject[]): readonly KubeObject[] {
   return runs.filter((run) => !isManualRun(run) && !isEnded(run));
 }
@@ -55,7 +55,7 @@ function recordedSuspended(schedule: KubeObject): boolean {
   return JSON.stringify(schedule.status ?? {}).includes('"reason":"Suspended"');
 }
 
-/** The newest slot that a run of the schedule stands for, where the status does not say so. */
+/** The newest slot that has a run but is not recorded in the status. */
 function provedSlot(schedule: KubeObject, runs: readonly KubeObject[]): number | undefined {
   const slots = runs
     .filter((run) => !isTerminating(run) || isEnded(run))
@@ -64,7 +64,7 @@ function provedSlot(schedule: KubeObject, runs: readonly KubeObject[]): number |
   return slots.length === 0 ? undefined : Math.max(...slots);
 }
 
-/** The latest slot that is not settled, or whose run shows that it is. */
+/** The latest slot that is not yet recorded in the status. */
 export function latestSlot({ timetable, schedule, runs, now }: Omit<Scene, 'strangers'>): number | undefined {
   const when = { expression: timetable.expression, zone: timetable.zone ?? 'UTC' };
   const proved = provedSlot(schedule, runs);
@@ -75,7 +75,7 @@ export function isLate(timetable: Timetable, slot: number, now: number): boolean
   return timetable.deadline !== undefined && now - slot > Math.max(timetable.deadline, GRACE);
 }
 
-/** A pause that was recorded and is over consumes what passed in it; CronJobs catch up instead. */
+/** After a recorded suspension, an EtcdDefragPolicy skips the missed slots. A CronJob catches up instead. */
 export function isResumed(timetable: Timetable, schedule: KubeObject): boolean {
   return timetable.kind === 'EtcdDefragPolicy' && !timetable.suspend && recordedSuspended(schedule);
 }

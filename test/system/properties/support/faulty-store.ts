@@ -2,10 +2,10 @@ import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { FailureKind, Store, WriteResult } from '#store/port.ts';
 
-/** The process dies here: whatever was written stays, nothing else happens. */
+/** Simulates the death of the process. Earlier writes persist. */
 export class Crash extends Error {}
 
-/** One write that a tick asked for, with what came of it as the store saw it. */
+/** One write that a tick requested, and its result in the store. */
 export interface Write {
   readonly verb: 'create' | 'apply' | 'annotate' | 'release' | 'spec' | 'delete';
   readonly type: ResourceType;
@@ -21,8 +21,8 @@ export interface Write {
 }
 
 /**
- * What happens to a write. `refuse`: it is not carried out · `loseReply`: it is, and the caller hears a failure ·
- * `crash`: it is, and the process dies · `crashBefore`: the process dies first.
+ * A fault at one write. `refuse`: not applied. `loseReply`: applied, but the caller gets an error. `crash`:
+ * applied, and then the process dies. `crashBefore`: the process dies first.
  */
 export type Fault =
   | { readonly state: 'refuse'; readonly kind: FailureKind }
@@ -41,7 +41,7 @@ function failed(kind: FailureKind): WriteResult {
   return { ok: false, failure: { kind, message: `a planted failure (${kind})` } };
 }
 
-/** Any store, with every write first shown to `intercept`, which may also alter things behind the tick's back. */
+/** Wraps a store so that `intercept` sees each write first, and can inject a fault or a concurrent change. */
 export function faultyStore(inner: Store, intercept: Intercept): FaultyStore {
   const writes: Write[] = [];
   let index = 0;
@@ -51,7 +51,7 @@ export function faultyStore(inner: Store, intercept: Intercept): FaultyStore {
     throw new Crash();
   }
   async function write(asked: Asked, carryOut: () => Promise<WriteResult>): Promise<WriteResult> {
-    // What other schedules were about to write when the process died.
+    // Drop the pending writes of other schedules once the process has died.
     if (dead) throw new Crash();
     const fault = await intercept(asked, index++);
     if (fault?.state === 'crashBefore') die();

@@ -22,7 +22,7 @@ import { foresee, runTick, SETTINGS } from './tick.ts';
 import type { Timetable } from './timetable.ts';
 import { isRunCreate, isWriteTrouble, writeFault } from './write-trouble.ts';
 
-/** @returns whether somebody acted just before the write */
+/** @returns whether another client acted just before the write */
 function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
@@ -41,10 +41,10 @@ function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefi
   return isWriteTrouble(trouble) ? writeFault(trouble, write, index, isRunCreate(write)) : undefined;
 }
 
-/** What stands between the tick and the cluster, for a test of the tests. */
+/** Wraps the store with a defect, to test the invariant checks themselves. */
 export type Tamper = (store: Store) => Store;
 
-/** How a history is lived. */
+/** Options for running a history. */
 interface Life {
   readonly tamper: Tamper;
   readonly reading: Reading;
@@ -88,7 +88,7 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
   if (left.length > 0) throw new Error(`an idle tick would ${left[0]?.verb} ${left[0]?.key.name}`);
 }
 
-/** Lives through a history; throws at the first tick that breaks a promise, with its number. */
+/** Runs a history. Throws at the first tick that violates an invariant, and names that tick. */
 export async function live(
   timetables: readonly Timetable[],
   start: Instant,

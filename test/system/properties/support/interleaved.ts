@@ -7,7 +7,7 @@ async function linger(turns: number): Promise<void> {
   for (let turn = 0; turn < turns; turn++) await Promise.resolve();
 }
 
-/** The same store, but each write is on its way for a while that a seed and its number decide. */
+/** Delays each write by an amount that depends on the seed and the write's number. */
 export function interleaved(store: Store, seed: number): Store {
   let count = 0;
   const late = <Arguments extends readonly unknown[], Result>(

@@ -18,9 +18,9 @@ import type { Write } from './faulty-store.ts';
 import { RUN_KINDS, runNameOf } from './run-object.ts';
 import type { Timetable } from './timetable.ts';
 
-/** What the ledger remembers over the whole history. */
+/** The state that the invariant checks keep across a history. */
 export interface Ledger {
-  /** `uid/slot` of a schedule to the uids of the runs that were ever made for it. */
+  /** Maps a schedule's `uid/slot` to the uids of all runs created for it. */
   readonly made: Map<string, string[]>;
   /** Runs that a tick deleted because they were finished. */
   readonly trimmed: Set<string>;
@@ -30,7 +30,7 @@ export function newLedger(): Ledger {
   return { made: new Map(), trimmed: new Set() };
 }
 
-/** One tick as it looked from outside. */
+/** The objects before and after one tick, and its writes. */
 export interface TickRecord {
   readonly now: number;
   readonly timetables: ReadonlyMap<string, Timetable>;
@@ -63,7 +63,7 @@ export function sceneOf(record: TickRecord, uid: string, timetable: Timetable, s
   return { timetable, schedule, runs, strangers, now: record.now };
 }
 
-/** A run to be replaced that was deleted, was not there, or had ended by itself. */
+/** Whether a run to be replaced was deleted, was missing or had already finished. */
 function isOutOfTheWay({ verb, result, live, uid }: Write): boolean {
   if (verb !== 'delete') return false;
   return result === 'done' || live === undefined || live.metadata.uid !== uid || isEnded(live);
@@ -165,7 +165,7 @@ function checkApply(record: TickRecord, write: Write): void {
   }
 }
 
-/** An anchor after now is the work of a clock that was ahead: only a run that exists already may carry it on. */
+/** An anchor may be in the future only if an existing run has that slot, after a clock that ran ahead. */
 function checkAnchor(record: TickRecord, write: Write): void {
   const next = secondsOf(member(write.fields, 'lastScheduleTime'));
   if (next === undefined || next <= record.now) return;
@@ -174,7 +174,7 @@ function checkAnchor(record: TickRecord, write: Write): void {
   demand(next === old || slots.includes(next), `${write.key.name}: an anchor after now`);
 }
 
-/** An anchor moves for a run that is there, or past a slot that the kind consumes without one. */
+/** An anchor may advance only to a slot that has a run, or that the kind skips without one. */
 function checkMove(record: TickRecord, write: Write): void {
   const uid = write.uid ?? '';
   const next = secondsOf(member(write.fields, 'lastScheduleTime'));
@@ -195,7 +195,7 @@ function checkMove(record: TickRecord, write: Write): void {
   );
 }
 
-/** What holds for every write, whatever went wrong around it. */
+/** Checks the invariants that hold for every write, even with faults. */
 export function checkWrites(record: TickRecord, ledger: Ledger): void {
   for (const [index, write] of record.writes.entries()) {
     if (write.result !== 'done') continue;
@@ -218,7 +218,7 @@ function slotAndSuccess(run: KubeObject): readonly (readonly [field: string, at:
   ];
 }
 
-/** What a run proves stands in the status before the run is deleted. */
+/** Checks that a run's slot is recorded in the status before the run is deleted. */
 export function checkProofs(record: TickRecord): void {
   for (const { verb, result, uid, key } of record.writes) {
     const run =

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 
-/** Twenty times what the reader of manifests lets in. */
+/** Twenty times the depth that the manifest reader accepts. */
 const DEPTH = 2000;
 
 function deep(): Json {
@@ -14,7 +14,7 @@ function deep(): Json {
 const LONG = 'x'.repeat(1_000_000);
 const DEEP = deep();
 
-/** What a single field may become, by name so that a failure can be read. */
+/** The values that can replace a field, named for failure messages. */
 const POISONS: Readonly<Record<string, Json>> = {
   null: null,
   'an empty list': [],
@@ -45,7 +45,7 @@ function replaced(value: Json, [key, ...rest]: FieldPath, poison: Json): Json {
   return { ...value, [key]: replaced(value[key] ?? null, rest, poison) };
 }
 
-/** Types of metadata are checked before an object gets in; values are not. */
+/** Metadata types are validated when an object is read, but its values are not. */
 function fitsMetadata(before: Json, poison: Json): boolean {
   if (Array.isArray(before)) return Array.isArray(poison);
   return typeof before === typeof poison && !Array.isArray(poison) && poison !== null;
@@ -67,7 +67,7 @@ function asJson(value: unknown): Json {
   return JSON.parse(JSON.stringify(value));
 }
 
-/** The object with one field, anywhere in it, replaced by something that does not belong there. */
+/** Replaces one random field of the object with an invalid value. */
 export function somePoisoned(object: KubeObject): fc.Arbitrary<Poisoned> {
   const { metadata, spec, status } = object;
   const plain = asJson({ metadata, spec, status });

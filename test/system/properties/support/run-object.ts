@@ -2,7 +2,7 @@ import type { Json, KubeObject, OwnerReference } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { API_VERSIONS, APPLICATION, classOf, type Timetable, uidOf } from './timetable.ts';
 
-/** How far a run has come; `odd` is a phase that no build knows yet. */
+/** The progress of a run. `odd` is an unknown phase. */
 export type Progress = 'fresh' | 'running' | 'succeeded' | 'failed' | 'odd';
 
 const GROUP = 'etcd-operator.cozystack.io';
@@ -11,9 +11,9 @@ function timeText(at: number): string {
   return formatInstant(instant(at));
 }
 
-/** The status of a run that came so far; a Job knows no odd phase and just runs on. */
+/** The status of a run with this progress. A Job has no phases, so `odd` keeps it running. */
 export function runStatus(kind: Timetable['kind'], progress: Progress, at: number): Json | undefined {
-  // A driver alone says how an order gets on.
+  // Only the driver writes an order's progress.
   if (kind === 'Plan') return progress === 'odd' ? { phase: 'Verifying' } : undefined;
   if (kind === 'EtcdDefragPolicy') {
     switch (progress) {
@@ -60,7 +60,7 @@ export function ownerReference(timetable: Timetable, uid = uidOf(timetable)): Ow
 export interface RunDraft {
   readonly name: string;
   readonly slot: number | undefined;
-  /** Own, of an earlier schedule of the same name, or of nobody. */
+  /** The owner: this schedule, an earlier one with the same name, or none. */
   readonly owner: 'own' | 'other' | 'none';
   readonly manual: boolean;
   readonly created: number;
@@ -75,7 +75,7 @@ function annotationsOf(draft: RunDraft): Readonly<Record<string, string>> | unde
   return { 'batch.kubernetes.io/cronjob-scheduled-timestamp': timeText(draft.slot) };
 }
 
-/** The kinds of runs, by that of the schedule. */
+/** The run kind of each schedule kind. */
 export const RUN_KINDS: Readonly<Record<Timetable['kind'], string>> = {
   CronJob: 'Job',
   EtcdDefragPolicy: 'EtcdDefrag',
@@ -99,7 +99,7 @@ function runSpec(timetable: Timetable): Json {
   }
 }
 
-/** A run as it stands in the API. */
+/** Builds a run as the API server would return it. */
 export function runObject(timetable: Timetable, draft: RunDraft): KubeObject {
   const annotations = annotationsOf(draft);
   const uid = draft.owner === 'other' ? 'uid-of-an-earlier-one' : uidOf(timetable);

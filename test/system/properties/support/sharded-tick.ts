@@ -5,7 +5,7 @@ import type { Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { runTick, type Tick } from './tick.ts';
 
-/** The same store, each of whose calls waits until the scheduler lets it go on. */
+/** Wraps a store so that each call waits for the fast-check scheduler. */
 function scheduled(store: Store, scheduler: fc.Scheduler): Store {
   return new Proxy(store, {
     get(target, name) {
@@ -19,7 +19,7 @@ function scheduled(store: Store, scheduler: fc.Scheduler): Store {
   });
 }
 
-/** All shards of one tick at once, their reads and writes in whatever order the scheduler finds. */
+/** Runs all shards of one tick concurrently, interleaved by the scheduler. */
 export async function runShards(
   store: Store,
   tick: {

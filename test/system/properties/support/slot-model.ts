@@ -51,7 +51,7 @@ function readFields(expression: string): Fields {
   return [minute, hour, day, month, weekday];
 }
 
-/** Minutes to add to UTC, asked of the runtime once per quarter of an hour: no zone changes inside one. */
+/** Returns the UTC offset in minutes, cached per quarter of an hour because no zone changes within one. */
 function offsetTable(zone: string): (minute: number) => number {
   const known = new Map<number, number>();
   const rules = IANAZone.create(zone);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** What a step of a history is made of, whatever kinds it is about. */
+/** The generators for the fields of a step, for any kind of schedule. */
 interface StepParts<Act, Trouble> {
   readonly advance: fc.Arbitrary<number>;
   readonly acts: fc.Arbitrary<readonly Act[]>;
@@ -14,7 +14,7 @@ interface SomeStep<Act, Trouble> {
   readonly trouble: Trouble;
 }
 
-/** Steps with troubles, or without any so that every tick is held to the whole of its promises. */
+/** Generates steps with faults, or without them so that every tick is checked against all invariants. */
 export function someStepOf<Act, Trouble extends { readonly trouble: string }>(
   { advance, acts, trouble }: StepParts<Act, Trouble | { readonly trouble: 'none' }>,
   troubled: boolean,

@@ -10,7 +10,7 @@ import {
 } from './timetable.ts';
 import { type WriteTrouble, writeTroubles } from './write-trouble.ts';
 
-/** What somebody else does to the cluster. Numbers pick an object, modulo how many there are. */
+/** Another client's action on the cluster. Numbers select an object, modulo the count. */
 export type Act =
   | { readonly act: 'edit'; readonly schedule: number; readonly change: Partial<Timetable> }
   | { readonly act: 'recreate'; readonly schedule: number }
@@ -24,20 +24,20 @@ export type Act =
   | { readonly act: 'squat'; readonly schedule: number; readonly slotsAhead: number }
   | { readonly act: 'leave' };
 
-/** What goes wrong with a tick's writes; `write` counts from 0. */
+/** A fault in a tick's writes. `write` counts from 0. */
 export type Trouble =
   | WriteTrouble
   | { readonly trouble: 'meddle'; readonly write: number; readonly act: Act }
-  /** A run is created under the very name, just before: by a stranger, or for the schedule itself. */
+  /** A run with the same name appears just before the create, either unowned or owned by the schedule. */
   | { readonly trouble: 'raceCreate'; readonly owner: 'none' | 'own' }
   /** A run ends just before it would be replaced. */
   | { readonly trouble: 'raceEnd' };
 
-/** One minute, or what passed for one: time goes on, things happen, the process starts. */
+/** One step of a history: time advances, other clients act, and a tick runs. */
 export interface Step {
   readonly advance: number;
   readonly acts: readonly Act[];
-  /** Decides how the runs get on. */
+  /** Seeds the progress of the runs. */
   readonly dice: number;
   readonly trouble: Trouble;
 }

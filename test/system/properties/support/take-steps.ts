@@ -1,4 +1,4 @@
-/** Takes one step after the other; throws at the first that breaks a promise, with its number and its time in seconds. */
+/** Runs the steps in order. Throws at the first that violates an invariant, with its number and time. */
 export async function takeSteps<Step>(
   steps: readonly Step[],
   take: (step: Step) => Promise<void>,

@@ -58,7 +58,7 @@ export function phases(store: MemoryStore, kind: string): readonly (string | und
   return ofKind(store, kind).map(({ status }) => textMember(status, 'phase'));
 }
 
-/** Plays the kubelet and the built-in Job controller: all pods and unmanaged Jobs succeed. */
+/** Simulates the kubelet and the built-in Job controller: all pods and unmanaged Jobs succeed. */
 export function finishWorkloads(store: MemoryStore, now: Instant): void {
   const at = formatInstant(now);
   const status = {

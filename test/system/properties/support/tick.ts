@@ -13,7 +13,7 @@ import { KINDS } from '#kinds/index.ts';
 import type { Store } from '#store/port.ts';
 import { CLUSTER_DRIVERS } from '#test/support/cluster-drivers.ts';
 
-/** Grace as in the cluster; CronJobs are acted on, as on a control plane without their own controller. */
+/** The default grace period for a cluster, with CronJobs managed. */
 export const SETTINGS: Settings = {
   graceSeconds: 90,
   defaultTimeZone: 'UTC',
@@ -27,7 +27,7 @@ export interface Tick {
   readonly report: ApplyReport;
 }
 
-/** What is decided from what was read, in one of the two ways of reading. */
+/** Reads the store in the given mode and decides. */
 export async function read(
   store: Store,
   now: Instant,
@@ -40,7 +40,7 @@ export async function read(
   return decideTick(opened, { ...request, shard });
 }
 
-/** The decision alone; a change set that fails its own check is thrown. */
+/** Decides without writing. Throws if the change set fails the self-check. */
 export async function foresee(
   store: Store,
   now: Instant,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 
-/** A schedule as its author thinks of it; the models of these tests read this and never the object made from it. */
+/** The settings of a schedule. The models read these, never the object built from them. */
 export interface Timetable {
   readonly kind: 'CronJob' | 'EtcdDefragPolicy' | 'Plan';
   readonly namespace: string;
@@ -13,7 +13,7 @@ export interface Timetable {
   readonly deadline: number | undefined;
   readonly concurrency: 'Allow' | 'Forbid' | 'Replace';
   readonly suspend: boolean;
-  /** Of succeeded runs of a CronJob, of finished runs of a policy. */
+  /** Limits the succeeded runs of a CronJob, or all finished runs of a policy. */
   readonly limit: number | undefined;
   readonly failedLimit: number | undefined;
   readonly ttl: number | undefined;
@@ -31,7 +31,7 @@ const SELDOM = [
   '0 0 1 * *',
   '0 12 29 2 *',
 ] as const;
-/** With clock changes of an hour, of half an hour and at midnight, in both halves of the year, and without any. */
+/** Zones with one-hour, half-hour and midnight clock changes in both hemispheres, and one without any. */
 const ZONES = [
   'Europe/Berlin',
   'America/New_York',
@@ -41,7 +41,7 @@ const ZONES = [
   'Asia/Kolkata',
 ] as const;
 
-/** Most of them fire often: a history of seldom schedules tells little. */
+/** Mostly frequent schedules, because rare ones exercise little. */
 export const someExpression = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom(...OFTEN) },
   { weight: 2, arbitrary: fc.constantFrom(...SELDOM) },
@@ -52,12 +52,12 @@ export const someConcurrency = fc.constantFrom('Allow', 'Forbid', 'Replace');
 export const someLimit = fc.option(fc.constantFrom(0, 1, 2, 5), { nil: undefined });
 const someTtl = fc.option(fc.constantFrom(0, 60, 300, 3600), { nil: undefined, freq: 2 });
 
-/** Names that are ordinary to the API and special to JavaScript, that fit just so, or that begin alike. */
+/** Edge cases: names that are special in JavaScript, have the maximum length or share a prefix. */
 const NAMES = ['a', 'a-1', 'nightly', 'tostring', 'constructor', 'x'.repeat(52), 'x'.repeat(51)] as const;
 /** The longest name of a Plan. */
 const MAX_PLAN_NAME = 47;
 
-/** A Plan has no other fields than its expression; the configuration alone says its deadline. */
+/** A Plan has only an expression. Its deadline comes from the configuration. */
 const OF_A_PLAN = {
   concurrency: 'Allow',
   suspend: false,
@@ -66,7 +66,7 @@ const OF_A_PLAN = {
   ttl: undefined,
 } as const;
 
-/** What an author can say of a kind. */
+/** Restricts the settings to those that the kind supports. */
 export function forKind(timetable: Timetable): Timetable {
   switch (timetable.kind) {
     case 'CronJob':
@@ -106,7 +106,7 @@ function someTimetableOf(kind: fc.Arbitrary<Timetable['kind']>): fc.Arbitrary<Ti
 
 const WITH_JOBS = ['CronJob', 'EtcdDefragPolicy'] as const;
 
-/** Several schedules, no two of one name. */
+/** Several schedules with distinct names. */
 export function someTimetables(
   minLength: number,
   maxLength: number,
@@ -158,7 +158,7 @@ function policySpec(timetable: Timetable): Json {
   });
 }
 
-/** What Plans back up; which class they name is a matter of their name. */
+/** The application that all Plans back up. A Plan's name determines its class. */
 export const APPLICATION = { apiGroup: 'apps.cozystack.io', kind: 'Redis', name: 'sessions' } as const;
 
 export function classOf({ name }: Pick<Timetable, 'name'>): 'silver' | 'gold' {

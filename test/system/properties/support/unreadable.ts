@@ -1,6 +1,6 @@
 import type { Listing, Store } from '#store/port.ts';
 
-/** The same store, in which no object of a kind can be listed. */
+/** Wraps a store so that listing one kind fails. */
 export function unreadable(store: Store, kind: string): Store {
   const broken: Listing = { state: 'unreadable', reason: 'the list broke off' };
   return {

@@ -5,7 +5,7 @@ import { formatInstant, type Instant, instant, parseInstant } from '#core/time/i
 import { type Progress, runNameOf, runObject } from './run-object.ts';
 import { scheduleObject, someTimetables, type Timetable } from './timetable.ts';
 
-/** Everything that one tick may find, with who belongs to whom. */
+/** The cluster state that one tick reads. */
 export interface World {
   readonly now: Instant;
   readonly schedules: readonly KubeObject[];
@@ -14,10 +14,10 @@ export interface World {
 
 const DAY = 86_400;
 
-/** Nights at which clocks change somewhere, and a plain day. */
+/** Dates with a clock change in some zone, and one ordinary day. */
 const DATES = ['2026-03-29', '2026-10-25', '2026-04-05', '2026-09-06', '2026-11-01', '2026-06-10'] as const;
 
-/** No slot, deadline or end of a life falls on these seconds or on the next one. */
+/** No slot, deadline or time to live falls on these seconds or the one after. */
 const someNow = fc
   .tuple(fc.constantFrom(...DATES), fc.integer({ min: 0, max: 1439 }), fc.integer({ min: 5, max: 25 }))
   .map(([date, minute, second]) => instant((parseInstant(`${date}T00:00:00Z`) ?? 0) + minute * 60 + second));
@@ -40,7 +40,7 @@ function tracking(now: number, timetable: Timetable): Json {
   return { active, lastSuccessfulTime: formatInstant(instant(now - 2 * DAY)) };
 }
 
-/** What a status may hold, the odd included: nobody but us promises to write it well. */
+/** Possible statuses, including malformed ones that another writer could leave. */
 const someStatus: fc.Arbitrary<Status> = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom(0, 60, 120, 600, 7200, 3 * DAY, -3600).map(anchored) },
   { weight: 2, arbitrary: fc.constant<Status>(() => undefined) },
@@ -82,7 +82,7 @@ const FOREIGN_STATUS = {
   fieldsV1: { 'f:status': { 'f:lastScheduleTime': {} } },
 };
 
-/** What else may be the matter with a schedule: each is refused, observed or left alone in its own way. */
+/** Mutations that make a schedule invalid, observed or otherwise unusual. */
 const ODDITIES: readonly ((object: KubeObject) => KubeObject)[] = [
   ...Array.from({ length: 16 }, () => (object: KubeObject) => object),
   withSchedule('every blue moon'),
@@ -138,7 +138,10 @@ function unique(objects: readonly KubeObject[]): readonly KubeObject[] {
   return [...byKey.values()];
 }
 
-/** A world of several namespaces: schedules of both kinds, their runs in every phase, and runs of others. */
+/**
+ * A random cluster with several namespaces, both kinds of schedules, their runs in every phase, and unrelated
+ * runs.
+ */
 export function someWorld(sizes: { readonly min: number; readonly max: number }): fc.Arbitrary<World> {
   return someNow.chain((now) =>
     someTimetables(sizes.min, sizes.max).chain((timetables) =>

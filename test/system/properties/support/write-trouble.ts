@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { FailureKind } from '#store/port.ts';
 import type { Asked, Fault, Write } from './faulty-store.ts';
 
-/** What goes wrong with the writes of a tick; `write` counts from 0. */
+/** A fault in a tick's writes. `write` counts from 0. */
 export type WriteTrouble =
   | { readonly trouble: 'none' }
   | { readonly trouble: 'crash'; readonly write: number; readonly done: boolean }
@@ -25,7 +25,7 @@ interface Weighted {
   readonly arbitrary: fc.Arbitrary<WriteTrouble>;
 }
 
-/** For `fc.oneof`, beside troubles of other kinds. */
+/** Weighted entries for `fc.oneof`, to combine with other faults. */
 export function writeTroubles(someWrite: fc.Arbitrary<number>, crashWeight: number): readonly Weighted[] {
   return [
     { weight: 12, arbitrary: fc.record({ trouble: fc.constant('none') } as const) },
@@ -50,7 +50,7 @@ export function writeTroubles(someWrite: fc.Arbitrary<number>, crashWeight: numb
   ];
 }
 
-/** What a store answers to the second try of a request whose first answer was lost. */
+/** The store's error when a write is retried after its response was lost. */
 export const RETRIED: Readonly<Record<Write['verb'], FailureKind>> = {
   create: 'exists',
   apply: 'conflict',
@@ -69,7 +69,7 @@ const WRITE_TROUBLES: Readonly<Record<WriteTrouble['trouble'], true>> = {
   noStatus: true,
 };
 
-/** Whether it is one of those that every kind of history knows. */
+/** Whether the fault is one of those that all kinds of history share. */
 export function isWriteTrouble<Other extends { readonly trouble: string }>(
   trouble: WriteTrouble | Other,
 ): trouble is WriteTrouble {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
-/** A comment as both stand-ins keep it; each host spells it its own way. */
+/** A comment as both mocks store it. Each mock converts it to its host's format. */
 export interface Comment {
   readonly id: number;
   readonly author: string;
@@ -12,13 +12,13 @@ export interface Pull {
   readonly head: { readonly sha: string; readonly label: string; readonly repository: string };
 }
 
-/** What a host keeps, as a file, so that it outlives the processes that ask. */
+/** The mock host's state. It is kept in a file because each request is a new process. */
 export interface Board {
   readonly comments: readonly Comment[];
   readonly pulls: readonly Pull[];
-  /** Every request, in its order, such as `POST repos/team/gitops/issues/7/comments`. */
+  /** Every request in order, such as `POST repos/team/gitops/issues/7/comments`. */
   readonly calls: readonly string[];
-  /** From this page on, a list breaks off. */
+  /** List requests fail from this page on. */
   readonly brokenFrom?: number;
 }
 
@@ -34,7 +34,7 @@ export function readBoard(): Board {
   return JSON.parse(readFileSync(boardPath(), 'utf8'));
 }
 
-/** Records the request, and what it leaves. */
+/** Saves the state and records the request. */
 export function keepBoard(board: Board, call: string): void {
   writeFileSync(boardPath(), JSON.stringify({ ...board, calls: [...board.calls, call] }));
 }
@@ -49,7 +49,7 @@ export function withBody(board: Board, id: number, body: string): Board | undefi
   return { ...board, comments: board.comments.map((one) => (one.id === id ? { ...one, body } : one)) };
 }
 
-/** One page, or nothing where the list breaks off. */
+/** One page, or undefined if the list fails there. */
 export function pageOf<Item>(
   board: Board,
   items: readonly Item[],

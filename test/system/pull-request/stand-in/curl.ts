@@ -27,7 +27,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-/** Without --fail an error of the host is an answer like any other. */
+/** Without --fail, curl prints an HTTP error like any other response. */
 function refuse(code: number): never {
   if (values.fail) fail(`curl: (22) The requested URL returned error: ${code}`, 22);
   process.stdout.write(JSON.stringify({ message: String(code) }));

@@ -55,7 +55,7 @@ function shown({ id, author, body }: Comment): object {
   return { id, user: { login: author }, body };
 }
 
-/** All pages, one array behind the other, as gh prints them. */
+/** Prints all pages as consecutive arrays, as gh does. */
 function list(board: Board, items: readonly object[]): void {
   keepBoard(board, `GET ${path}`);
   for (let page = Number(url.searchParams.get('page') ?? '1'); ; page += 1) {

@@ -6,7 +6,7 @@ import { EVENT } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { Crash, type MemoryStore } from '#test/fakes/memory-store.ts';
 
-/** Opens the same store again, and decides about what it holds. */
+/** How to open a fresh copy of the store, and how to decide on it. */
 export interface Retry {
   readonly open: () => MemoryStore;
   readonly decide: (store: MemoryStore) => Promise<Reconciliation>;
@@ -14,7 +14,7 @@ export interface Retry {
 
 const OTHER_EVERY_TIME = new Set(['uid', 'resourceVersion', 'creationTimestamp']);
 
-/** What has to be the same whenever a tick died; an event that nobody told is lost. */
+/** The state that must be the same after any crash. Events are excluded because a crash can lose them. */
 function picture(objects: readonly KubeObject[]): string {
   const kept = objects.filter((object) => object.kind !== EVENT.kind);
   const plain: unknown = JSON.parse(JSON.stringify(kept), (key, value) =>
@@ -31,10 +31,7 @@ async function tick(store: MemoryStore, decide: Retry['decide']): Promise<void> 
   }
 }
 
-/**
- * Lets a tick die after each of its writes in turn; the tick that follows has to reach what an undisturbed one does
- *.
- */
+/** Crashes a tick after each write in turn, and checks that the next tick reaches the fault-free result. */
 export async function crashSweep({ open, decide }: Retry): Promise<string[]> {
   const undisturbed = open();
   await tick(undisturbed, decide);

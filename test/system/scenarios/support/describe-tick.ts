@@ -8,7 +8,7 @@ import { keyId, keyText } from '#core/object/key.ts';
 import type { Json, JsonObject, ObjectKey } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 
-/** One tick in the words of a `want.yaml`; members without a value are left out. */
+/** One tick in the format of `want.yaml`. Fields without a value are omitted. */
 export type TickText = Readonly<Record<string, unknown>>;
 
 function conditionLines(before: Json | undefined, after: Json | undefined): string[] {
@@ -57,7 +57,7 @@ function statusLines({ fields, before }: Pick<ApplyChange, 'fields' | 'before'>)
   ];
 }
 
-/** `, pruned-by retention`: what is written on it first. */
+/** Formats the annotations that are written before a delete, such as `, pruned-by retention`. */
 function markText({ marks = {} }: DeleteChange): string {
   return Object.entries(marks)
     .map(([name, value]) => `, ${name.split('/').at(-1) ?? name} ${value}`)
@@ -139,7 +139,7 @@ function toldOf({ diagnostics }: ChangeSet, key: ObjectKey): readonly Diagnostic
   return diagnostics.filter(({ object }) => object !== undefined && keyId(object) === keyId(key));
 }
 
-/** What a tick decided and what came of it. */
+/** Describes a tick's decisions and their results. */
 export function describeTick(
   changeSet: ChangeSet,
   report: ApplyReport,

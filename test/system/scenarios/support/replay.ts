@@ -10,7 +10,7 @@ import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import type { Scenario, TickPlan } from './scenario.ts';
 import { openStore, refusing } from './scenario-store.ts';
 
-/** What a scenario sets, in the words of a configuration file. */
+/** Converts a scenario's settings to a configuration file. */
 function configOf({ graceSeconds, settings }: TickPlan): string {
   const { writers, retention, deadlines = {}, dst, defaultTimeZone }: Partial<Settings> = settings;
   const modes = { 'cron-job': 'manage', 'job-driver': 'manage', ...writers };
@@ -34,7 +34,7 @@ function configOf({ graceSeconds, settings }: TickPlan): string {
   });
 }
 
-/** A verb told the same of two sources. */
+/** A command's output on the source and on its capture. */
 export interface Twice {
   readonly of: string;
   readonly source: string;
@@ -49,7 +49,7 @@ export interface Replay {
 const CONFIG = 'config.json';
 const CAPTURE = 'capture.yaml';
 
-/** The bytes that count: what is printed, and how it ends. */
+/** The exit code and stdout, which must be identical. */
 function told({ code, stdout }: CliResult): string {
   return `exit ${code}\n${stdout}`;
 }
@@ -59,7 +59,7 @@ const PLANS: readonly (readonly string[])[] = [
   ['plan', '--detailed-exitcode'],
 ];
 
-/** Runs each verb on a source and on a capture of it. */
+/** Runs each command on a source and on a capture of it. */
 export async function replayOn(
   source: readonly string[],
   world: Parameters<typeof runMinutehand>[1],
@@ -94,7 +94,7 @@ function opened(store: MemoryStore, tick: TickPlan): OpenedStore {
   return { ...refusing(store, tick.refuse), diagnostics: () => [] };
 }
 
-/** Every tick of a scenario on a store that stands for a cluster, each looked at twice before it is done. */
+/** Runs every tick of a scenario on a fake cluster, and first compares its plan with that of a capture. */
 export async function replayScenario(
   scenario: Scenario,
   change: (object: KubeObject) => KubeObject = (object) => object,

@@ -17,13 +17,13 @@ import { describeTick, type TickText } from './describe-tick.ts';
 import type { Scenario, TickPlan } from './scenario.ts';
 import { disturb, openStore, readAll, refusing, reordered } from './scenario-store.ts';
 
-/** Of one tick: what it did, and where it broke a rule that holds for every tick. */
+/** One tick's description, and the invariants that it violated. */
 export interface TickResult {
   readonly text: TickText;
   readonly broken: readonly string[];
 }
 
-/** CronJobs are managed unless a scenario says otherwise: the built-in controller acts on them by default. */
+/** Unlike the product's default, CronJobs are managed unless the scenario overrides that. */
 function settingsOf({ graceSeconds, settings }: TickPlan): Settings {
   return {
     graceSeconds,
@@ -34,7 +34,7 @@ function settingsOf({ graceSeconds, settings }: TickPlan): Settings {
   };
 }
 
-/** What a tick of a scenario makes of what was read. */
+/** Decides a scenario's tick from the objects that were read. */
 export function decide(observed: Observed, tick: TickPlan, beside: ReadForDrivers = {}): Reconciliation {
   const { besides: _besides, ...forDrivers } = beside;
   return reconcile({
@@ -48,7 +48,7 @@ export function decide(observed: Observed, tick: TickPlan, beside: ReadForDriver
   });
 }
 
-/** Everything that a tick reads: the lists, and what drivers want beside them. */
+/** Reads a tick's lists, and the extra objects that drivers need. */
 async function look(
   store: Store,
   tick: TickPlan,
@@ -70,7 +70,7 @@ async function decideOn(store: Store, tick: TickPlan): Promise<Reconciliation> {
   return decide(observed, tick, beside);
 }
 
-/** Crashes are tried where the tick is undisturbed otherwise, and done when it ends. */
+/** Injects crashes only if the tick has no other faults and leaves nothing for later ticks. */
 async function crashes(objects: readonly KubeObject[], tick: TickPlan): Promise<string[]> {
   const { maxCreates, maxDeletes } = tick.settings;
   const disturbed = Object.keys({ ...tick.refuse, ...tick.meanwhile }).length > 0;
@@ -81,7 +81,7 @@ async function crashes(objects: readonly KubeObject[], tick: TickPlan): Promise<
   });
 }
 
-/** Budgets leave work for later ticks; everything else is done after one. */
+/** Budgets can spread changes over several ticks. Without them, one tick is enough. */
 const MOST_ROUNDS = 12;
 
 async function unsettled(store: ReturnType<typeof openStore>, tick: TickPlan): Promise<string[]> {
@@ -128,7 +128,7 @@ async function runTick(
   return { result: { text: describeTick(changeSet, report, obsolete), broken }, objects: after };
 }
 
-/** Every tick of a scenario in turn, each on what the one before left. */
+/** Runs a scenario's ticks in order, each on the state that the previous one left. */
 export async function runScenario(scenario: Scenario): Promise<readonly TickResult[]> {
   const results: TickResult[] = [];
   let objects = scenario.objects;

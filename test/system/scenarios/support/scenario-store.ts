@@ -13,12 +13,12 @@ import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { isKubeObject } from './kube-object.ts';
 import type { TickPlan } from './scenario.ts';
 
-/** Everything that a tick reads. */
+/** The resource types that a tick reads. */
 export const TYPES: readonly ResourceType[] = [
   ...new Map([...typesOf(KINDS, DRIVERS), EVENT].map((type) => [typeId(type), type])).values(),
 ];
 
-/** A merge patch as the API knows it: null removes a member. */
+/** Applies a JSON merge patch, in which null removes a field. */
 function merged(value: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch;
   const result: Record<string, Json> = { ...(isObject(value) ? value : {}) };
@@ -48,13 +48,13 @@ function edited(objects: readonly KubeObject[], edit: TickPlan['edit']): readonl
   return [...kept, ...added];
 }
 
-/** What an older definition keeps of a status. */
+/** Drops the status fields that an older CRD does not declare. */
 function declared(type: ResourceType, fields: JsonObject, undeclared: TickPlan['undeclared']): JsonObject {
   const dropped = undeclared[type.plural] ?? [];
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !dropped.includes(field)));
 }
 
-/** Objects that nobody dated are told as that, for as long as the store lives. */
+/** Keeps marking objects that were given without a creation time as undated. */
 function marked(listing: Listing, undated: ReadonlySet<string>): Listing {
   if (listing.state !== 'read') return listing;
   const objects = listing.objects.map((source) =>
@@ -63,7 +63,7 @@ function marked(listing: Listing, undated: ReadonlySet<string>): Listing {
   return { ...listing, objects };
 }
 
-/** The objects as they stand when the tick starts. */
+/** Opens a store with the objects as they are when the tick starts. */
 export function openStore(objects: readonly KubeObject[], tick: TickPlan): MemoryStore {
   const given = edited(objects, tick.edit);
   const undated = new Set(
@@ -85,14 +85,14 @@ export function openStore(objects: readonly KubeObject[], tick: TickPlan): Memor
   return store;
 }
 
-/** What others do to the objects while a tick is at work. */
+/** Applies other clients' edits during a tick. */
 export function disturb(store: Pick<MemoryStore, 'objects' | 'put'>, edit: TickPlan['edit']): void {
   if (Object.keys(edit).length === 0) return;
   const before = store.objects();
   for (const object of edited(before, edit)) if (!before.includes(object)) store.put(object);
 }
 
-/** What a tick reads; objects in a version that is not served are set aside, as the command line does. */
+/** Reads a tick's input. Like the CLI, sets aside objects in a version that is not served. */
 export async function readAll(
   store: Store,
 ): Promise<{ readonly observed: Observed; readonly obsolete: readonly Diagnostic[] }> {
@@ -124,7 +124,7 @@ export function reordered(observed: Observed): Observed {
   );
 }
 
-/** The store with the answers that the scenario plans; what it does not name goes through. */
+/** Wraps the store so that the writes named in `refuse` fail. */
 export function refusing(store: Store, refuse: TickPlan['refuse']): Store {
   function answer(verb: string, key: ObjectKey, write: () => Promise<WriteResult>): Promise<WriteResult> {
     const failure = refuse[`${verb} ${key.name}`];

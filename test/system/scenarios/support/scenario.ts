@@ -6,7 +6,7 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { WriteFailure } from '#store/port.ts';
 import { isKubeObject } from './kube-object.ts';
 
-/** One tick of a scenario, with what happens before it and how the store answers. */
+/** One tick of a scenario, with the preceding edits and the store's responses. */
 export interface TickPlan {
   readonly now: Instant;
   readonly graceSeconds: number;
@@ -15,9 +15,9 @@ export interface TickPlan {
   readonly edit: Readonly<Record<string, JsonObject | null>>;
   /** Edits between the decision and its writes. */
   readonly meanwhile: TickPlan['edit'];
-  /** `verb name` → the answer to that write. */
+  /** `verb name` → the error for that write. */
   readonly refuse: Readonly<Record<string, WriteFailure>>;
-  /** Plural → the status fields that an older definition does not declare. */
+  /** Plural → the status fields that an older CRD does not declare. */
   readonly undeclared: Readonly<Record<string, readonly string[]>>;
   /** Plural → why its list cannot be read; null reads it again. */
   readonly unreadable: Readonly<Record<string, string | null>>;
@@ -28,7 +28,7 @@ export interface Scenario {
   readonly about: string;
   readonly objects: readonly KubeObject[];
   readonly ticks: readonly TickPlan[];
-  /** The wanted result as it stands in the file, one entry a tick. */
+  /** The contents of `want.yaml`, with one entry per tick. */
   readonly want: readonly unknown[];
 }
 
@@ -49,7 +49,7 @@ function nowOf(raw: Raw): Instant {
   return now;
 }
 
-/** A later tick keeps grace and settings of the first unless it has its own. */
+/** A later tick inherits the grace period and settings of the first, unless it sets its own. */
 function tickOf(raw: Raw, first: Raw): TickPlan {
   return {
     now: nowOf(raw),
@@ -82,7 +82,7 @@ export function loadScenario(name: string): Scenario {
   };
 }
 
-/** `<kind>/<name>` of every folder that holds a scenario. */
+/** `<kind>/<name>` of every scenario directory. */
 export function scenarioNames(): readonly string[] {
   const kinds = readdirSync(ROOT, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   return kinds

@@ -1,7 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 
-/** What nobody may find in a capture. */
+/** Values that must not appear in a capture. */
 export const SECRETS = {
   short: 'hunter2-Zq',
   key: 'AKIAIOSFODNN7EXAMPLEwJalrXUtnFEMI',
@@ -59,7 +59,7 @@ function withVariables(value: Json): Json {
   return Object.fromEntries(annotated);
 }
 
-/** The same object with secrets in all places in which people leave them. */
+/** Adds secrets to an object in all the places where users commonly put them. */
 export function withSecrets(object: KubeObject): KubeObject {
   const { metadata, spec } = object;
   return {

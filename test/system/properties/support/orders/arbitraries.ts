@@ -5,7 +5,7 @@ import type { OrderHistory } from './history.ts';
 import { CLASSES } from './objects.ts';
 import { someClass, someStep } from './step.ts';
 
-/** Plans beside CronJobs, whose runs are Jobs like those of the driver. */
+/** Plans mixed with CronJobs, because both lead to Jobs. */
 const KINDS = ['Plan', 'Plan', 'Plan', 'CronJob'] as const;
 
 const someBeginning = fc.record({
@@ -13,7 +13,7 @@ const someBeginning = fc.record({
   classes: fc.record(Object.fromEntries(CLASSES.map((name) => [name, someClass]))),
 });
 
-/** @param rests one history in that many ends with a rest */
+/** @param rests one in this many histories ends with an idle period */
 export function someOrderHistory(
   troubled: boolean,
   ticks: number,

@@ -9,7 +9,7 @@ import { isBackup, isOrder } from './cluster.ts';
 import { phaseOf, readyReason, type SlotOutcome, slotOutcome } from './expected.ts';
 import { type OrderRecord, sceneOf } from './ledger.ts';
 
-/** Nothing is said of orders in these states, unless something is written for them. */
+/** A tick reports orders in these states only if it writes something for them. */
 const SILENT: readonly string[] = ['finished', 'foreign', 'deleting'];
 
 const CLEANUP = 'backups.cozystack.io/cleanup';
@@ -70,7 +70,7 @@ function checkOrder(record: OrderRecord, works: ChangeSet['works'], order: KubeO
   demand(backups === (fate.keeps === true ? 1 : 0), `${told}: ${backups} Backups were recorded`);
 }
 
-/** Restore points go by nobody's hand here; one that is being deleted is freed, and else they stay as they are. */
+/** Checks that Backups are unchanged, except that a terminating one loses its finalizer. */
 function checkBackups(record: OrderRecord): void {
   for (const backup of record.before.filter(isBackup)) {
     const { name, uid } = backup.metadata;
@@ -86,7 +86,7 @@ function checkBackups(record: OrderRecord): void {
   }
 }
 
-/** What a BackupJob points to once it succeeded can be restored from, unless somebody else has spoilt it. */
+/** Checks that a succeeded BackupJob refers to a restorable Backup, unless another client damaged it. */
 function checkRestorePoint(record: OrderRecord, order: KubeObject, told: string): void {
   const { name, namespace } = order.metadata;
   const backup = record.after.find(
@@ -96,13 +96,13 @@ function checkRestorePoint(record: OrderRecord, order: KubeObject, told: string)
   demand(phase === 'Ready' || phase === 'Failed', `${told}: its Backup is ${String(phase)}`);
 }
 
-/** What an undisturbed tick owes every order: started, followed, ended and told by what stands there. */
+/** Checks that a fault-free tick starts, tracks and finishes every order as the model expects. */
 export function checkOrders(record: OrderRecord, { works }: Pick<ChangeSet, 'works'>): void {
   for (const order of record.before.filter(isOrder)) checkOrder(record, works, order);
   checkBackups(record);
 }
 
-/** What may be left for the next tick: orders that are new, and those that waited for a Backup of this one. */
+/** Checks that only new orders, and those that waited for a Backup from this tick, are left for the next tick. */
 export function checkOrdersIdle(record: OrderRecord, { works }: Pick<ChangeSet, 'works'>): void {
   const known = new Set(record.before.filter(isOrder).map(({ metadata }) => metadata.uid));
   const isMoved = record.writes.some(({ key }) => key.kind === 'Backup' || key.kind === 'RestoreJob');

@@ -19,7 +19,7 @@ import {
   strategyObject,
 } from './objects.ts';
 
-/** What the authors meant at one instant; the model reads this and never the objects made from it. */
+/** The settings at one instant. The model reads these, never the objects built from them. */
 export interface Authors {
   readonly classes: ReadonlyMap<string, ClassDraft>;
   readonly strategies: ReadonlySet<string>;
@@ -33,7 +33,7 @@ export interface Cluster extends BaseCluster, Authors {
   readonly applications: Set<string>;
 }
 
-/** What there is when a history begins. */
+/** The initial state of a history. */
 export interface Beginning {
   readonly timetables: readonly Timetable[];
   readonly classes: Readonly<Record<string, ClassDraft>>;
@@ -52,7 +52,7 @@ export function newCluster({ timetables, classes }: Beginning, start: Instant): 
   return cluster;
 }
 
-/** A copy that later acts leave alone. */
+/** A copy that later actions do not change. */
 export function authorsOf({ classes, strategies, applications }: Cluster): Authors {
   return {
     classes: new Map(classes),
@@ -65,13 +65,13 @@ export function find({ store }: BaseCluster, wanted: KubeObject): KubeObject | u
   return store.objects().find((one) => keyId(keyOf(one)) === keyId(keyOf(wanted)));
 }
 
-/** Replaces the spec of what is there, or puts it there. */
+/** Replaces an object's spec, or creates the object. */
 function apply(cluster: BaseCluster, object: KubeObject): void {
   if (find(cluster, object) === undefined) plant(cluster, object);
   else cluster.store.edit(keyOf(object), (old) => ({ ...old, spec: object.spec ?? {} }));
 }
 
-/** A new object, as its author applies it. */
+/** Creates an object with a new uid. */
 export function plant(cluster: BaseCluster, object: KubeObject): void {
   cluster.born += 1;
   const { kind, metadata } = object;
@@ -119,10 +119,7 @@ export function isBackup({ kind }: KubeObject): boolean {
 
 const HOUR = 3600;
 
-/**
- * What the garbage collector gets to, and what people clear away: objects whose controller is gone, and old restore
- * points.
- */
+/** Simulates the garbage collector and users: deletes objects whose controller is gone, and old Backups. */
 export function clearAway({ store, now }: Cluster, dice: number): void {
   const objects = store.objects();
   const uids = new Set(objects.map(({ metadata }) => metadata.uid));

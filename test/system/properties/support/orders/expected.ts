@@ -14,18 +14,18 @@ export interface Scene {
   readonly now: number;
 }
 
-/** What one undisturbed tick must make of one order, by the documents and not by the code under test. */
+/** The expected result of a fault-free tick for one order, computed independently of the code under test. */
 export interface SlotOutcome {
-  /** As the tick tells it. */
+  /** The state that the tick reports. */
   readonly state: string;
-  /** Of the status afterwards; absent = the order stays as it is, to the byte. */
+  /** The phase afterwards. If absent, the order must be unchanged. */
   readonly phase?: string;
   readonly reason?: string;
   readonly starts?: true;
   readonly keeps?: true;
 }
 
-/** Seconds that an order waits for what it needs. */
+/** Seconds that an order waits for a missing dependency. */
 const PATIENCE = 1800;
 const OWNER_MARK = 'minutehand.dev/owner-uid';
 const CLEANUP = 'backups.cozystack.io/cleanup';
@@ -50,7 +50,7 @@ export function readyReason(order: KubeObject): unknown {
   return member(ready, 'reason');
 }
 
-/** The status says that there was a Job. */
+/** Whether the status records that a Job was created. */
 export function isRecorded(order: KubeObject): boolean {
   return ['JobCreated', 'JobSuspended'].includes(String(readyReason(order)));
 }
@@ -72,7 +72,7 @@ function backupNamed({ order, objects }: Scene, name: unknown): KubeObject | und
   );
 }
 
-/** Whose record of a restore point has the name of an order. */
+/** Classifies the Backup that has the order's name. */
 function recordOf(scene: Scene): 'none' | 'own' | 'leaving' | 'taken' {
   const { name, uid } = scene.order.metadata;
   const backup = backupNamed(scene, name);
@@ -91,14 +91,14 @@ function ends(
   return { state: phase.toLowerCase(), phase, reason, ...more };
 }
 
-/** Started, and something is missing: for half an hour. */
+/** A started order waits 30 minutes for a missing dependency. */
 function waits(scene: Scene, reason: string): SlotOutcome {
   const since = secondsOf(member(scene.order.status, 'startedAt')) ?? scene.now;
   if (scene.now > since + PATIENCE) return ends(scene, 'Failed');
   return { state: 'waiting', phase: 'Running', reason };
 }
 
-/** Not started: without limit, or for half an hour from an instant. */
+/** An order that has not started waits indefinitely, or for 30 minutes from `since`. */
 function pends(scene: Scene, reason: string, since?: number): SlotOutcome {
   if (secondsOf(member(scene.order.status, 'startedAt')) !== undefined) return waits(scene, reason);
   if (since !== undefined && scene.now > since + PATIENCE) return ends(scene, 'Failed');
@@ -123,7 +123,7 @@ function ofOwnJob(scene: Scene, job: KubeObject): SlotOutcome {
   }
 }
 
-/** What the class or the Backup names is there, and nothing is in the way. */
+/** The outcome once the class or Backup has been resolved. */
 function starts(scene: Scene, strategy: unknown, bucket: unknown): SlotOutcome {
   const { order, objects, authors } = scene;
   const job = jobOf(objects, order);
@@ -133,7 +133,7 @@ function starts(scene: Scene, strategy: unknown, bucket: unknown): SlotOutcome {
   if (record === 'leaving') return waits(scene, 'NameConflict');
   if (!authors.strategies.has(String(strategy))) return waits(scene, 'StrategyNotReady');
   if (!authors.applications.has(order.metadata.namespace ?? '')) return waits(scene, 'ApplicationNotReady');
-  // Its template asks for the bucket.
+  // The strategy's template needs the bucket.
   if (bucket === undefined) return ends(scene, 'Failed');
   return { state: 'started', phase: 'Running', reason: 'JobCreated', starts: true };
 }
@@ -160,7 +160,7 @@ export function classOfOrder({ order, authors }: Pick<Scene, 'order' | 'authors'
 
 const PARAMETER = 'jobdriver.backups.cozystack.io/parameter/bucket';
 
-/** What a Backup tells of how it was taken. */
+/** The strategy and bucket that a Backup records. */
 export function takenBy(backup: KubeObject): Pick<ClassDraft, 'bucket'> & { readonly strategy: unknown } {
   const bucket = member(member(backup.spec, 'driverMetadata'), PARAMETER);
   const strategy = member(member(backup.spec, 'strategyRef'), 'name');
@@ -188,7 +188,7 @@ function ofBackup(scene: Scene): SlotOutcome {
   return starts(scene, strategy, bucket);
 }
 
-/** Only the known finalizer is taken off, and only where Job or Backup tell that the order is ours. */
+/** Only the cleanup finalizer is removed, and only if the Job or Backup shows that the order is ours. */
 function leaves(scene: Scene): SlotOutcome {
   const { order } = scene;
   const carries = (order.metadata.finalizers ?? []).includes(CLEANUP);
@@ -205,7 +205,7 @@ export function slotOutcome(scene: Scene): SlotOutcome {
   if (own !== undefined) return ofOwnJob(scene, own);
   const earlier = ofEarlierRun(scene);
   if (earlier !== undefined) return earlier;
-  // One that vanished is not started again.
+  // A Job that vanished is not started again.
   if (jobOf(scene.objects, order) === undefined && isRecorded(order)) return ends(scene, 'Failed');
   return order.kind === 'BackupJob' ? ofClass(scene) : ofBackup(scene);
 }

@@ -41,7 +41,7 @@ import {
 import { perform } from './perform.ts';
 import type { Step, Trouble } from './step.ts';
 
-/** @returns whether somebody acted just before the write */
+/** @returns whether another client acted just before the write */
 function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
@@ -60,10 +60,10 @@ function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefi
   return isWriteTrouble(trouble) ? writeFault(trouble, write, index, isRunCreate(write)) : undefined;
 }
 
-/** What stands between the tick and the cluster, for a test of the tests. */
+/** Wraps the store with a defect, to test the invariant checks themselves. */
 export type Tamper = (store: Store) => Store;
 
-/** How a history is lived. */
+/** Options for running a history. */
 interface Life {
   readonly settings: Settings;
   readonly tamper: Tamper;
@@ -96,7 +96,10 @@ function prepare(cluster: Cluster, { advance: seconds, dice, acts }: Step): void
   for (const act of acts) perform(cluster, act);
 }
 
-/** Orders are carried out whoever made them; the Job of one that is freed goes with it. */
+/**
+ * Whether a tick must leave the object alone. Orders run regardless of their creator, and a released order's Job
+ * is deleted with it.
+ */
 function isStranger(object: KubeObject, { after, before }: OrderRecord): boolean {
   const owner = controllerUid(object);
   const isOwner = ({ metadata }: KubeObject): boolean => metadata.uid === owner;
@@ -131,7 +134,7 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
   checkCleanTick(record, tick.changeSet, tick.report, leftOut);
   checkOrders(orders, tick.changeSet);
   const { changeSet } = await foresee(store, now, life.settings, life.reading);
-  // The Jobs of a namespace are read from the moment on at which it has an open order.
+  // A namespace's Jobs are read as soon as it has an open order.
   const read = changeSet.schedules.filter(({ uid }) => !leftOut.has(uid));
   // A Plan reacts to the end of a backup or restore in the next tick.
   const busy = new Set(orders.writes.map(({ key }) => key.namespace));
@@ -142,13 +145,13 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
   checkOrdersIdle(orders, changeSet);
 }
 
-/** Ticks of a sweep that gets to every namespace. */
+/** The number of ticks in which a sweep reaches every namespace. */
 const SWEEP = 61;
 
-/** More runs by hand than any history keeps. */
+/** More manual runs than any history limit keeps. */
 const SURPLUS = 6;
 
-/** All that runs ends, and nothing is asked for any more: from then on only a sweep looks at most runs. */
+/** Ends all runs and stops new requests, so that only a sweep reads most runs. */
 function settleDown(cluster: Cluster): void {
   for (let schedule = 0; schedule < cluster.timetables.size; schedule++) {
     for (let run = 0; run < SURPLUS; run++)
@@ -160,7 +163,7 @@ function settleDown(cluster: Cluster): void {
   }
 }
 
-/** Nobody does anything for the time of a sweep: then reading everything finds nothing more. */
+/** Idles for the length of a sweep, and then checks that a full read finds nothing left to do. */
 async function rest(cluster: Cluster, ledgers: Ledgers, life: Life): Promise<void> {
   settleDown(cluster);
   for (let tick = 0; tick < SWEEP; tick++) {
@@ -170,7 +173,7 @@ async function rest(cluster: Cluster, ledgers: Ledgers, life: Life): Promise<voi
   advance(cluster, 1);
   await tickOnce(cluster, ledgers, { trouble: 'none' }, life);
   const { changeSet } = await foresee(cluster.store, cluster.now, life.settings, 'whole');
-  // A time to live that ran out behind the sweep waits for the next one, with its event.
+  // A time to live that expired after the sweep waits for the next one, with its event.
   const [left] = changeSet.schedules
     .flatMap(({ changes }) => changes)
     .filter((change) => change.verb !== 'event')
@@ -190,7 +193,7 @@ export interface Lived {
   readonly orders: OrderLedger;
 }
 
-/** A history in which a deadline for Plans may be configured, and how many of them end with a rest. */
+/** One generated history, with an optional deadline for Plans and an optional idle period at the end. */
 export interface OrderHistory {
   readonly beginning: Beginning;
   readonly deadline: number | undefined;
@@ -199,7 +202,7 @@ export interface OrderHistory {
   readonly rests: boolean;
 }
 
-/** Lives through a history; throws at the first tick that breaks a promise, with its number. */
+/** Runs a history. Throws at the first tick that violates an invariant, and names that tick. */
 export async function live(
   { beginning, deadline, start, steps, rests }: OrderHistory,
   reading: Reading,

@@ -18,30 +18,30 @@ import {
 import { jobNameOf } from './perform.ts';
 import { lostPhase } from './recovery.ts';
 
-/** One tick as it looked from outside; the writes are those for orders alone. */
+/** A tick's record with only the writes for orders. */
 export interface OrderRecord extends TickRecord {
   readonly authors: Authors;
 }
 
 interface Started {
   readonly job: string;
-  /** A status tells of the Job: nothing excuses a second one. */
+  /** True once a status records the Job. A second Job is then never allowed. */
   told: boolean;
 }
 
-/** What a Job was made from. */
+/** The strategy and bucket from which a Job was built. */
 interface Pinned {
   readonly strategy: unknown;
   readonly bucket: unknown;
 }
 
-/** What is remembered over the whole history. */
+/** The state that the invariant checks keep across a history. */
 export interface OrderLedger {
   /** By the uid of the order. */
   readonly started: Map<string, Started[]>;
   /** By the uid of the Job. */
   readonly pinned: Map<string, Pinned>;
-  /** Restore points that were recorded. */
+  /** The number of Backups created. */
   backups: number;
   /** Orders that ended, by phase. */
   readonly ended: Map<string, number>;
@@ -54,7 +54,7 @@ export function newOrderLedger(): OrderLedger {
 const PINNED = 'minutehand.dev/pinned-strategy';
 const OWNER_MARK = 'minutehand.dev/owner-uid';
 
-/** The writes of a tick for its orders; all others are for schedules. */
+/** Whether a write belongs to an order rather than a schedule. */
 export function isForOrder({ verb, key, object }: Write): boolean {
   if (key.kind === 'Backup' || key.kind === 'RestoreJob') return verb !== 'delete';
   if (key.kind === 'BackupJob') return verb !== 'create' && verb !== 'delete';
@@ -83,14 +83,14 @@ function samePinned(a: Pinned, b: Pinned): boolean {
   return a.strategy === b.strategy && a.bucket === b.bucket;
 }
 
-/** What stands in the class, or in the Backup, as the tick read it. */
+/** The strategy and bucket in the class or Backup, as the tick read them. */
 function wantedOf(scene: Scene): Pinned | undefined {
   if (scene.order.kind === 'BackupJob') return classOfOrder(scene);
   const backup = sourceOf(scene);
   return backup === undefined ? undefined : takenBy(backup);
 }
 
-/** A second Job needs that the first is gone, and that no status told of it. */
+/** A second Job is allowed only if the first is gone and no status recorded it. */
 function checkJob(record: OrderRecord, ledger: OrderLedger, job: KubeObject): void {
   const { name } = job.metadata;
   const uid = controllerUid(job) ?? '';
@@ -118,7 +118,7 @@ function checkJob(record: OrderRecord, ledger: OrderLedger, job: KubeObject): vo
   ledger.pinned.set(job_, pinned);
 }
 
-/** The record of a restore point tells what really ran, and outlives everything. */
+/** Checks that a Backup records what actually ran, and outlives its order. */
 function checkBackup(record: OrderRecord, ledger: OrderLedger, backup: KubeObject): void {
   const { name, annotations, ownerReferences, labels } = backup.metadata;
   const order = orderWith(record, annotations?.[OWNER_MARK]);
@@ -134,7 +134,7 @@ function checkBackup(record: OrderRecord, ledger: OrderLedger, backup: KubeObjec
   const plan = member(member(order.spec, 'planRef'), 'name');
   demand(labels?.['backups.cozystack.io/plan'] === plan, `Backup ${name} is of another Plan`);
   const pinned = ledger.pinned.get(job.metadata.uid ?? '');
-  // Of a Job that somebody faster made nothing is remembered.
+  // Nothing is known about a Job that another client created first.
   if (pinned !== undefined)
     demand(samePinned(pinned, takenBy(backup)), `Backup ${name} does not tell what ran`);
   ledger.backups += 1;
@@ -185,7 +185,7 @@ function checkRelease(record: OrderRecord, { key, live }: Write): void {
   demand(others.length === 0 || after !== undefined, `${key.name} was freed of somebody else's finalizer`);
 }
 
-/** Where a status was lost nothing is told any more. */
+/** Marks Jobs as unrecorded if their order has lost its status. */
 function forget(record: OrderRecord, ledger: OrderLedger): void {
   for (const order of record.before.filter(isOrder)) {
     if (phaseOf(order) !== undefined) continue;
@@ -193,7 +193,7 @@ function forget(record: OrderRecord, ledger: OrderLedger): void {
   }
 }
 
-/** What holds for every write for an order, whatever went wrong around it. */
+/** Checks the invariants that hold for every write for an order, even with faults. */
 export function checkOrderWrites(record: OrderRecord, ledger: OrderLedger): void {
   forget(record, ledger);
   for (const write of record.writes) {

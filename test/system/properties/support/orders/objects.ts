@@ -9,14 +9,14 @@ export const NAMESPACES = ['harbor', 'vault-a', 'vault-b'] as const;
 export const CLASSES = ['silver', 'gold'] as const;
 export const STRATEGIES = ['dump', 'copy'] as const;
 
-/** What a class says of the application: a strategy of ours, somebody else's, nothing, or half a reference. */
+/** What a class binds the application to: our strategy, another driver's, nothing, or an incomplete reference. */
 export type Binding = 'ours' | 'foreign' | 'none' | 'incomplete';
 
-/** A BackupClass as its author thinks of it. */
+/** The settings from which a BackupClass is built. */
 export interface ClassDraft {
   readonly binding: Binding;
   readonly strategy: (typeof STRATEGIES)[number];
-  /** The parameter that every template asks for. */
+  /** The parameter that every template needs. */
   readonly bucket: string | undefined;
 }
 
@@ -64,7 +64,7 @@ export function applicationKey(namespace: string): ObjectKey {
   return { group, kind, namespace, name };
 }
 
-/** A BackupJob as a person writes it. */
+/** A manually created BackupJob. */
 export function backupJobObject(namespace: string, name: string, backupClassName: string): KubeObject {
   return {
     apiVersion: `${GROUP}/v1alpha1`,

@@ -38,7 +38,7 @@ export function jobNameOf({ kind, metadata }: KubeObject): string {
   return `${metadata.name}${kind === 'BackupJob' ? '-backup' : '-restore'}`;
 }
 
-/** The Job under the name of an order's, whoever controls it. */
+/** The Job with the name that the order would use, regardless of its owner. */
 export function jobOf(objects: readonly KubeObject[], order: KubeObject): KubeObject | undefined {
   const name = jobNameOf(order);
   return objects.find(
@@ -53,7 +53,7 @@ function setStatus({ store }: Cluster, object: KubeObject, status: Json | undefi
   );
 }
 
-/** As a server deletes: at once, or by a mark that waits for finalizers. */
+/** Deletes like an API server: immediately, or by setting deletionTimestamp if there are finalizers. */
 function removeOr(cluster: Cluster, object: KubeObject, finalizers: readonly string[]): void {
   const { store, now } = cluster;
   const carried = [...(object.metadata.finalizers ?? []), ...finalizers];
@@ -147,7 +147,7 @@ function losePlanStatus(cluster: Cluster, { act, schedule }: Extract<OrderAct, {
   if (run !== undefined) removeOr(cluster, run, [HAND]);
 }
 
-/** Somebody else's doing, now or in the middle of a tick. */
+/** Performs another client's action, between ticks or during one. */
 export function perform(cluster: Cluster, act: OrderAct): void {
   switch (act.act) {
     case 'setClass':

@@ -12,7 +12,7 @@ import { CLASSES, type ClassDraft, NAMESPACES, STRATEGIES } from './objects.ts';
 
 type Name<List extends readonly string[]> = List[number];
 
-/** What somebody does to orders and to what they need; numbers pick an object, modulo how many there are. */
+/** Another client's action on orders or their dependencies. Numbers select an object, modulo the count. */
 export type OrderAct =
   | { readonly act: 'setClass'; readonly name: Name<typeof CLASSES>; readonly draft: ClassDraft }
   | { readonly act: 'dropClass'; readonly name: Name<typeof CLASSES> }
@@ -32,7 +32,7 @@ export type OrderAct =
     }
   | { readonly act: (typeof ORDER_ACTS)[number]; readonly order: number }
   | { readonly act: (typeof BACKUP_ACTS)[number]; readonly backup: number }
-  /** `haltRun`: with its newest BackupJob, which is being deleted and waits for somebody. */
+  /** `haltRun` also leaves the Plan's newest BackupJob terminating with a finalizer. */
   | { readonly act: 'losePlanStatus' | 'haltRun'; readonly schedule: number }
   | { readonly act: 'other'; readonly other: Act };
 
@@ -51,15 +51,15 @@ const BACKUP_ACTS = ['deleteBackup', 'cleanBackup', 'holdBackup', 'failBackup', 
 export type Trouble =
   | WriteTrouble
   | { readonly trouble: 'meddle'; readonly write: number; readonly act: OrderAct }
-  /** The object is there under the very name, just before: of nobody, or by an earlier, lost try. */
+  /** An object with the same name appears just before the create, either unowned or from our own lost request. */
   | { readonly trouble: 'raceCreate'; readonly owner: 'none' | 'own' }
   | { readonly trouble: 'unread'; readonly kind: string };
 
-/** One minute, or what passed for one. */
+/** One step of a history: time advances, other clients act, and a tick runs. */
 export interface Step {
   readonly advance: number;
   readonly acts: readonly OrderAct[];
-  /** Decides how Jobs get on and what is cleared away. */
+  /** Seeds the progress of Jobs and the deletion of old objects. */
   readonly dice: number;
   readonly trouble: Trouble;
 }

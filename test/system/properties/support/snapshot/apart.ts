@@ -47,7 +47,7 @@ export function isApart(name: string): boolean {
   return name.startsWith('apart-');
 }
 
-/** Settled until five minutes ago. */
+/** A schedule whose pinned slot was five minutes ago. */
 function schedule(timetable: Timetable, minute: number): KubeObject {
   const status = {
     lastSchedule: { at: timeText(minute - 360) },
@@ -69,7 +69,7 @@ function run({ name }: Timetable, policy: string, slot: number, progress: Progre
   });
 }
 
-/** One that replaces, trims and fires, one that is held, and one that selects its policies. */
+/** Three schedules: one that replaces, prunes and fires, one that is held, and one with a policy selector. */
 export function apartObjects(now: number): readonly KubeObject[] {
   const minute = Math.floor(now / 60) * 60;
   const running = run(MINUTELY, 'apart-data', minute - 360, 'running');

@@ -14,7 +14,7 @@ const ZONES = ['UTC', 'Europe/Berlin', 'America/New_York', 'Australia/Lord_Howe'
 /** Below and above the period of most expressions. */
 const WINDOWS = ['0', '40', '3m', '20m', '1h', '3h'] as const;
 
-/** Names that begin alike, so that whose run is whose is no matter of names. */
+/** Names with common prefixes, so that ownership cannot be inferred from a run's name. */
 const SCHEDULES = ['a', 'a-b', 'night'] as const;
 export const POLICIES = ['b', 'data', 'media'] as const;
 export const REPOSITORIES = ['nas', 'offsite'] as const;
@@ -72,7 +72,7 @@ const someTimetable: fc.Arbitrary<Timetable> = fc.record({
   failedLimit: someFailedLimit,
 });
 
-/** What there is when a history begins. */
+/** The initial state of a history. */
 export interface Beginning {
   readonly timetables: readonly Timetable[];
   readonly recipes: Readonly<Record<string, Recipe>>;

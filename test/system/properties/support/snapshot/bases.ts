@@ -20,7 +20,7 @@ interface Line {
   /** Minute and hour are one plain number each. */
   readonly fixed: boolean;
   readonly zone: string;
-  /** Base slots by the UTC day in which they lie. */
+  /** Base slots by UTC day. */
   readonly days: Map<number, readonly number[]>;
 }
 
@@ -73,7 +73,7 @@ function readLine(expression: string, zone: string): Line {
 
 const MINUTES = 1440;
 
-/** Of every UTC minute of a day: its civil minute, as if that were UTC, and the latest one that was there before. */
+/** For each UTC minute of a day: its local time, and the latest local time reached before it. */
 interface CivilDay {
   readonly local: readonly number[];
   readonly reached: readonly number[];
@@ -83,7 +83,7 @@ const rules = new Map<string, IANAZone>();
 const offsets = new Map<string, number>();
 const civilDays = new Map<string, CivilDay>();
 
-/** Minutes to add to UTC, asked of the runtime once per quarter of an hour: no zone changes inside one. */
+/** The UTC offset in minutes, cached per quarter of an hour because no zone changes within one. */
 function offsetAt(zone: string, minute: number): number {
   const quarter = Math.floor(minute / 15);
   const id = `${zone} ${quarter}`;
@@ -96,7 +96,7 @@ function offsetAt(zone: string, minute: number): number {
   return offset;
 }
 
-/** Further back than any change moves the clock. */
+/** Longer than any clock change. */
 const BEFORE = 2 * MINUTES;
 
 function civilDay(zone: string, day: number): CivilDay {
@@ -128,7 +128,7 @@ function matches({ minute, hour, day, month, weekday }: Line, civil: number): bo
   return day.star || weekday.star ? days.every(Boolean) : days.some(Boolean);
 }
 
-/** A fixed time that the clock leaps over runs when the leap is over. */
+/** A fixed time that a clock change skips runs right after the gap. */
 function leapsOver(line: Line, reached: number, civil: number): boolean {
   for (let missing = reached + 1; missing < civil; missing++) if (matches(line, missing)) return true;
   return false;
@@ -136,7 +136,7 @@ function leapsOver(line: Line, reached: number, civil: number): boolean {
 
 function isBase(line: Line, civil: number, reached: number): boolean {
   if (!line.fixed) return matches(line, civil);
-  // One that comes twice runs in the first pass.
+  // A repeated time runs only at its first occurrence.
   return civil > reached && (matches(line, civil) || leapsOver(line, reached, civil));
 }
 
@@ -154,7 +154,7 @@ function basesOfDay(line: Line, day: number): readonly number[] {
 
 const lines = new Map<string, Line>();
 
-/** Every base slot in [from, to], in order; the expression has numbers for every `H`. */
+/** Yields every base slot in [from, to] in order. Every `H` must already be resolved. */
 export function* basesFrom(expression: string, zone: string, from: number, to: number): Generator<number> {
   const id = `${zone} ${expression}`;
   const line = lines.get(id) ?? readLine(expression, zone);

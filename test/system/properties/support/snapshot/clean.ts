@@ -32,7 +32,7 @@ function conditionOf(schedule: KubeObject | undefined, type: string): string {
   return `${String(member(found, 'status'))} ${String(member(found, 'reason'))}`;
 }
 
-/** Both polarities of every hold, and Ready (5.1). */
+/** Checks the condition for each hold reason, whether true or false, and the Ready condition. */
 function checkConditions(
   told: string,
   after: KubeObject | undefined,
@@ -88,7 +88,7 @@ function checkWritten(told: string, record: TickRecord, uid: string, wanted: Exp
 
 const NOBODY: KubeObject = { apiVersion: '', kind: '', metadata: { name: '' } };
 
-/** Failed runs that nobody has counted yet are spared, and so are those of a slot that is started in part. */
+/** Failed runs are protected from pruning until they are counted, and while their slot is only partly started. */
 function checkHistoryLimit(
   told: string,
   record: TickRecord,
@@ -104,7 +104,7 @@ function checkHistoryLimit(
   );
 }
 
-/** What is beyond the retention of its policy goes, unless its slot is still owed or has runs at work. */
+/** Runs beyond their policy's retention are deleted, unless their slot is still due or has unfinished runs. */
 function checkRetention(record: TickRecord, owed: ReadonlySet<string>): void {
   const stayed = new Map(record.after.map((one) => [one.metadata.uid, one]));
   for (const run of outdated(record)) {
@@ -117,7 +117,7 @@ function checkRetention(record: TickRecord, owed: ReadonlySet<string>): void {
   }
 }
 
-/** What an undisturbed tick owes every schedule. */
+/** Checks every schedule after a fault-free tick. */
 export function checkCleanTick(
   record: TickRecord,
   ledger: Ledger,
@@ -142,7 +142,7 @@ export function checkCleanTick(
     same(`${told} pin`, recordedAt(after, 'nextSchedule'), wanted.pin);
     same(`${told} last`, recordedAt(after, 'lastSchedule'), wanted.last);
     const tally = tallyOf(ledger, uid);
-    // What was cancelled will have no result.
+    // Cancelled runs have no result.
     const runs = ownRuns(scene).filter(({ metadata }) => !wanted.victims.includes(metadata.name));
     // A slot is open as long as runs are created for it.
     const open = wanted.creates.length > 0 ? wanted.slot : wanted.open;
@@ -162,7 +162,7 @@ function tells(schedule: KubeObject | undefined, { success, failures }: Judged):
   return recorded === failures && recordedAt(schedule, 'lastSuccessfulSchedule') === success;
 }
 
-/** After a tick that went wrong the status tells what it told before, or all that the tick could know. */
+/** After a tick with faults, the recorded results must be either unchanged or fully up to date. */
 export function checkDisturbedScores(record: TickRecord, ledger: Ledger): void {
   for (const uid of record.authors.timetables.keys()) {
     const scene = sceneOf(record, uid);

@@ -16,7 +16,7 @@ import {
 } from './objects.ts';
 import type { Authors } from './scene.ts';
 
-/** A cluster with what its authors meant. */
+/** A simulated cluster, with the settings from which its objects were built. */
 export interface Cluster extends Authors {
   readonly store: MemoryStore;
   readonly timetables: Map<string, Timetable>;
@@ -46,7 +46,7 @@ export function newCluster(beginning: Beginning, start: Instant): Cluster {
   return cluster;
 }
 
-/** A copy that later acts leave alone. */
+/** A copy that later actions do not change. */
 export function authorsOf({ timetables, recipes, leaving, defaults, claims }: Cluster): Authors {
   return {
     timetables: new Map(timetables),
@@ -61,7 +61,7 @@ export function objectNamed({ store }: Cluster, kind: string, name: string): Kub
   return store.objects().find((one) => one.kind === kind && one.metadata.name === name);
 }
 
-/** Replaces what an author applied, under a new generation, or applies it for the first time. */
+/** Updates an object and increments its generation, or creates it. */
 function apply(cluster: Cluster, object: KubeObject): void {
   const { store } = cluster;
   const before = objectNamed(cluster, object.kind, object.metadata.name);
@@ -88,7 +88,7 @@ export function removeNamed(cluster: Cluster, kind: string, name: string): void 
   if (object !== undefined) cluster.store.remove(keyOf(object));
 }
 
-/** A schedule as its author applies it: a uid of its own, created now, without a status. */
+/** Creates a schedule with a new uid, the current time and no status. */
 function plantSchedule(cluster: Cluster, timetable: Timetable): void {
   cluster.born += 1;
   const uid = `uid-${timetable.name}-${cluster.born}`;
@@ -108,7 +108,7 @@ export function editSchedule(cluster: Cluster, uid: string, change: Partial<Time
   });
 }
 
-/** Deleted and applied anew: its runs stay, and belong to nobody who is there. */
+/** Deletes and recreates a schedule, which orphans its runs. */
 export function recreateSchedule(cluster: Cluster, uid: string): void {
   const timetable = cluster.timetables.get(uid);
   if (timetable === undefined) return;
@@ -123,7 +123,7 @@ export function setPolicy(cluster: Cluster, name: string, recipe: Recipe): void 
   apply(cluster, policyObject(name, recipe));
 }
 
-/** A finalizer may hold it back; the second try removes it all the same. */
+/** With `held`, a finalizer keeps the policy terminating until the second call. */
 export function dropPolicy(cluster: Cluster, name: string, held: boolean): void {
   const object = objectNamed(cluster, 'SnapshotPolicy', name);
   if (object === undefined) return;
@@ -165,7 +165,7 @@ export function setStatus({ store }: Cluster, run: KubeObject, status: Json): vo
   store.edit(keyOf(run), (old) => ({ ...old, status }));
 }
 
-/** What a tick created was created now; the store of the tests knows one time only. */
+/** Sets the creation time of a new object, because the test store has a fixed clock. */
 export function dateCreated({ store, now }: Cluster, key: ObjectKey): void {
   const creationTimestamp = timeText(now);
   const isThere = store

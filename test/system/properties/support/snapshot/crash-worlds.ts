@@ -66,14 +66,14 @@ const POLICIES: readonly KubeObject[] = Object.entries(RECIPES).map(([name, reci
   policyObject(name, recipe),
 );
 
-/** Settled up to so many hours ago. */
+/** A schedule whose last recorded slot was `hoursAgo` hours ago. */
 function settled(timetable: Timetable, hoursAgo: number, more: Record<string, Json> = {}): KubeObject {
   const pin = { at: timeText(SLOT - (hoursAgo - 1) * HOUR), cron: '0 * * * *', timezone: 'UTC', jitter: '0' };
   const status = { lastSchedule: { at: timeText(SLOT - hoursAgo * HOUR) }, nextSchedule: pin, ...more };
   return scheduleObject(timetable, `uid-${timetable.name}`, SLOT - 48 * HOUR, status);
 }
 
-/** The Snapshots of a slot so many hours ago, each with its own progress; those at work have their Jobs. */
+/** The Snapshots of an earlier slot, each with its own progress. Running ones have a Job. */
 function slotRuns(
   timetable: Timetable,
   hoursAgo: number,
@@ -129,9 +129,9 @@ function world(...objects: readonly KubeObject[]): readonly KubeObject[] {
   return [...SHARED, ...POLICIES, ...objects];
 }
 
-/** Worlds in which a tick has much to write, by what happens in them. */
+/** Cluster states in which a tick has much to write. The keys appear in test titles. */
 export const CRASH_WORLDS: Readonly<Record<string, readonly KubeObject[]>> = {
-  'a fan-out that replaces runs with Jobs and trims history and retention': world(
+  'a fan-out that replaces runs with Jobs, and prunes by history and retention': world(
     settled(BASE, 1, { consecutiveFailures: 3, lastFailedSchedule: { at: timeText(SLOT - 2 * HOUR) } }),
     ...slotRuns(BASE, 1, ['running', 'fresh', 'pending', 'running', 'succeeded']),
     ...slotRuns(BASE, 2, ['failed', 'succeeded', 'unchanged', 'succeeded', 'succeeded']),
@@ -151,18 +151,18 @@ export const CRASH_WORLDS: Readonly<Record<string, readonly KubeObject[]>> = {
     ...slotRuns(BASE, 0, ['failed', 'succeeded']),
     ...slotRuns(BASE, 1, ['failed', 'running', 'running']),
   ),
-  'a schedule that was never seen before': world(
+  'a new schedule with runOnCreate': world(
     scheduleObject({ ...SINGLE, runOnCreate: true }, 'uid-single', SLOT - 100),
   ),
   'a schedule that waits for its first pin': world(scheduleObject(SINGLE, 'uid-single', SLOT - 100)),
-  'a schedule that is held by a run of somebody else': world(
+  'a schedule that is held by a manual run': world(
     settled(SINGLE, 1),
     byHand('by-hand', 'apart', 1, 'running'),
     ...slotRuns(SINGLE, 2, ['failed']),
     ...slotRuns(SINGLE, 3, ['failed']),
   ),
-  'a schedule of which slots are too old': world(settled({ ...SINGLE, cron: '30 * * * *', deadline: 60 }, 4)),
-  'a name that is taken': world(
+  'a schedule with expired slots': world(settled({ ...SINGLE, cron: '30 * * * *', deadline: 60 }, 4)),
+  'a schedule whose run name is taken': world(
     settled(SINGLE, 1),
     ...slotRuns(SINGLE, 0, ['running']).map((run) => ({
       ...run,

@@ -19,12 +19,12 @@ import {
   targetOf,
 } from './scene.ts';
 
-/** A slot seen late by nature is still on time. */
+/** The grace period in seconds. */
 const GRACE = 90;
 
 export type Hold = 'BlockedOnUnreadableRun' | 'OtherRunActive' | 'WaitingForRepositorySlot' | 'RunActive';
 
-/** What one undisturbed tick must make of one schedule, by the pages and not by the code under test. */
+/** The expected result of a fault-free tick for one schedule, computed independently of the code under test. */
 export interface Expected {
   readonly verdict: string;
   readonly slot: number | undefined;
@@ -35,18 +35,18 @@ export interface Expected {
   readonly pin: number | undefined;
   readonly last: number | undefined;
   readonly hold: Hold | undefined;
-  /** The slot stays owed, with runs still to be created. */
+  /** The slot that stays due because some of its runs are still missing. */
   readonly open: number | undefined;
 }
 
-/** What a schedule owes, and where that begins. */
+/** A schedule's due slots and timing. */
 export interface Due extends DueWindow {
   readonly when: When;
-  /** The first run of a schedule, at its creation (2.3). */
+  /** Whether this is the runOnCreate run. */
   readonly first: boolean;
-  /** The pin is written anew, and nothing fires. */
+  /** Whether the pin is recomputed without firing. */
   readonly repins: boolean;
-  /** The newest slot behind the pin that a run of ours stands for, although its status was lost. */
+  /** The newest slot after the pin that has one of our runs, but whose status write was lost. */
   readonly proved: number | undefined;
 }
 
@@ -54,7 +54,7 @@ function createdAt(scene: Scene): number {
   return secondsOf(scene.schedule.metadata.creationTimestamp) ?? Number.NaN;
 }
 
-/** A run that was made for this slot; one that is deleted before its end settles nothing. */
+/** The newest slot with a run of ours. A run that is deleted before it finishes does not count. */
 function provedFrom(scene: Scene, anchor: number): number | undefined {
   const slots = ownRuns(scene)
     .filter((run) => isMarked(run) && !(isTerminating(run) && isUnfinished(run)))
@@ -71,7 +71,7 @@ function isFirst({ timetable, schedule }: Scene): boolean {
 
 const NEVER = Number.NEGATIVE_INFINITY;
 
-/** Owed from a pin on, or behind the newest firing, or from the newest slot that was run without its status. */
+/** Due slots start at the pin, after the last firing, or at the newest slot that ran without being recorded. */
 function dueSlotsOf(when: When, pin: number, scene: Scene): DueWindow & Pick<Due, 'proved'> {
   const { now } = scene;
   const last = recordedAt(scene.schedule, 'lastSchedule') ?? NEVER;
@@ -117,12 +117,12 @@ function isLate({ timetable, now }: Scene, slot: number): boolean {
   return deadline < 0 || now - slot > Math.max(deadline, GRACE);
 }
 
-/** What exists of the runs that a slot wants. */
+/** Which of a slot's expected runs exist. */
 export interface Census {
   readonly plan: Plan;
   readonly missing: readonly string[];
   readonly existing: readonly string[];
-  /** Stopped on its way: its name is not free yet. */
+  /** Terminating runs, whose names are not free yet. */
   readonly leaving: readonly string[];
   readonly taken: readonly string[];
 }
@@ -133,7 +133,8 @@ function censusOf(scene: Scene, slot: number): Census {
   const ours = ownRuns(scene).filter((run) => slotOf(run) === slot);
   const isOurs = (run: KubeObject): boolean => ownerOf(run) === scene.uid;
   const isLeaving = (run: KubeObject): boolean => isTerminating(run) && isUnfinished(run);
-  // The run of a target stands for it, also under the name that it had before its schedule named its policies otherwise.
+  // Match runs by target, because their names change when a schedule switches between policyRef and
+  // policySelector.
   const found = plan.runs.map((wanted) => {
     const target = [wanted.policy, wanted.claim ?? '', wanted.repository ?? ''].join('/');
     const run = ours.find((one) => targetOf(one) === target) ?? byName.get(wanted.name);
@@ -201,7 +202,7 @@ function recordedSuspended({ schedule }: Scene): boolean {
 
 type SlotOutcome = Pick<Expected, 'verdict'> & Partial<Expected>;
 
-/** The fate of the latest owed slot, first match wins (2.5 and section 3). */
+/** The outcome of the latest due slot. The first matching rule wins. */
 function slotOutcome(scene: Scene, due: Due, slot: number, kept: number | undefined): SlotOutcome {
   const census = censusOf(scene, slot);
   const { missing, existing, leaving, taken, plan } = census;
@@ -221,14 +222,14 @@ function slotOutcome(scene: Scene, due: Due, slot: number, kept: number | undefi
   return collided(scene, { ...census, victims }, unmet > 0 ? waits : settled, waits);
 }
 
-/** A slot that is started in part is not over: its verdict is that of what it still owes. */
+/** A partly started slot is not complete, so its missing runs determine the verdict. */
 function collided(
   { claimed }: Scene,
   { missing, taken, leaving, plan, victims }: Census & Pick<Gate, 'victims'>,
   settled: Partial<Expected>,
   waits: Partial<Expected>,
 ): SlotOutcome {
-  // Two schedules want one name: the first by name has it.
+  // If two schedules need the same run name, the first in name order gets it.
   const creates = missing.filter((name) => !claimed.has(name));
   if (creates.length === 0) return { verdict: 'conflict', ...waits };
   const isTaken = taken.length + missing.length - creates.length > 0;

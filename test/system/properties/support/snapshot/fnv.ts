@@ -37,7 +37,7 @@ function rotatedLeft(value: bigint, bits: bigint): bigint {
   return ((value << bits) | (value >> (64n - bits))) & MASK;
 }
 
-/** A number for each field that is exactly `H`. */
+/** Replaces each field that is exactly `H` with a number. */
 export function withoutH(expression: string, seed: string): string {
   const texts = expression.trim().split(/\s+/);
   const base = hash(seed, 0n);
@@ -50,7 +50,7 @@ export function withoutH(expression: string, seed: string): string {
     .join(' ');
 }
 
-/** The low 32 bits of the hash of plain text, as names carry it (3.6). */
+/** The low 32 bits of a string's hash, as used in run names. */
 export function nameHash(text: string): string {
   const sum = [...new TextEncoder().encode(text)].reduce(
     (hashed, byte) => ((hashed ^ BigInt(byte)) * PRIME) & MASK,

@@ -20,10 +20,10 @@ import type { TickRecord } from './record.ts';
 import { ownerOf } from './scene.ts';
 import type { Step, Trouble } from './step.ts';
 
-/** Grace as in the cluster, and what policies keep is decided here. */
+/** The default settings, with retention managed. */
 export const MANAGING = { ...SETTINGS, retention: { 'snapshot-policy': 'manage' } } as const;
 
-/** @returns whether somebody acted just before the write */
+/** @returns whether another client acted just before the write */
 function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
@@ -44,10 +44,10 @@ function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefi
     : undefined;
 }
 
-/** What stands between the tick and the cluster, for a test of the tests. */
+/** Wraps the store with a defect, to test the invariant checks themselves. */
 export type Tamper = (store: Store) => Store;
 
-/** How a history is lived. */
+/** Options for running a history. */
 interface Life {
   readonly tamper: Tamper;
   readonly reading: Reading;
@@ -67,7 +67,7 @@ async function attemptStep(cluster: Cluster, trouble: Trouble, life: Life): Prom
   return { ...attempted, disturbed: attempted.disturbed || unread };
 }
 
-/** The same objects, the other way round. */
+/** Wraps a store so that lists are reversed. */
 function reversed(store: Store): Store {
   return {
     ...store,
@@ -93,9 +93,8 @@ function changedFields(before: JsonObject, after: JsonObject): string {
 }
 
 /**
- * Decided again, nothing is left. Only a schedule that waited for a run or a name of somebody else may go on at once
- * when that run was deleted in this very tick, and one that is not born yet, by a clock that was set back, or whose
- * timing is blurred, may settle in two ticks.
+ * Checks that a repeated tick has nothing to do. A schedule may still proceed if this tick deleted the run that
+ * blocked it. One that was created after the current time, or whose timing is ambiguous, may need two ticks.
  */
 async function checkIdle({ store, now }: Cluster, writes: readonly Write[], reading: Reading): Promise<void> {
   const { changeSet } = await foresee(store, now, MANAGING, reading);
@@ -115,14 +114,14 @@ async function checkIdle({ store, now }: Cluster, writes: readonly Write[], read
   demand(left === undefined, `an idle tick would ${left?.verb} ${left?.key.kind} ${left?.key.name}${fields}`);
 }
 
-/** What happens before the tick of a step. */
+/** Advances time and performs the step's actions before its tick. */
 export function prepare(cluster: Cluster, { advance: seconds, dice, acts }: Step): void {
   advance(cluster, seconds);
   letTimePass(cluster, dice);
   for (const act of acts) perform(cluster, act);
 }
 
-/** What the store of the tests does not do for new objects. */
+/** Sets the fields that a real server and its webhook would add to new objects. */
 function receive(cluster: Cluster, writes: readonly Write[], dice: number): void {
   for (const { verb, result, key } of writes) {
     if (verb !== 'create' || result !== 'done') continue;
@@ -131,7 +130,7 @@ function receive(cluster: Cluster, writes: readonly Write[], dice: number): void
   }
 }
 
-/** One step that nobody watches. */
+/** Runs one step without checking invariants. */
 export async function pass(cluster: Cluster, step: Step): Promise<void> {
   prepare(cluster, step);
   const { faulty } = await attemptStep(cluster, step.trouble, { tamper: (store) => store, reading: 'whole' });
@@ -156,7 +155,7 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
   if (other !== undefined && tick !== undefined)
     demand(other === JSON.stringify(tick.changeSet), 'the order of the input changed something');
   checkWrites(record, ledger);
-  // All live in one namespace: what waits for a sweep waits for all of them.
+  // All schedules share one namespace, so either all or none of them wait for a sweep.
   if (leavesOut === true)
     demand(!writes.some(({ type }) => type.kind !== 'Event'), 'a write without its runs');
   else if (disturbed || tick === undefined) checkDisturbedScores(record, ledger);

@@ -24,15 +24,15 @@ import { checkTrim } from './trim.ts';
 /** One run that was created for a target and a slot. */
 interface Made {
   readonly run: string;
-  /** A status tells of its slot: nothing excuses a second one. */
+  /** True once a status records the slot. A second run is then never allowed. */
   told: boolean;
 }
 
-/** What the ledger remembers over the whole history. */
+/** The state that the invariant checks keep across a history. */
 export interface Ledger {
   /** By schedule, target and slot. */
   readonly made: Map<string, Made[]>;
-  /** By schedule, target and base slot: the slot that it was run at. */
+  /** By schedule, target and base slot: the slot at which it ran. */
   readonly bases: Map<string, number>;
   /** By schedule. */
   readonly tallies: Map<string, Tally>;
@@ -84,7 +84,7 @@ function checkSlot(scene: Scene, slot: number, name: string): void {
   demand(!paused, `${name} is for a slot of a pause`);
 }
 
-/** A run to be replaced that was deleted, was not there, or had ended by itself. */
+/** Whether a run to be replaced was deleted, was missing or had already finished. */
 function isOutOfTheWay({ verb, result, live, uid }: Write): boolean {
   if (verb !== 'delete' && verb !== 'annotate') return false;
   if (live === undefined || live.metadata.uid !== uid || !isUnfinished(live) || isTerminating(live))
@@ -101,8 +101,8 @@ function checkGate(scene: Scene, slot: number, write: Write, earlier: readonly W
 }
 
 /**
- * pub-006 alone excuses a second run: somebody else took the first one away before the status told of its slot, be it
- * that the status was lost, or that the slot was started in part and is still owed.
+ * A second run is allowed only if another client deleted the first before the status recorded its slot. That
+ * happens if the status write was lost, or if the slot is only partly started and still due.
  */
 function checkOnce(record: TickRecord, ledger: Ledger, run: KubeObject, id: string): void {
   const { name } = run.metadata;
@@ -149,7 +149,7 @@ function checkJobDelete(record: TickRecord, { live, key }: Write): void {
   checkVictim(record, run, `the Job ${key.name}`);
 }
 
-/** Only an unfinished run of an earlier slot of the very schedule that replaces it. */
+/** A schedule may replace only its own unfinished runs of earlier slots. */
 function checkVictim(record: TickRecord, run: KubeObject, what: string): void {
   const scene = sceneFor(record, ownerOf(run) ?? '', what);
   const slot = dueOf(scene).owed.at(-1);
@@ -179,7 +179,7 @@ function checkDelete(record: TickRecord, ledger: Ledger, write: Write): void {
   ledger.deleted.add(live.metadata.uid ?? '');
   const slot = slotOf(live);
   const end = endOfRun(live);
-  // A success beside a failure says nothing, whatever becomes of that one.
+  // A success does not count if another run of its slot failed, even after that run is deleted.
   const isFailed = record.before.some(
     (run) => ownerOf(run) === ownerOf(live) && slotOf(run) === slot && endOfRun(run) === 'failed',
   );
@@ -218,7 +218,7 @@ function checkAnnotate({ key, annotations, live }: Write): void {
     demand(!isUnfinished(live) && !isTerminating(live), `${key.name} lost its mark at work`);
 }
 
-/** What holds for every write, whatever went wrong around it. */
+/** Checks the invariants that hold for every write, even with faults. */
 export function checkWrites(record: TickRecord, ledger: Ledger): void {
   for (const [index, write] of record.writes.entries()) {
     if (write.result !== 'done') continue;
@@ -229,7 +229,7 @@ export function checkWrites(record: TickRecord, ledger: Ledger): void {
   }
 }
 
-/** What the statuses tell after a tick. */
+/** Notes which slots the statuses record after a tick. */
 export function remember(record: TickRecord, ledger: Ledger): void {
   for (const [id, made] of ledger.made) {
     const [uid = '', , slot = ''] = id.split('|');

@@ -12,10 +12,10 @@ export const SCHEDULE_LABEL = `${GROUP}/schedule`;
 
 const API_VERSION = `${GROUP}/v1alpha1`;
 
-/** A SnapshotSchedule; all of them live in one namespace. */
+/** The settings of a SnapshotSchedule. All of them share one namespace. */
 export interface Timetable {
   readonly name: string;
-  /** One policy by its name, or every one that has the label `tier` with this value. */
+  /** One policy by name, or all policies with this `tier` label. */
   readonly aim: { readonly policy: string } | { readonly tier: string };
   readonly cron: string;
   readonly zone: string | undefined;
@@ -31,15 +31,15 @@ export interface Timetable {
 export interface Recipe {
   readonly tier: string | undefined;
   readonly suspend: boolean;
-  /** Names of repositories; several of them give a Snapshot each. */
+  /** Repository names. Each repository gets its own Snapshot. */
   readonly repositories: readonly string[];
-  /** A PVC that is named, or every one that has the label `disk` with this value. */
+  /** One PVC by name, or all PVCs with this `disk` label. */
   readonly source: { readonly claim: string } | { readonly disk: string };
-  /** `keepLatest`; 0 is a block that keeps nothing, undefined no block at all. */
+  /** `keepLatest`. Undefined omits the retention block. */
   readonly keep: number | undefined;
 }
 
-/** What a Repository hands down. */
+/** The schedule defaults of a Repository. */
 export interface Defaults {
   readonly zone: string | undefined;
   readonly jitter: string | undefined;
@@ -138,7 +138,7 @@ export function claimObject(name: string, disk: string): KubeObject {
   return object('PersistentVolumeClaim', name, {}, { disk });
 }
 
-/** What one Snapshot of a fan-out is for. */
+/** The target of one Snapshot in a fan-out. */
 export interface Backup {
   readonly claim: string | undefined;
   readonly repository: string | undefined;
@@ -154,7 +154,7 @@ function runSpec(policy: string, { claim, repository }: Backup): Json {
   });
 }
 
-/** A Snapshot that somebody other than the program under test made. */
+/** A Snapshot that another client created. */
 export interface RunDraft {
   readonly name: string;
   readonly policy: string;
@@ -162,12 +162,12 @@ export interface RunDraft {
   readonly created: number;
   /** The schedule that its label names. */
   readonly schedule?: string;
-  /** The uid that its mark names. */
+  /** The uid in its owner annotation. */
   readonly owner?: string;
   readonly slot?: number;
   /** The uid of the schedule that controls it. */
   readonly controller?: string;
-  /** What it backs up, where its policy alone does not say so. */
+  /** Its target, if the policy has several. */
   readonly wanted?: Backup;
   readonly status?: Json;
 }
@@ -211,7 +211,7 @@ export function runObject(draft: RunDraft): KubeObject {
   };
 }
 
-/** The Job that carries a Snapshot out: of the same name, controlled by it. */
+/** The Job that executes a Snapshot. It has the same name, and the Snapshot controls it. */
 export function jobObject(run: KubeObject): KubeObject {
   const { name, namespace = NAMESPACE, uid = '' } = run.metadata;
   return {

@@ -16,7 +16,7 @@ function parked(): Json {
   };
 }
 
-/** How far a run comes. */
+/** The progress of a run. */
 export type Progress =
   | 'pending'
   | 'parked'
@@ -49,7 +49,7 @@ export function statusOf(progress: Progress, at: number): Json {
   }
 }
 
-/** A run at work has a Job of its name; one that ended, or that never began, has none. */
+/** Sets a run's progress. Only a running run has a Job. */
 export function move(cluster: Cluster, run: KubeObject, progress: Progress, at: number = cluster.now): void {
   setStatus(cluster, run, statusOf(progress, at));
   const job = objectNamed(cluster, 'Job', run.metadata.name);
@@ -57,7 +57,7 @@ export function move(cluster: Cluster, run: KubeObject, progress: Progress, at: 
   if (progress !== 'running' && job !== undefined) cluster.store.remove(keyOf(job));
 }
 
-/** Gone at once, with what it controls. */
+/** Removes a run and its Job immediately. */
 export function vanish(cluster: Cluster, run: KubeObject): void {
   const job = objectNamed(cluster, 'Job', run.metadata.name);
   if (job?.metadata.ownerReferences?.[0]?.uid === run.metadata.uid)
@@ -65,7 +65,7 @@ export function vanish(cluster: Cluster, run: KubeObject): void {
   cluster.store.remove(keyOf(run));
 }
 
-/** Somebody deletes it: at once, or as soon as its finalizer is gone. */
+/** Deletes a run, or leaves it terminating if it has a finalizer. */
 export function deleteRun(cluster: Cluster, run: KubeObject): void {
   if ((run.metadata.finalizers ?? []).length === 0) {
     vanish(cluster, run);
@@ -83,7 +83,7 @@ function nextDie(die: number): number {
   return (Math.imul(die ^ 0x9e3779b9, 0x85ebca6b) ^ (die >>> 13)) >>> 0;
 }
 
-/** By hundredths: what an unfinished run does next. */
+/** Cumulative percentages for the next state of an unfinished run. */
 const FATES: readonly (readonly [below: number, progress: Progress])[] = [
   [14, 'succeeded'],
   [20, 'unchanged'],
@@ -112,7 +112,7 @@ function carryOn(cluster: Cluster, run: KubeObject, die: number): void {
   if (age > 4 * HOUR && chance < 40) vanish(cluster, run);
 }
 
-/** The runs get on: most end within minutes, some fail, some hang. What is old is cleared away by somebody. */
+/** Advances the runs: most succeed within minutes, some fail and some hang. Old objects are deleted. */
 export function letTimePass(cluster: Cluster, dice: number): void {
   let die = dice;
   for (const object of cluster.store.objects()) {

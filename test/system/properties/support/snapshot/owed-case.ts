@@ -19,14 +19,14 @@ export interface Window {
   readonly seconds: number;
 }
 
-/** What a pin tells of how it was computed. */
+/** How the pin's recorded settings relate to the current ones. */
 export interface Recorded {
   readonly cron: 'same' | 'respaced' | 'other' | 'none';
   readonly zone: 'same' | 'other' | 'none';
   readonly jitter: 'same' | 'respelt' | 'other' | 'none';
 }
 
-/** One schedule and its debt. */
+/** One schedule with due slots. */
 export interface OwedCase {
   readonly now: Instant;
   readonly grace: number;
@@ -71,7 +71,7 @@ const ZONES = [
   'America/Santiago',
   'Asia/Kolkata',
 ];
-/** Nights at which clocks change somewhere, and a plain day. */
+/** Dates with a clock change in some zone, and one ordinary day. */
 const DATES = ['2026-03-29', '2026-10-25', '2026-04-05', '2026-09-06', '2026-11-01', '2026-06-10'] as const;
 
 const WINDOWS: readonly (Window | undefined)[] = [
@@ -84,7 +84,7 @@ const WINDOWS: readonly (Window | undefined)[] = [
   { text: '1h30m', seconds: 5400 },
   { text: '6h', seconds: 21_600 },
   { text: '24h', seconds: 86_400 },
-  // Over the cap: stored before there was one.
+  // Above the maximum, as if stored before the limit existed.
   { text: '30h', seconds: 108_000 },
 ];
 
@@ -108,7 +108,7 @@ const someRecord: fc.Arbitrary<Recorded> = fc.oneof(
   },
 );
 
-/** Where the pin lies: so many slots back, or just somewhere. */
+/** The pin is either some slots back or at an arbitrary time. */
 const somePin = fc.oneof(
   { weight: 5, arbitrary: fc.record({ slotsBack: fc.integer({ min: 0, max: 12 }) }) },
   { weight: 1, arbitrary: fc.record({ slotsBack: fc.integer({ min: 13, max: 400 }) }) },
@@ -228,5 +228,5 @@ function caseOf(seed: CaseSeed): OwedCase {
   };
 }
 
-/** Schedules with pins of every sort, near nights in which clocks change. */
+/** Schedules with all kinds of pins, near clock changes. */
 export const someOwedCase: fc.Arbitrary<OwedCase> = someCase.map(caseOf);

@@ -18,7 +18,7 @@ export interface Slot {
   readonly at: number;
 }
 
-/** No expression of these tests rests longer. */
+/** The longest gap between slots of any test expression. */
 const HORIZON = 40 * 86_400;
 
 function slotOf({ seed, window }: When, base: number): Slot {
@@ -34,7 +34,7 @@ function basesOf(when: When, from: number, to: number): Generator<number> {
   );
 }
 
-/** Every slot in [from, to], by its instant; each base slot has its own, however they overtake each other. */
+/** Every slot in [from, to] in time order. Jitter can reorder them, but each base slot keeps its own. */
 export function slotsIn(when: When, from: number, to: number): readonly Slot[] {
   return [...basesOf(when, from - when.window, to)]
     .map((base) => slotOf(when, base))
@@ -42,7 +42,7 @@ export function slotsIn(when: When, from: number, to: number): readonly Slot[] {
     .sort((a, b) => a.at - b.at || a.base - b.base);
 }
 
-/** The first slot behind an instant, of the base slots behind another. */
+/** The first slot after `after` whose base slot is after `basesAfter`. */
 export function nextSlot(when: When, after: number, basesAfter = Number.NEGATIVE_INFINITY): Slot | undefined {
   let best: Slot | undefined;
   const from = Math.max(after - when.window, basesAfter + 1);
@@ -66,9 +66,8 @@ export interface DueWindow {
 }
 
 /**
- * What is owed from an instant that is owed itself up to now, and what follows. One that is no slot of the
- * expression, be it a pin or a slot that was run by another timing, is owed all the same; behind it come slots whose
- * base slot is later, so that no base slot is run twice. One that is alone is all that is owed.
+ * The due slots from `first` up to now, and the next slot. `first` is due even if the expression does not produce
+ * it. Only slots with a later base slot then follow, so that none runs twice. With `alone`, only `first` is due.
  */
 export function owingFrom(when: When, first: number, alone: boolean, now: number): DueWindow {
   if (first > now) return { owed: [], next: first };
@@ -81,7 +80,7 @@ export function owingFrom(when: When, first: number, alone: boolean, now: number
   return { owed: [first, ...rest.map(({ at }) => at)], next: nextSlot(when, now, first)?.at };
 }
 
-/** The same behind an instant that is settled. */
+/** The due slots after an instant that is already recorded. */
 export function owingBehind(when: When, settled: number, now: number): DueWindow {
   const { owed, next } = owingFrom(when, Math.min(settled, now), false, now);
   if (settled <= now) return { owed: owed.filter((at) => at > settled), next };

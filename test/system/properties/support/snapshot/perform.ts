@@ -32,7 +32,7 @@ function snapshots({ store }: Cluster): readonly KubeObject[] {
   return store.objects().filter(isSnapshot);
 }
 
-/** Nobody takes the end of a run back, and one that is stopped goes no further. */
+/** A finished or terminating run makes no further progress. */
 function isRunning(run: KubeObject): boolean {
   return isUnfinished(run) && !isTerminating(run);
 }
@@ -103,7 +103,10 @@ function addRun(
   );
 }
 
-/** Somebody is faster, or was there long before: a stranger, or the operator's own controller of schedules. */
+/**
+ * Creates a run with a slot's name first, either as an unrelated client or as the operator's own schedule
+ * controller.
+ */
 function squat(cluster: Cluster, { act, schedule, target, coming }: SlotAct): void {
   const uid = pick([...cluster.timetables.keys()], schedule);
   const object = cluster.store.objects().find(({ metadata }) => metadata.uid === uid);
@@ -129,7 +132,7 @@ function squat(cluster: Cluster, { act, schedule, target, coming }: SlotAct): vo
   addRun(cluster, wanted.name, wanted.policy, { ...more, wanted });
 }
 
-/** Everybody who only took a name goes. */
+/** Removes all Snapshots without an owner. */
 function leave(cluster: Cluster): void {
   for (const run of snapshots(cluster)) if (ownerOf(run) === undefined) vanish(cluster, run);
 }
@@ -140,7 +143,7 @@ function withSchedule(cluster: Cluster, index: number, act: (uid: string, name: 
   if (uid !== undefined && name !== undefined) act(uid, name);
 }
 
-/** Somebody else's doing, now or in the middle of a tick. */
+/** Performs another client's action, between ticks or during one. */
 export function perform(cluster: Cluster, act: Act): void {
   if ('run' in act) {
     const run = pick(snapshots(cluster), act.run);
@@ -199,7 +202,7 @@ export function perform(cluster: Cluster, act: Act): void {
   }
 }
 
-/** @returns whether the run was still at work */
+/** @returns whether the run was still unfinished */
 export function endRun(cluster: Cluster, name: string): boolean {
   const run = objectNamed(cluster, 'Snapshot', name);
   if (run === undefined || !isRunning(run)) return false;

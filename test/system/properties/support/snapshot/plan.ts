@@ -2,7 +2,7 @@ import { nameHash } from './fnv.ts';
 import { NAMESPACE, type Recipe, timeText } from './objects.ts';
 import { type Authors, type Scene, targetsOf, usableRecipe } from './scene.ts';
 
-/** One Snapshot that a slot wants. */
+/** One Snapshot that a slot should create. */
 export interface Wanted {
   readonly name: string;
   readonly policy: string;
@@ -12,7 +12,7 @@ export interface Wanted {
 
 export interface Plan {
   readonly runs: readonly Wanted[];
-  /** Targets that cannot be used now: the slot stays owed for them. */
+  /** Targets that are unusable now. The slot stays due for them. */
   readonly blocked: readonly string[];
 }
 
@@ -38,7 +38,7 @@ function claimsOf({ source }: Recipe, { claims }: Authors): readonly (string | u
   return [...claims].flatMap(([name, disk]) => (disk === source.disk ? [name] : [])).sort();
 }
 
-/** Everything that a slot of a schedule wants started (3.4). */
+/** The Snapshots that a slot should create. */
 export function planOf({ timetable, authors }: Pick<Scene, 'timetable' | 'authors'>, slot: number): Plan {
   const stamp = timeText(slot).replace(/\D/g, '');
   const runs: Wanted[] = [];

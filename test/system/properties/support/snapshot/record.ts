@@ -2,7 +2,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Write } from '#test/system/properties/support/faulty-store.ts';
 import type { Authors, Scene } from './scene.ts';
 
-/** One tick as it looked from outside. */
+/** The objects before and after one tick, and its writes. */
 export interface TickRecord {
   readonly now: number;
   readonly authors: Authors;

@@ -21,7 +21,7 @@ interface Inherited {
   readonly window: number;
 }
 
-/** Undefined where a policy or a repository is not there. */
+/** Undefined if a policy or repository is missing. */
 function inherited(timetable: Timetable, authors: Authors): Inherited | undefined {
   if (authors.unread === 'SnapshotPolicy') return undefined;
   const zones = new Set<string>();
@@ -29,7 +29,7 @@ function inherited(timetable: Timetable, authors: Authors): Inherited | undefine
   for (const target of targetsOf(timetable, authors)) {
     const recipe = usableRecipe(target, authors);
     if (recipe === undefined) return undefined;
-    // The one that a schedule names keeps its zone while it is suspended.
+    // A directly referenced policy still provides its zone while it is suspended.
     if (recipe.suspend && !('policy' in timetable.aim)) continue;
     for (const repository of recipe.repositories) {
       const defaults = authors.unread === 'Repository' ? undefined : authors.defaults.get(repository);
@@ -43,7 +43,7 @@ function inherited(timetable: Timetable, authors: Authors): Inherited | undefine
   return { zone: zones.size > 1 ? 'UTC' : zone, window: windows.size > 1 ? 0 : (window ?? 0) };
 }
 
-/** What a pin recorded; an absent value counts as unchanged (2.4). */
+/** The settings that a pin recorded. An absent value counts as unchanged. */
 interface Pinned {
   readonly cron: unknown;
   readonly zone: unknown;
@@ -55,7 +55,7 @@ function pinnedOf({ schedule }: Scene): Pinned {
   return { cron: member(pin, 'cron'), zone: member(pin, 'timezone'), jitter: member(pin, 'jitter') };
 }
 
-/** Zone and window as they count now. Inherited halves that nobody can look up stay as they were recorded. */
+/** The effective time zone and jitter. Inherited values that cannot be looked up keep their recorded value. */
 export function whenOf(scene: Scene): When {
   const { timetable, authors, uid } = scene;
   const found = inherited(timetable, authors);
@@ -71,7 +71,7 @@ export function whenOf(scene: Scene): When {
   };
 }
 
-/** Whether a recorded pin no longer holds (2.4). */
+/** Whether the pin was computed from outdated settings. */
 export function isStale(scene: Scene, when: When): boolean {
   const { cron, zone, jitter } = pinnedOf(scene);
   if (cron !== undefined && cron !== when.expression) return true;

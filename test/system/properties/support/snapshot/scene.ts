@@ -9,7 +9,7 @@ import {
   type Timetable,
 } from './objects.ts';
 
-/** What the authors of a cluster meant at one instant; the models read this and never the objects made from it. */
+/** The settings at one instant. The models read these, never the objects built from them. */
 export interface Authors {
   /** By the uid of the schedule. */
   readonly timetables: ReadonlyMap<string, Timetable>;
@@ -70,7 +70,7 @@ export function isParked(run: KubeObject): boolean {
   return phaseOf(run) === 'waiting' && JSON.stringify(run.status ?? {}).includes('"WaitingForSlot"');
 }
 
-/** By our mark, or by the controller of runs that the operator itself made. */
+/** The owner's uid from our annotation, or from the controller reference of a run that the operator created. */
 export function ownerOf(run: KubeObject): string | undefined {
   const { annotations, ownerReferences } = run.metadata;
   return annotations?.[OWNER_MARK] ?? ownerReferences?.find(({ controller }) => controller === true)?.uid;
@@ -82,7 +82,7 @@ export function isMarked(run: KubeObject): boolean {
 
 const STAMP = /-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(?=-|$)/;
 
-/** Runs of the operator itself say their slot in their name only. */
+/** Runs that the operator created have their slot only in their name. */
 export function slotOf(run: KubeObject): number | undefined {
   const marked = secondsOf(run.metadata.annotations?.[SLOT_MARK]);
   if (marked !== undefined || ownerOf(run) === undefined) return marked;
@@ -90,7 +90,7 @@ export function slotOf(run: KubeObject): number | undefined {
   return year === undefined ? undefined : secondsOf(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
 }
 
-/** The label says the schedule, and the uid proves it. */
+/** Both the schedule label and the owner uid must match. */
 export function isOwn(run: KubeObject, uid: string, timetable: Timetable): boolean {
   return run.metadata.labels?.[SCHEDULE_LABEL] === timetable.name && ownerOf(run) === uid;
 }
@@ -104,7 +104,7 @@ export function policyOf(run: KubeObject): string | undefined {
   return typeof name === 'string' ? name : undefined;
 }
 
-/** What a run backs up, whatever it is called. */
+/** Identifies what a run backs up, independently of its name. */
 export function targetOf(run: KubeObject): string {
   const claim = member(member(member(run.spec, 'source'), 'target'), 'pvc');
   const repository = member(run.spec, 'repository');
@@ -117,18 +117,18 @@ export function endOf(run: KubeObject): number | undefined {
   );
 }
 
-/** A slot of the status. */
+/** Reads a slot from the status. */
 export function recordedAt(schedule: KubeObject | undefined, field: string): number | undefined {
   return secondsOf(member(member(schedule?.status, field), 'at'));
 }
 
-/** The policies of a schedule: all that a selector matches, or the one it names, there or not. */
+/** The policies that a schedule selects, or the one that it names even if that is missing. */
 export function targetsOf({ aim }: Timetable, { recipes }: Authors): readonly string[] {
   if ('policy' in aim) return [aim.policy];
   return [...recipes].flatMap(([name, { tier }]) => (tier === aim.tier ? [name] : [])).sort();
 }
 
-/** A policy that is there and stays. */
+/** The policy, if it exists and is not terminating. */
 export function usableRecipe(name: string, { recipes, leaving }: Authors): Recipe | undefined {
   return leaving.has(name) ? undefined : recipes.get(name);
 }

@@ -34,7 +34,7 @@ const RUN_ACTS = [
   'pinRun',
 ] as const;
 
-/** What somebody else does to the cluster. Numbers pick an object, modulo how many there are. */
+/** Another client's action on the cluster. Numbers select an object, modulo the count. */
 export type Act =
   | { readonly act: 'editSchedule'; readonly schedule: number; readonly change: Partial<Timetable> }
   | { readonly act: 'recreateSchedule'; readonly schedule: number }
@@ -49,7 +49,10 @@ export type Act =
   | { readonly act: 'runByHand'; readonly policy: string }
   /** Labelled as the schedule's, started by an earlier schedule of its name. */
   | { readonly act: 'strayRun'; readonly schedule: number; readonly policy: string; readonly phase: string }
-  /** Takes a name that the latest slot of a schedule has or the next one will have; `upstreamRun`: rightly so. */
+  /**
+   * Takes the run name of a schedule's latest or next slot. With `upstreamRun`, it is a legitimate run of the
+   * operator.
+   */
   | {
       readonly act: 'squat' | 'upstreamRun';
       readonly schedule: number;
@@ -58,19 +61,19 @@ export type Act =
     }
   | { readonly act: 'leave' };
 
-/** What goes wrong with a tick; `write` counts from 0. */
+/** A fault in a tick. `write` counts from 0. */
 export type Trouble =
   | WriteTrouble
   | { readonly trouble: 'unread'; readonly kind: string }
   | { readonly trouble: 'meddle'; readonly write: number; readonly act: Act }
-  /** A run ends just before it would be marked or deleted. */
+  /** A run ends just before it would be annotated or deleted. */
   | { readonly trouble: 'raceEnd' };
 
-/** One minute, or what passed for one: time goes on, things happen, the process starts. */
+/** One step of a history: time advances, other clients act, and a tick runs. */
 export interface Step {
   readonly advance: number;
   readonly acts: readonly Act[];
-  /** Decides how the runs get on. */
+  /** Seeds the progress of the runs. */
   readonly dice: number;
   readonly trouble: Trouble;
 }

@@ -1,22 +1,22 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { isTerminating, isUnfinished, phaseOf, slotOf } from './scene.ts';
 
-/** What the status tells of finished slots. */
+/** The results of finished slots that the status records. */
 export interface Score {
   readonly success: number | undefined;
   readonly failures: number;
 }
 
-/** How a run of a slot stands. */
+/** The result of one run of a slot. */
 type End = 'open' | 'ok' | 'failed' | 'none';
 
-/** All that was ever to be known of the slots of one schedule. */
+/** The model's record of one schedule's slot results. */
 export interface Tally {
-  /** Runs that the program deleted, by the slot: what they came to is remembered. */
+  /** The slots and results of the runs that ticks deleted. */
   readonly trimmed: Map<string, { readonly slot: number; readonly end: End }>;
-  /** Failed slots behind the newest success that were counted. */
+  /** The counted failed slots after the newest success. */
   counted: readonly number[];
-  /** The newest one ever counted. */
+  /** The newest slot that was ever counted. */
   newest: number;
   success: number | undefined;
 }
@@ -33,7 +33,7 @@ export function newTally(): Tally {
 export function endOfRun(run: KubeObject): End {
   const phase = phaseOf(run);
   if (phase === 'ok' || phase === 'failed') return phase;
-  // One that was stopped on its way will never have a result.
+  // A run that is deleted before it finishes never has a result.
   return isUnfinished(run) && !isTerminating(run) ? 'open' : 'none';
 }
 
@@ -50,7 +50,7 @@ function endsBySlot(tally: Tally, runs: readonly KubeObject[]): ReadonlyMap<numb
   return ends;
 }
 
-/** Any failed run makes its slot a failure; a success needs that none is still to come. */
+/** A slot fails if any run fails. It succeeds only when no run is unfinished or missing. */
 function outcomeOf(ends: readonly End[], owed: boolean): End {
   if (ends.includes('failed')) return 'failed';
   if (owed || ends.includes('open')) return 'open';
@@ -67,7 +67,7 @@ interface Outcome {
   readonly outcome: End;
 }
 
-/** Failures wait for an older slot that is open, but not more of them than this: then that slot hangs. */
+/** Up to this many failures wait for an older open slot. Beyond that, the open slot counts as hung. */
 const MOST_WAITING = 3;
 
 function countable(slots: readonly Outcome[]): readonly number[] {
@@ -79,9 +79,8 @@ function countable(slots: readonly Outcome[]): readonly number[] {
 }
 
 /**
- * Slots count in their order: the failed ones behind the newest success, up to the first that is still open. What was
- * counted is counted, and no slot up to there is looked at again.
- * @param owed the slot for which runs are still to be created
+ * Counts the failed slots after the newest success, in order and up to the first open slot. Counted slots are
+ * never reconsidered. `owed` is the slot whose runs are not all created yet.
  */
 export function judge(tally: Tally, runs: readonly KubeObject[], owed: number | undefined): Judged {
   const slots = [...endsBySlot(tally, runs)]
@@ -100,7 +99,7 @@ export function judge(tally: Tally, runs: readonly KubeObject[], owed: number | 
   };
 }
 
-/** What was judged stands in a status now. */
+/** Stores the result once a status has recorded it. */
 export function settle(tally: Tally, { success, counted, newest }: Judged): void {
   tally.success = success;
   tally.counted = counted;

@@ -9,13 +9,13 @@ function nameOf({ metadata }: KubeObject): string {
   return metadata.name;
 }
 
-/** Newest first; without an end, by the creation. */
+/** Sorts newest first by end time, or by creation time if there is none. */
 function newestFirst(a: KubeObject, b: KubeObject): number {
   const age = (endOf(b) ?? 0) - (endOf(a) ?? 0);
   return age !== 0 ? age : nameOf(a) < nameOf(b) ? -1 : 1;
 }
 
-/** Failed runs of a schedule that left nothing behind (4.1), newest first. */
+/** A schedule's failed runs that stored no data, newest first. */
 export function failedRuns({ uid, timetable }: Scene, runs: readonly KubeObject[]): readonly KubeObject[] {
   return runs
     .filter(
@@ -28,7 +28,7 @@ export function failedRuns({ uid, timetable }: Scene, runs: readonly KubeObject[
     .sort((a, b) => (endOf(b) ?? 0) - (endOf(a) ?? 0) || (nameOf(a) < nameOf(b) ? 1 : -1));
 }
 
-/** Runs that a policy's retention may take. */
+/** Whether a policy's retention may delete the run. */
 function isCandidate(run: KubeObject): boolean {
   const origin = run.metadata.labels?.[`${GROUP}/origin`] ?? '';
   const pinned = member(run.spec, 'pin') === true;
@@ -40,7 +40,7 @@ function groupOf(run: KubeObject, only: string): string {
   return `${policyOf(run)} ${String(member(member(run.spec, 'repository'), 'name') ?? only)} ${String(claim)}`;
 }
 
-/** What `keepLatest` no longer wants, per policy, repository and PVC. */
+/** The runs beyond `keepLatest`, per policy, repository and PVC. */
 export function outdated(
   { authors, before }: TickRecord,
   runs: readonly KubeObject[] = before,
@@ -77,7 +77,7 @@ function checkRetention(record: TickRecord, live: KubeObject): void {
   demand(outdated(record).map(nameOf).includes(name), `${name} is within the retention and was deleted`);
 }
 
-/** Finished runs go only by the history of their schedule or the retention of their policy, each with its mark. */
+/** Checks that only a history limit or retention deletes a finished run, and annotates the reason first. */
 export function checkTrim(record: TickRecord, live: KubeObject, mark: string | undefined): void {
   switch (mark) {
     case 'failed-history':
