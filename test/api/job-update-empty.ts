@@ -24,7 +24,7 @@ const STORED: readonly (readonly [what: string, without: Part, empty: Part])[] =
   ['an affinity', {}, pod({ affinity: {} })],
   ['a node affinity', pod({ affinity: {} }), pod({ affinity: { nodeAffinity: {} } })],
   ['a dnsConfig', {}, pod({ dnsConfig: {} })],
-  ['resources of the pod', {}, pod({ resources: {} })],
+  ['pod-level resources', {}, pod({ resources: {} })],
   ['seLinuxOptions', pod({ securityContext: {} }), pod({ securityContext: { seLinuxOptions: {} } })],
   ['a selector of namespaces', apart({}), apart({ namespaceSelector: {} })],
   ['a selector of pods', spread({}), spread({ labelSelector: {} })],
@@ -48,8 +48,8 @@ const SAME_AS_OMITTED: readonly (readonly [what: string, without: Part, empty: P
 
 export const EMPTY_ROWS: readonly Given[] = [
   ...STORED.flatMap(([what, without, empty]): Given[] => [
-    [`${what} that is added with an empty value`, without, empty, [TEMPLATE]],
-    [`${what} that was empty and is removed`, empty, without, [TEMPLATE]],
+    [`adding ${what} with an empty value`, without, empty, [TEMPLATE]],
+    [`removing ${what} with an empty value`, empty, without, [TEMPLATE]],
   ]),
   ...SAME_AS_OMITTED.flatMap(([what, without, empty]): Given[] => [
     [`adding ${what} with an empty value`, without, empty],

@@ -229,8 +229,8 @@ const GIVEN: readonly Given[] = [
   ],
   // The template.
   ['changing the image', {}, main({ image: 'busybox:1.38' }), [TEMPLATE]],
-  ['a label of the pods', {}, { template: { labels: { a: 'b' } } }, [TEMPLATE]],
-  ['a node selector', {}, pod({ nodeSelector: { zone: 'a' } }), [TEMPLATE]],
+  ['adding a pod label', {}, { template: { labels: { a: 'b' } } }, [TEMPLATE]],
+  ['adding a node selector', {}, pod({ nodeSelector: { zone: 'a' } }), [TEMPLATE]],
   ['changing the termination grace period', {}, pod({ terminationGracePeriodSeconds: 0 }), [TEMPLATE]],
   ['no service account token', {}, pod({ automountServiceAccountToken: false }), [TEMPLATE]],
   ['changing the restart policy', {}, pod({ restartPolicy: 'OnFailure' }), [TEMPLATE]],
@@ -248,7 +248,7 @@ const GIVEN: readonly Given[] = [
     [TEMPLATE],
   ],
   ['removing an environment variable', main({ env: [{ name: 'A', value: '1' }] }), {}, [TEMPLATE]],
-  ['another pull policy', {}, main({ imagePullPolicy: 'Always' }), [TEMPLATE]],
+  ['changing the pull policy', {}, main({ imagePullPolicy: 'Always' }), [TEMPLATE]],
   ['setting the default pull policy', {}, main({ imagePullPolicy: 'IfNotPresent' })],
   [
     'setting the default pull policy of an untagged image',
@@ -365,7 +365,7 @@ const GIVEN: readonly Given[] = [
     [TEMPLATE],
   ],
   ['adding a divisor of zero', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '0' }))],
-  ['a divisor', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '1' })), [TEMPLATE]],
+  ['adding a divisor of one', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '1' })), [TEMPLATE]],
   // Removed fields.
   [
     'removing readOnly from a mount',
@@ -380,7 +380,7 @@ const GIVEN: readonly Given[] = [
     [TEMPLATE],
   ],
   [
-    'a port of two protocols that loses a name',
+    'removing the name of the UDP port that shares a TCP port number',
     main({
       ports: [
         { containerPort: 53, name: 'a' },
@@ -396,7 +396,7 @@ const GIVEN: readonly Given[] = [
     [TEMPLATE],
   ],
   [
-    'ports of two protocols, spelled out',
+    'setting the default protocol of a port that UDP also uses',
     main({ ports: [{ containerPort: 53 }, { containerPort: 53, protocol: 'UDP' }] }),
     main({
       ports: [
@@ -450,27 +450,31 @@ const GIVEN: readonly Given[] = [
   ...EMPTY_ROWS,
   // A suspended Job.
   ...DIRECTIVES,
-  ['resources of a suspended Job', suspended({}), suspended(main({ resources: { limits: { cpu: '1' } } }))],
-  ['an image of a suspended Job', suspended({}), suspended(main({ image: 'busybox:1.38' })), [POD]],
   [
-    'a container more of a suspended Job',
+    'changing resources while suspended',
+    suspended({}),
+    suspended(main({ resources: { limits: { cpu: '1' } } })),
+  ],
+  ['changing the image while suspended', suspended({}), suspended(main({ image: 'busybox:1.38' })), [POD]],
+  [
+    'adding a container while suspended',
     suspended({}),
     suspended(pod({ containers: [MAIN, { ...MAIN, name: 'more' }] })),
     [POD],
   ],
-  ['pods apart of a suspended Job', suspended({}), suspended(pod({ affinity: APART })), [POD]],
+  ['adding pod anti-affinity while suspended', suspended({}), suspended(pod({ affinity: APART })), [POD]],
   [
     'adding node affinity to pod anti-affinity while suspended',
     suspended(pod({ affinity: APART })),
     suspended(pod({ affinity: { ...APART, ...zone('In') } })),
   ],
   [
-    'pods apart that go, with their place',
+    'removing pod anti-affinity and node affinity while suspended',
     suspended(pod({ affinity: { ...APART, ...zone('In') } })),
     suspended({}),
     [POD],
   ],
-  ['an image of a Job that is let go', suspended({}), main({ image: 'busybox:1.38' }), [POD]],
+  ['changing the image while resuming', suspended({}), main({ image: 'busybox:1.38' }), [POD]],
   ['adding a node selector while resuming', suspended({}), pod({ nodeSelector: { zone: 'a' } })],
   [
     'adding a node selector while suspending',
@@ -486,7 +490,7 @@ const GIVEN: readonly Given[] = [
     STARTED,
   ],
   [
-    'a suspended Job that had begun and is marked',
+    'adding a node selector to a started Job with the Suspended condition',
     suspended({}),
     suspended(pod({ nodeSelector: { zone: 'a' } })),
     [],

@@ -43,7 +43,7 @@ const volumeOf = (source: string, fields: JsonObject): Part => ({
 export const VOLUME_ROWS: readonly Given[] = [
   ...SPELLED_OUT.map(
     ([source, given, anyway]): Given => [
-      `a volume ${source} that is spelled out`,
+      `setting the defaults of a volume of type ${source}`,
       volumeOf(source, given),
       volumeOf(source, { ...given, ...anyway }),
     ],
@@ -61,12 +61,12 @@ export const VOLUME_ROWS: readonly Given[] = [
     [TEMPLATE],
   ],
   [
-    'the pull policy of a volume that is latest',
+    'setting the default pull policy of an untagged image volume',
     volumeOf('image', { reference: 'busybox' }),
     volumeOf('image', { reference: 'busybox', pullPolicy: 'Always' }),
   ],
   [
-    'another pull policy of a volume',
+    'changing the pull policy of an image volume',
     volumeOf('image', { reference: 'busybox:1.37' }),
     volumeOf('image', { reference: 'busybox:1.37', pullPolicy: 'Always' }),
     [TEMPLATE],

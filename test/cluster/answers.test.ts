@@ -13,9 +13,9 @@ import { quotaAnswers } from './answers/quota.ts';
 import { validationAnswers } from './answers/validation.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
-/** Plain requests and what they get: the facts that the store on a cluster is built on. */
+/** Checks the API server behaviour that the cluster store relies on, with plain HTTP requests. */
 describeOnServer(
-  'a real API server answers',
+  'API server behaviour',
   () => {
     beforeAll(async () => {
       const server = await sharedServer();

@@ -22,13 +22,13 @@ import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { isWrite, lineOf, sentTo } from './world/sent.ts';
 
-/** More of them show more of what happens rarely. */
+/** The number of minutes to observe. More minutes expose rare differences. */
 const MINUTES = Math.max(3, Number(process.env['MINUTEHAND_BUILT_IN_MINUTES'] ?? 3));
 const COUNT = 30;
 const APART_COUNT = 2;
-/** In seconds; what our tick forgives. */
+/** The tick's grace period, in seconds. */
 const GRACE = 90;
-/** Seconds for making the CronJobs and planning their first slot. */
+/** Seconds allowed for creating the CronJobs and planning their first slot. */
 const SET_UP = 30;
 
 interface Last {
@@ -53,7 +53,7 @@ async function startSides(): Promise<Sides> {
   return { theirs, ours, config: await managingConfig(ours) };
 }
 
-/** After the last minute: the controller is stopped, and a last tick of ours sees how the Jobs ended. */
+/** Runs a final tick after the controller has stopped, and collects the CronJobs and Jobs of both servers. */
 async function lastLook({ theirs, ours, config }: Sides, slot: number): Promise<Last> {
   const tick = await reconcile(ours.kubeconfig, '--config', config, '--now', slotText(slot + 50));
   await settled(ours);
@@ -79,13 +79,13 @@ function startsApart(jobs: readonly Job[], cronJob: string): readonly Start[] {
 }
 
 describeOnServer(
-  'beside the built-in CronJob controller',
+  'comparison with the built-in CronJob controller',
   () => {
     beforeAll(
       async () => {
         sides = await startSides();
         const controller = await sides.theirs.controllerManager(CRON_JOB_CONTROLLER);
-        // No slot comes between the making of the CronJobs and the first plan.
+        // No slot may fall between the creation of the CronJobs and the first plan.
         const first = minuteAfter(SET_UP);
         await sleepUntil(first - 59);
         await Promise.all(
@@ -99,7 +99,7 @@ describeOnServer(
     );
     afterAll(() => other?.stop());
 
-    test('minutes are foretold before they begin', () => {
+    test('the plan for each observed minute is ready before that minute starts', () => {
       expect(foretoldMinutes().length).toBeGreaterThanOrEqual(MINUTES);
     });
 
@@ -115,7 +115,7 @@ describeOnServer(
       }
     });
 
-    test('every Job that the controller starts was foretold, and every one foretold is started', () => {
+    test('the controller starts exactly the Jobs that plan forecast', () => {
       for (const { plan, theirJobs } of foretoldMinutes()) {
         const foretold = foretoldStarts(plan, NAMESPACE);
         expect(startLines(theirJobs.map(startOf))).toEqual(startLines(foretold));
@@ -123,7 +123,7 @@ describeOnServer(
       }
     });
 
-    test('what is not started was foretold too', () => {
+    test('plan forecasts which CronJobs are suspended, invalid, waiting or held', () => {
       const first = minutes[0]?.slot ?? 0;
       for (const [name, ...codes] of [
         ['suspended', 'suspended', 'suspended', 'suspended'],
@@ -142,7 +142,7 @@ describeOnServer(
       }
     });
 
-    test('a tick of ours changes nothing', async () => {
+    test('a tick writes nothing while the controller runs the CronJobs', async () => {
       for (const { idle } of minutes) {
         expect(idle.tick.code).toBe(0);
         expect(idle.tick.changeSet.counts.unchanged).toBe(COUNT + APART_COUNT);
@@ -154,7 +154,7 @@ describeOnServer(
       expect(sent.filter(isWrite).map(lineOf)).toEqual([]);
     });
 
-    test('CronJobs that it acted on stay its own where the configuration says manage', async () => {
+    test('CronJobs that the controller has run stay observed even with cronJob: manage', async () => {
       const { theirs } = sides;
       const sent = sentTo(theirs);
       await sent.next();
@@ -179,7 +179,7 @@ describeOnServer(
       expect(await settled(theirs)).toEqual(before);
     });
 
-    test('where that controller is off our tick starts the same Jobs for the same slots', () => {
+    test('without the controller, a tick starts the same Jobs for the same slots', () => {
       for (const { tick, theirJobs, ourJobs, slot } of minutes) {
         expect(tick.code).toBe(0);
         expect(tick.changeSet.now >= slotText(slot)).toBe(true);
@@ -189,7 +189,7 @@ describeOnServer(
       }
     });
 
-    test('the Jobs are alike but for our two annotations', () => {
+    test("both create identical Jobs, except for Minutehand's two annotations", () => {
       let count = 0;
       for (const { theirJobs, ourJobs } of minutes) {
         expect(byName(ourJobs).map(likenessOf)).toEqual(byName(theirJobs).map(likenessOf));
@@ -206,22 +206,22 @@ describeOnServer(
       );
     });
 
-    test('the same Jobs are left, and the same status', () => {
+    test('both end with the same Jobs and the same CronJob status', () => {
       expect(last.tick.code).toBe(0);
       expect(last.ours.map(statusLikeness)).toEqual(last.theirs.map(statusLikeness));
       const names = (jobs: readonly Job[]) => byName(jobs).map(({ metadata }) => metadata.name);
       expect(names(last.ourJobs)).toEqual(names(last.theirJobs));
       const made = minutes.flatMap(({ theirJobs }) => theirJobs).length;
-      // Some were replaced, some outnumbered by later ones.
+      // Replace and the history limits have deleted some Jobs.
       expect(last.theirJobs.length).toBeLessThan(made);
     });
 
-    describe('that was off for a while', () => {
+    describe('after a controller outage', () => {
       beforeAll(async () => {
         back = await comeBack(sides);
       }, 240_000);
 
-      test('starts what was foretold, and our tick starts the same', () => {
+      test('the controller and a tick both start the Jobs that plan forecast', () => {
         const until = slotText(back.next);
         const unsure = new Set(
           back.plan.diagnostics.flatMap(({ code, object }) =>
@@ -240,7 +240,7 @@ describeOnServer(
         );
       });
 
-      test('finds no slot where its estimate errs, of which the plan warns; our tick finds it', () => {
+      test("plan warns of a slot that the controller's estimate misses, and a tick starts it", () => {
         const note = back.plan.diagnostics.find(({ object }) => object?.name === LOST_BY_ESTIMATE);
         expect(note?.code).toBe('KubernetesMayDiffer');
         expect(note?.what).toContain('no slot');
@@ -250,20 +250,20 @@ describeOnServer(
         expect(startsApart(back.apart.ours, LOST_BY_ESTIMATE)).toEqual(owed);
       });
 
-      test('goes by the bare deadline, as foretold; our tick forgives its own lateness', () => {
+      test('the controller drops a slot just past its deadline, and a tick starts it within the grace period', () => {
         expect(foreseenOf(back.plan, WITHIN_THE_GRACE)).toBe('expired');
         expect(startsApart(back.apart.theirs, WITHIN_THE_GRACE)).toEqual([]);
         const schedule = schedulesIn(back.tick.changeSet, APART).find(
           ({ name }) => name === WITHIN_THE_GRACE,
         );
         const { code, lateSeconds = 0 } = schedule?.verdict ?? {};
-        // Where the machine was slow it is later than that.
+        // On a slow machine, the grace period may be over too.
         expect(code).toBe(lateSeconds > GRACE ? 'expired' : 'fired');
         expect(startsApart(back.apart.ours, WITHIN_THE_GRACE)).toHaveLength(lateSeconds > GRACE ? 0 : 1);
       });
     });
 
-    test('nothing was started that these tests did not see', async () => {
+    test('the audit log shows no Job creation that these tests missed', async () => {
       const log = await sides.theirs.auditLog();
       const created = log.filter(
         ({ verb, objectRef, userAgent, responseStatus }) =>

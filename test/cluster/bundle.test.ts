@@ -10,12 +10,12 @@ import { installPolicies } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { createNamespace } from './world/api.ts';
 
-/** The signs that a change is told with. */
+/** The prefix of each type of change in the text output. */
 const SIGNS = { creates: '+', deletes: '-', statuses: '~', events: '*' } as const;
 
 let bundle = '';
 
-/** The bundle as somebody at a terminal starts it. */
+/** Runs the bundle as a child process. */
 async function minutehand(verb: string, ...flags: readonly string[]): Promise<string> {
   const { kubeconfig } = await sharedServer();
   const argv = [bundle, verb, '--kubeconfig', kubeconfig, ...flags];
@@ -28,7 +28,7 @@ async function kubectl(...args: readonly string[]): Promise<string> {
   return mustKubectl(await sharedServer(), args);
 }
 
-/** How many changes a text tells of, by their signs. */
+/** Counts the changes in the text output by prefix. */
 function countSigns(text: string): Readonly<Record<string, number>> {
   return Object.fromEntries(
     Object.entries(SIGNS).map(([name, sign]) => [
@@ -38,7 +38,7 @@ function countSigns(text: string): Readonly<Record<string, number>> {
   );
 }
 
-/** The days of the examples may be still to come. */
+/** The examples' dates may be in the future, for which kubectl prints an age of `<invalid>`. */
 function shapeOfDays(text: string): readonly string[] {
   return shapeOf(text.replaceAll('<invalid>', '0s'));
 }
@@ -51,7 +51,7 @@ async function eventsOf(namespace: string, name: string): Promise<readonly strin
     .map((line) => line.trim());
 }
 
-describeOnServer('the bundle, started by hand', () => {
+describeOnServer('the bundled CLI', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     bundle = buildBundle(server.folder);
@@ -65,7 +65,7 @@ describeOnServer('the bundle, started by hand', () => {
   describe('on the policies of examples/etcd-defrag', () => {
     const { namespace, now } = DEFRAG;
 
-    test('says line by line what the example says, and how many changes it applied', async () => {
+    test("reconcile prints the example's expected plan and the number of applied changes", async () => {
       const plan = expectedText(DEFRAG, 'plan.txt');
       const end = 'This is a plan: nothing was written.\n';
       expect(plan.endsWith(end)).toBe(true);
@@ -74,12 +74,12 @@ describeOnServer('the bundle, started by hand', () => {
       expect(said).toBe(`${plan.slice(0, -end.length)}6 changes applied.\n`);
     });
 
-    test('leaves nothing to do', async () => {
+    test('a second reconcile has nothing to do', async () => {
       const said = await minutehand('reconcile', '-n', namespace, '--now', now);
       expect(said).toMatch(/^Nothing to do for 3 schedules: /);
     });
 
-    test('leaves events that kubectl describes', async () => {
+    test("kubectl describe shows the tick's events", async () => {
       expect(await eventsOf(namespace, 'etcddefragpolicies/nightly')).toEqual([
         'Normal StampedRun AGE minutehand created nightly-1795921200 for slot TIME',
       ]);
@@ -92,7 +92,7 @@ describeOnServer('the bundle, started by hand', () => {
   describe('on the schedules of examples/snapshot-fan-out', () => {
     const { namespace, now } = FAN_OUT;
 
-    test('says as many lines as the plan has changes, and their sum', async () => {
+    test('reconcile prints one line per planned change, and the total', async () => {
       const flags = ['-n', namespace, '--now', now];
       const { counts } = JSON.parse(await minutehand('plan', ...flags, '-o', 'json')) as ChangeSetDocument;
       const { creates, deletes, statuses, events } = counts;
@@ -103,7 +103,7 @@ describeOnServer('the bundle, started by hand', () => {
       expect(said).toMatch(new RegExp(`\n\n${sum} changes applied\\.\n$`));
     });
 
-    test('leaves events that kubectl describes', async () => {
+    test("kubectl describe shows the tick's events", async () => {
       expect(await eventsOf(namespace, 'snapshotschedules/mail-hourly')).toEqual([
         expect.stringMatching(
           /^Normal OtherRunActive AGE minutehand Waiting for a run .*: mail-before-move /,
@@ -115,7 +115,7 @@ describeOnServer('the bundle, started by hand', () => {
     });
   });
 
-  test('kubectl shows the columns of both kinds, filled', async () => {
+  test('kubectl get fills the printer columns of both kinds', async () => {
     const said = await kubectl('get', 'etcddefragpolicies,snapshotschedules', '-A');
     console.log(said);
     const defrag = 'vault-a etcddefragpolicy.etcd-operator.cozystack.io';

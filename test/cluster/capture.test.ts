@@ -22,13 +22,13 @@ function withPassword(where: string): ReturnType<typeof cronJob> {
   return cronJob(where, { spec: { schedule: DAILY, jobTemplate: { spec: { template } } } });
 }
 
-/** The verb on the server, at a time. */
+/** Runs a command against the server at the given time. */
 async function online(verb: readonly string[], now: Instant): Promise<CliResult> {
   const { kubeconfig } = await sharedServer();
   return runHere([...verb, '--kubeconfig', kubeconfig, '--now', formatInstant(now)]);
 }
 
-/** The same verb where no server is, on what was captured. */
+/** Runs a command on a capture, without a server. */
 function offline(verb: readonly string[], captured: string): Promise<CliResult> {
   return runMinutehand([...verb, '--from', 'capture.yaml'], {
     readText: async () => captured,
@@ -71,13 +71,13 @@ describeOnServer('a capture of a cluster', () => {
     await create(server, SCHEDULE, snapshotSchedule('captured/nightly', { cron: DAILY }));
   });
 
-  test('gives the plan of that cluster without it, and writes nothing', async () => {
+  test('gives the same plan offline as the live cluster, and omits passwords', async () => {
     const captured = await expectSame(NOW);
     expect(captured).toContain('name: dump');
     expect(captured).not.toContain(PASSWORD);
   });
 
-  test('after a tick it has runs, statuses with their owners, and events', async () => {
+  test('includes runs, managed fields and events after a tick', async () => {
     const { kubeconfig } = await sharedServer();
     const ticked = await runHere(tickAt(kubeconfig, NOW));
     expect(ticked.code).toBe(0);
@@ -88,7 +88,7 @@ describeOnServer('a capture of a cluster', () => {
     await expectSame(daysAfter(NOW, 2));
   });
 
-  test('with -n it goes by that', async () => {
+  test('records the namespace given with -n', async () => {
     const captured = await expectSame(daysAfter(NOW, 1), '-n', 'captured');
     expect(captured).toContain('namespaces:\n    - captured');
   });

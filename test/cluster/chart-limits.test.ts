@@ -134,7 +134,7 @@ function handoverLimits(): void {
     expect(await attempt('DELETE', jobPath('kube-system', 'running'))).toBe('handover');
   });
 
-  test('with a list, the account writes only there', async () => {
+  test('with workloadNamespaces set, the account writes only in those namespaces', async () => {
     const values = 'handover: [cronJob]\nworkloadNamespaces: [orchard]';
     expect(await install(values, { 'kube-system': false, orchard: true })).not.toContain('WARNING');
     const attempts = async (namespace: string) => ({
@@ -168,7 +168,7 @@ function handoverLimits(): void {
     });
   });
 
-  test('a handover outside the list names the value, and does not stop the others', async () => {
+  test('a handover outside workloadNamespaces fails with a hint, and other namespaces still run', async () => {
     const spec = { suspend: true, concurrencyPolicy: 'Replace', successfulJobsHistoryLimit: 0 };
     for (const namespace of ['orchard', 'default'])
       await create(server, CRON_JOB, cronJob(`${namespace}/report`, { metadata: HANDOVER, spec }));
@@ -344,7 +344,7 @@ function uninstalling(): void {
     },
   );
 
-  test('explain tells if the ticks are late or suspended', async () => {
+  test('explain reports that ticks are late or suspended', async () => {
     await install('handover: [cronJob]', { orchard: true });
     expect(await explain('--now', inMinutes(6))).not.toContain('Nothing is scheduling it');
     expect(await explain('--now', inMinutes(60))).toContain('no tick has started its due slot');
@@ -367,7 +367,7 @@ function uninstalling(): void {
     expect([await listAll(server, CRON_JOB, 'ops'), await listAll(server, POD, 'ops')]).toEqual([[], []]);
   });
 
-  test('explain tells how to hand back a stranded schedule', async () => {
+  test('explain shows how to hand back a schedule after Minutehand was uninstalled', async () => {
     await patchReport({ metadata: HANDOVER, spec: { suspend: true } });
     const text = await explain('--now', inMinutes(6));
     expect(text).toContain("Minutehand's CronJob is not installed, so no tick is running");

@@ -31,7 +31,7 @@ async function must(server: Server, method: string, path: string, body?: unknown
   return answer.body;
 }
 
-/** The status goes in two parts, as controllers write it: who owns a field is who wrote it last. */
+/** Writes the status with two requests, because the last writer of a field owns it. */
 async function plant(server: Server, { object, managers = {} }: Seed): Promise<void> {
   const type = typeOf(object);
   const { name } = object.metadata;
@@ -63,7 +63,7 @@ function open(server: Server): Store {
   });
 }
 
-/** Until nothing of ours is left: a world starts empty. */
+/** Deletes all test objects, so that each test starts with an empty namespace. */
 async function clear(server: Server): Promise<void> {
   for (const type of TYPES) {
     const path = resourcePath(type, { namespace: NAMESPACE });
@@ -89,7 +89,7 @@ async function replace(server: Server, type: ResourceType, { name }: ObjectKey):
   await must(server, 'DELETE', path, { propagationPolicy: 'Background' });
   const body = { ...old, metadata: { name, namespace: NAMESPACE } };
   if (type === JOB) {
-    // The selector and the labels of its pods were made for the old uid.
+    // The selector and the pod labels contain the old uid.
     const { template } = (old.spec ?? {}) as { readonly template?: { readonly spec?: unknown } };
     Object.assign(body, { spec: { template: { spec: template?.spec } } });
   }
@@ -130,7 +130,7 @@ async function eventually(check: () => Promise<void>): Promise<void> {
 
 let prepared: Promise<void> | undefined;
 
-/** The collector of garbage is the cluster's own. */
+/** Starts the real garbage collector. */
 async function prepare(): Promise<void> {
   const server = await sharedServer();
   await must(server, 'POST', '/api/v1/namespaces', { metadata: { name: NAMESPACE } });

@@ -141,7 +141,7 @@ describeOnServer('coverage', () => {
     );
   }, 120_000);
 
-  test('judges each row by its last success, and only reads', async () => {
+  test('rates each data source by its last successful backup, and writes nothing', async () => {
     const sent = sentTo(await sharedServer());
     await sent.next();
     const { code, report, stderr } = await run(accounts.both, '-o', 'json');
@@ -178,7 +178,7 @@ describeOnServer('coverage', () => {
       ['the claim becomes exempt', [paused, claim(backupBy('exempt'))], undefined],
       ['the claim gets a limit below its gap', [volsync(), claim(maxGap('2h'))], '2 h'],
       ['the Secret is misspelled', [misspelled, secret('r')], 'its Secret typo is not in the manifests'],
-    ])('%s', async (_, objects, cause) => {
+    ])('reports only new gaps in coverage when %s', async (_, objects, cause) => {
       const texts = objects.map((one) =>
         stringify({ ...one, metadata: { ...one.metadata, namespace: 'synced' } }),
       );
@@ -199,13 +199,13 @@ describeOnServer('coverage', () => {
     );
   });
 
-  test('a kind of data that cannot be listed makes the list incomplete', async () => {
+  test('marks the report incomplete and exits with 3 if StatefulSets cannot be listed', async () => {
     const { code, report, stderr } = await run(accounts.read, '-o', 'json');
     expect([code, report.complete]).toEqual([3, false]);
     expect(stderr).toContain('statefulsets.apps could not be read');
   });
 
-  test('a kind of backup that cannot be listed makes rows unknown', async () => {
+  test('reports data as unknown if the backup kinds cannot be listed', async () => {
     const { report } = await run(accounts.data, '-o', 'json');
     expect(report.counts).toEqual({ unprotected: 0, unknown: 12, exempt: 0, protected: 1 });
     expect(report.data[0]).toMatchObject({

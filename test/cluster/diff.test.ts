@@ -15,9 +15,9 @@ import { isWrite, sentTo } from './world/sent.ts';
 import { DAILY, NOW, SLOT } from './world/times.ts';
 
 const HOUR = 3600;
-/** The hour before the slot that everything here has run: past, and not run. */
+/** A schedule whose slot is 30 minutes before the slot that has already run. */
 const EARLIER = `30 ${new Date((SLOT - HOUR) * 1000).getUTCHours()} * * *`;
-/** Half an hour behind it: past as well when the comparison is made. */
+/** A schedule whose slot is 30 minutes after that slot, and before the time of the diff. */
 const LATER = `30 ${new Date(SLOT * 1000).getUTCHours()} * * *`;
 const COMPARED = instant(SLOT + 2 * HOUR);
 
@@ -106,7 +106,7 @@ describeOnServer('diff on a cluster', () => {
       });
     });
 
-    test('an unchanged repository is no change: defaults, status and managed fields are none', async () => {
+    test('reports no change for unchanged manifests, ignoring defaults, status and managed fields', async () => {
       const argv = ['-f', 'a.yaml', '-f', 'b.yaml', '--detailed-exitcode'];
       const { code, stdout, stderr } = await diff({ 'a.yaml': SERVER_SIDE, 'b.yaml': CLIENT_SIDE }, ...argv);
       expect(stdout).toMatch(
@@ -116,12 +116,12 @@ describeOnServer('diff on a cluster', () => {
       expect(code).toBe(0);
     });
 
-    test('amounts are compared by meaning', async () => {
+    test('treats the quantities 1000m and 1 as equal', async () => {
       const text = SERVER_SIDE.replace('1000m', '"1"');
       expect((await diff({ 'a.yaml': text }, '-f', 'a.yaml')).stdout).toMatch(/^No change/);
     });
 
-    test('a slot that passed since the last run fires on merge, and one before it does not', async () => {
+    test('reports "fires now" for a new slot after the last run, but not for one before it', async () => {
       const text = [cronJob('applied', LATER), policy('defrag', EARLIER)].join('---\n');
       const { code, stdout } = await diff({ 'a.yaml': text }, '-f', 'a.yaml', '--fail-on', 'fires-now');
       expect(stdout).toMatch(/changed {2}CronJob diff\/applied.*\n {4}fires now slot .* 1 h 30 min late/);
@@ -130,7 +130,7 @@ describeOnServer('diff on a cluster', () => {
       expect(code).toBe(3);
     });
 
-    test('what was suspended by hand stays so, since nobody declares it', async () => {
+    test('ignores a manual suspension unless the manifest sets suspend', async () => {
       const server = await sharedServer();
       const where = pathOf({ type: CRON_JOB, namespace: 'diff', name: 'applied' });
       await must(server, 'PATCH', where, { spec: { suspend: true } }, MERGE);
@@ -146,7 +146,7 @@ describeOnServer('diff on a cluster', () => {
       }
     });
 
-    test('a field that was applied and is no longer declared is removed', async () => {
+    test('reports the removal of a previously applied field', async () => {
       const server = await sharedServer();
       await writeFile(
         join(folder, 'server.yaml'),
@@ -160,7 +160,7 @@ describeOnServer('diff on a cluster', () => {
       expect(server.kubeconfig).not.toBe('');
     });
 
-    test('only with --prune is missing taken for removed, with the runs that go along', async () => {
+    test('reports a missing schedule as removed, with its cancelled runs, only with --prune', async () => {
       const kept = await diff({ 'a.yaml': CLIENT_SIDE }, '-f', 'a.yaml');
       expect(kept.stdout).toMatch(/^No change to the firings of 3 schedules/);
       const { stdout } = await diff({ 'a.yaml': CLIENT_SIDE }, '-f', 'a.yaml', '--prune', '-n', 'diff');
@@ -170,7 +170,7 @@ describeOnServer('diff on a cluster', () => {
     });
   });
 
-  describe('what the server refuses', () => {
+  describe('for objects that the server rejects', () => {
     const managedJob = (name: string, limit: number): string => `apiVersion: batch/v1
 kind: Job
 metadata: { name: ${name}, namespace: diff }
@@ -181,14 +181,14 @@ spec:
 `;
 
     test.each([
-      ['a managed Job that is added', managedJob('order', -1), 'Job diff/order'],
-      ['a schedule under a name that none has', cronJob('ba_d', DAILY), 'CronJob diff/ba_d'],
+      ['a new managed Job with a negative backoffLimit', managedJob('order', -1), 'Job diff/order'],
+      ['a CronJob with an underscore in its name', cronJob('ba_d', DAILY), 'CronJob diff/ba_d'],
       [
         'another object',
         'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: UPPER, namespace: diff }\n',
         'ConfigMap diff/UPPER',
       ],
-    ])('%s is invalid', async (_name, text, whose) => {
+    ])('reports %s as invalid', async (_name, text, whose) => {
       const server = await sharedServer();
       await writeFile(join(folder, 'refused.yaml'), text);
       const dry = ['apply', '--dry-run=server', '-f', join(folder, 'refused.yaml')];
@@ -207,7 +207,7 @@ spec:
       expect(stdout.replace(/\s+/g, ' ')).toContain('Kubernetes before 1.32 drops this field');
     });
 
-    test('a managed Job that is there and altered so is invalid, and as it stands it is not', async (context) => {
+    test('accepts a valid edit of a stored managed Job, and reports a negative backoffLimit as invalid', async (context) => {
       needsKubernetes(context, SINCE.managedBy);
       await writeFile(join(folder, 'job.yaml'), managedJob('kept', 3));
       await kubectl('apply', '--server-side', '-f', join(folder, 'job.yaml'));
@@ -221,7 +221,7 @@ spec:
     });
   });
 
-  test('a Job that stands there keeps what it runs, whoever carries it out', async () => {
+  test('reports a changed image in a stored Job as invalid, because the template is immutable', async () => {
     const jobOf = (image: string, more = ''): string => `apiVersion: batch/v1
 kind: Job
 metadata: { name: import, namespace: diff }
@@ -245,7 +245,7 @@ ${more}  template: { spec: { restartPolicy: Never, containers: [{ name: main, im
     expect(code).toBe(3);
   });
 
-  test('statuses of the cluster tell what ran, for two sides that are files', async () => {
+  test('--statuses cluster uses live statuses when comparing two files', async () => {
     const files = { 'base.yaml': CLIENT_SIDE, 'head.yaml': cronJob('classic', EARLIER) };
     const { code, stdout } = await diff(
       files,
@@ -262,7 +262,7 @@ ${more}  template: { spec: { restartPolicy: Never, containers: [{ name: main, im
     expect(code).toBe(0);
   });
 
-  test('nothing is ever written', async () => {
+  test('sends no write requests', async () => {
     const server = await sharedServer();
     const sent = sentTo(server);
     await sent.next();
@@ -272,7 +272,7 @@ ${more}  template: { spec: { restartPolicy: Never, containers: [{ name: main, im
     expect(requests.filter(isWrite)).toEqual([]);
   });
 
-  test('a cluster that cannot be reached fails', async () => {
+  test('exits with 64 for an unknown context', async () => {
     const { code, stdout, stderr } = await diff(
       { 'a.yaml': CLIENT_SIDE },
       '-f',

@@ -22,7 +22,7 @@ import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const REPLACE = { concurrencyPolicy: 'Replace' };
-/** One namespace for each thing that may come of a write. */
+/** One namespace for each possible outcome of a write. */
 const OBJECTS: Readonly<Record<string, readonly (readonly [ResourceType, CreateBody])[]>> = {
   'dry-history': [
     [POLICY, defragPolicy('dry-history/defrag', { spec: { schedule: DAILY, historyLimit: 0 } })],
@@ -65,7 +65,7 @@ async function stored(): Promise<readonly ApiBody[]> {
   return (await Promise.all(lists)).flat();
 }
 
-/** A defragmentation comes to its end, so that the next one may start; what is to be replaced runs on. */
+/** Finishes the defragmentations so that the next ones can start. Runs that are to be replaced stay active. */
 async function finishDefrags(at: Instant): Promise<void> {
   const server = await sharedServer();
   for (const namespace of NAMESPACES) {
@@ -87,7 +87,7 @@ async function plant(): Promise<void> {
     await createNamespace(server, namespace);
     for (const [type, object] of objects) await create(server, type, object);
   }
-  // The first of them pins the slots of the SnapshotSchedules.
+  // The first tick pins the slots of the SnapshotSchedules.
   for (const now of [instant(SLOT - 60), NOW]) {
     const { code, stdout, stderr } = await tick(runHere, now);
     expect(code, stdout + stderr).toBe(0);
@@ -108,7 +108,7 @@ async function putUpObstacles(): Promise<void> {
   });
 }
 
-/** Every write of the tick of a day, in its order, without events. */
+/** The expected writes for a slot, in order and without events. */
 function expectedWrites(slot: Instant): readonly string[] {
   const before = daysAfter(slot, -1);
   return [
@@ -133,14 +133,14 @@ function isEvent({ objectRef }: AuditEntry): boolean {
   return objectRef?.resource === 'events';
 }
 
-/** What a dry run says where the real tick says this: nothing was applied, and nothing is left for the next one. */
+/** Converts the output of a real tick to the wording of a dry run. */
 function ofDryRun(text: string): string {
   return text
     .replace(/^( {4})done {12}/gm, '$1accepted        ')
     .replace(/( changes) applied(.*); the next tick retries the rest\.\n$/, '$1 accepted$2.\n');
 }
 
-/** Without the line that says how long the tick took. */
+/** Removes the line with the tick's duration. */
 function untimed(stderr: string): string {
   return stderr.replace(/^Took .* requests\.\n/m, '');
 }
@@ -155,7 +155,7 @@ describeOnServer('reconcile --dry-run=server', () => {
   describe.each([
     ['text', 1, SAYS],
     ['json', 2, ''],
-  ] as const)('as %s', (output, day, closing) => {
+  ] as const)('with %s output', (output, day, closing) => {
     const slot = daysAfter(SLOT, day);
     let before: readonly ApiBody[];
     let after: readonly ApiBody[];
@@ -176,7 +176,7 @@ describeOnServer('reconcile --dry-run=server', () => {
       expect(before.length).toBeGreaterThan(0);
     });
 
-    test('sends the writes of the real tick that follows, with the same answers', () => {
+    test('sends the same writes and gets the same responses as a real tick', () => {
       expect(
         dry.writes
           .filter((entry) => !isEvent(entry))
@@ -188,7 +188,7 @@ describeOnServer('reconcile --dry-run=server', () => {
       expect(real.writes.filter(({ requestURI }) => requestURI.includes('dryRun'))).toEqual([]);
     });
 
-    test('says what the real tick says, refusals too', () => {
+    test('prints the same report as a real tick, including rejected writes', () => {
       expect(dry.stdout).toBe(`${ofDryRun(real.stdout)}${closing}`);
       expect(/ \d+ changes accepted, 2 failed/.test(dry.stdout.replace(/\n/g, ' '))).toBe(output === 'text');
       const told = untimed(dry.stderr);

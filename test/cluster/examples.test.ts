@@ -22,15 +22,15 @@ import { isWrite, lineOf, sentTo } from './world/sent.ts';
 const ACCOUNT = { namespace: 'minutehand', name: 'minutehand-reconcile' };
 const ROLES = ['minutehand-reconcile', 'minutehand-cron-jobs'];
 
-/** An object of a cluster stands in no file. */
+/** An object from a cluster has no file position. */
 const PLACES = ['place'];
-/** Each store counts versions in its own way. */
+/** Each store assigns its own resource versions. */
 const OF_A_STORE = [...PLACES, 'resourceVersion'];
 
-/** On a state folder nobody else acts, so that a tick acts on more than it does on a cluster. */
+/** A state directory has no other controllers, so by default a tick manages more there than on a cluster. */
 const OBSERVING = 'cronJob: observe\nsnapshotPolicy:\n  retention: observe\n';
 
-/** What this command line prints as JSON. */
+/** Runs a command and parses its JSON output. */
 async function printed<T>(argv: readonly string[], stdin = ''): Promise<T> {
   const { code, stdout, stderr } = await runMinutehand([...argv, '-o', 'json'], { stdin });
   if (code !== 0) throw new Error(`minutehand ${argv.join(' ')} ended with ${code}:\n${stderr}`);
@@ -41,7 +41,10 @@ function changesOf({ schedules, retention = [] }: ChangeSetDocument): readonly C
   return [...schedules, ...retention].flatMap(({ changes }) => changes);
 }
 
-/** The API server says this of its own Service whenever it repairs its address: here it has said so from the start. */
+/**
+ * The API server can emit this event about its own Service at any time. Creating it up front tests that it is
+ * ignored.
+ */
 const OF_ANOTHER = {
   apiVersion: 'events.k8s.io/v1',
   kind: 'Event',
@@ -56,7 +59,7 @@ const OF_ANOTHER = {
   reportingInstance: 'server',
 };
 
-/** The reconcile account with all that `policies/` holds, and the namespaces of the examples. */
+/** Installs `policies/`, and creates the reconcile account and the examples' namespaces. */
 async function prepare(): Promise<void> {
   const server = await sharedServer();
   await mustKubectl(server, ['apply', '--server-side', '-k', 'policies']);
@@ -79,7 +82,7 @@ async function accountFlags(): Promise<readonly string[]> {
   return ['--kubeconfig', await server.kubeconfigFor(token)];
 }
 
-/** What is there after a change set was applied. */
+/** The names of the objects that should exist after the changes are applied. */
 function expectedNames(before: Iterable<string>, changes: readonly ChangeDocument[]): readonly string[] {
   const names = new Set(before);
   for (const { verb, object } of changes) {
@@ -89,7 +92,7 @@ function expectedNames(before: Iterable<string>, changes: readonly ChangeDocumen
   return [...names].sort();
 }
 
-/** One object after the tick, held against the change that was to make it so. */
+/** Checks a stored object against the change that was planned for it. */
 function expectAsPlanned(stored: StoredObject | undefined, change: ChangeDocument): void {
   switch (change.verb) {
     case 'create':
@@ -97,7 +100,7 @@ function expectAsPlanned(stored: StoredObject | undefined, change: ChangeDocumen
       expect(stored).toMatchObject(Object(change.body));
       return;
     case 'apply':
-      // To the reference of a run comes the uid that its creation brought.
+      // The reference to a run also gains the uid that the server assigned.
       expect(stored?.status).toMatchObject(Object(change.fields));
       expect(Object.keys(Object(stored?.status)).sort()).toEqual(Object.keys(Object(change.fields)).sort());
       return;
@@ -129,7 +132,7 @@ describeOnServer('examples/ on a real API server', () => {
 
     afterAll(async () => clear(await sharedServer(), namespace));
 
-    test('is planned as from what kubectl dumps', async () => {
+    test('the plan from the cluster equals the plan from a kubectl dump', async () => {
       const server = await sharedServer();
       const file = join(server.folder, 'dump.yaml');
       await writeFile(file, await dump(server, namespace, 'yaml'));
@@ -142,18 +145,18 @@ describeOnServer('examples/ on a real API server', () => {
       else expect(comparable(plan)).toEqual(comparable(wanted));
     }
 
-    test('is planned as from its manifests, had they these uids', async () => {
+    test('the plan from the cluster equals the plan from the manifests with the same uids', async () => {
       const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: planted });
       const offline = await printed(['plan', '-f', '-', ...when], list);
       expectAlike(offline, (value) => without(OF_A_STORE, value));
     });
 
-    test('is planned as the example says', () => {
+    test("the plan from the cluster equals the example's expected plan", () => {
       const golden = JSON.parse(expectedText(one, one.expected));
       expectAlike(golden, (value) => withNumberedUids(withoutDigests(without(OF_A_STORE, value), spread)));
     });
 
-    test('is reconciled as planned, with nothing left to do', async () => {
+    test('reconcile applies exactly the plan, and a second tick writes nothing', async () => {
       const server = await sharedServer();
       const before = await storedObjects(server, namespace);
       const sent = sentTo(server);
@@ -183,7 +186,7 @@ describeOnServer('examples/ on a real API server', () => {
       expect(requests.filter(isWrite).map(lineOf)).toEqual([]);
     });
 
-    test('leaves what the same tick leaves in a state folder', async () => {
+    test('reconcile leaves the same objects in the cluster as in a state directory', async () => {
       const server = await sharedServer();
       const state = await mkdtemp(join(server.folder, 'state-'));
       const observing = join(server.folder, 'observing.yaml');
@@ -202,15 +205,15 @@ describeOnServer('examples/ on a real API server', () => {
 /** These directories are not inputs of a tick. The demo supplies its own clock and objects. */
 const NO_INPUT = ['status', 'cluster', 'demo', 'monitoring', 'schemas', 'coverage', 'argo-cd'];
 
-/** What is expected of it is a comment, which `test/system/pull-request` holds. */
+/** Its expected output is a pull request comment, which `test/system/pull-request` checks. */
 const OF_CHANGES = ['pull-request'];
 
-/** Their applications are of a kind that no definition here brings: `backups.test.ts` plays that chain. */
+/** These need an application CRD that is not installed here. `backups.test.ts` covers them. */
 const OF_APPLICATIONS = ['backup-plan', 'restore', 'strategies'];
-/** The names of pods follow from the uid of their Job: `managed-jobs.test.ts` has such Jobs on a server. */
+/** Pod names depend on the Job's uid. `managed-jobs.test.ts` covers such Jobs. */
 const OF_JOBS = ['indexed-job'];
 
-test('every example is among them, with all its expected change sets', () => {
+test('EXAMPLE_CASES covers every expected plan in examples/', () => {
   const folders = readdirSync('examples', { withFileTypes: true })
     .filter(
       (entry) =>

@@ -38,7 +38,7 @@ function binding(name: string): JsonObject {
   };
 }
 
-/** What the server says to a ConfigMap that one of the policies is about; empty if it takes it. */
+/** Returns the server's error for a ConfigMap that the named policy matches, or an empty string if it is accepted. */
 async function refusal(name: string): Promise<string> {
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, labels: { [LABEL]: name } } };
   const path = '/api/v1/namespaces/default/configmaps?dryRun=All';
@@ -51,7 +51,7 @@ const CASES = [...TRUE_EXPRESSIONS, 'false'].map((expression, index) => ({
   expression,
 }));
 
-describeOnServer('an expression on a real API server', () => {
+describeOnServer('a CEL expression in a ValidatingAdmissionPolicy', () => {
   const problems = new Map<string, string>();
 
   beforeAll(async () => {
@@ -67,7 +67,7 @@ describeOnServer('an expression on a real API server', () => {
     await until('the policies are in force', async () => ((await refusal(last)) === '' ? undefined : true));
   }, 120_000);
 
-  test.for(CASES.slice(0, -1))('$expression', async ({ name, expression }, context) => {
+  test.for(CASES.slice(0, -1))('evaluates to true: $expression', async ({ name, expression }, context) => {
     if (/isIP|isCIDR|\b(ip|cidr)\(/.test(expression)) needsKubernetes(context, 31);
     if (/semver|format\(\[dyn/i.test(expression)) needsKubernetes(context, 34);
     expect(problems.get(name)).toBeUndefined();
@@ -93,7 +93,7 @@ function definition(index: number, spec: JsonObject): JsonObject {
 
 const ROWS = TRUE_RULES.map(([text, schema, spec], index) => ({ text, schema, spec, index }));
 
-describeOnServer('a rule of a definition on a real API server', () => {
+describeOnServer('a CEL validation rule in a CRD', () => {
   const refusals = new Map<number, string>();
 
   beforeAll(async () => {
@@ -107,7 +107,7 @@ describeOnServer('a rule of a definition on a real API server', () => {
     }
   }, 120_000);
 
-  test.each(ROWS)('$text', async ({ spec, index }) => {
+  test.each(ROWS)('accepts an object that satisfies $text', async ({ spec, index }) => {
     const server = await sharedServer();
     expect(refusals.get(index)).toBeUndefined();
     const path = `/apis/example.net/v1/namespaces/default/things${index}?dryRun=All`;

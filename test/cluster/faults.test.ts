@@ -10,7 +10,7 @@ import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
 import { isWrite, sentTo } from './world/sent.ts';
 
-/** Ticks of scenarios that a server takes as they are, whatever its clock says, and how many writes each has. */
+/** Scenario ticks that work on a real server regardless of its clock, with the number of writes in each. */
 const CHOSEN: Readonly<Record<string, number>> = {
   'cron-job/history-limits-of-zero-keep-only-what-runs': 4,
   'cron-job/outage-of-a-week-starts-one-job-and-warns': 4,
@@ -26,9 +26,9 @@ const CHOSEN: Readonly<Record<string, number>> = {
   'snapshot-schedule/unknown-phase-blocks-only-its-own-schedule, tick 1': 4,
 };
 
-/** One cell of so many is played in a short run; prime to the number of troubles, so that none is left out. */
+/** A short run tests every 11th case. The stride is coprime with the number of faults, so every fault is covered. */
 const STRIDE = IS_LONG ? 1 : 11;
-/** Milliseconds that a request may take where it never ends: short, and longer where the machine is too busy for it. */
+/** Timeouts for a hanging request, in milliseconds. The longer ones are fallbacks for a busy machine. */
 const PATIENCE_MS = [150, 1_000, 6_000];
 const LONG_MS = 1_200_000;
 
@@ -36,7 +36,7 @@ interface Undisturbed {
   readonly scene: Scene;
   readonly namespace: string;
   readonly writes: number;
-  /** How many clean ticks behind it still changed something. */
+  /** The number of later fault-free ticks that still changed something. */
   readonly ticks: number;
   readonly outcome: Outcome;
 }
@@ -44,7 +44,7 @@ interface Undisturbed {
 let stage: Stage;
 let runs: readonly Undisturbed[] = [];
 let cells: readonly Cell<Undisturbed>[] = [];
-/** By the namespace of a play that was disturbed: what it was a play of. */
+/** Maps the namespace of each run with a fault to its fault-free reference run. */
 const played = new Map<string, Undisturbed>();
 
 async function sceneOf(name: string): Promise<Scene> {
@@ -61,7 +61,7 @@ async function undisturbed(scene: Scene): Promise<Undisturbed> {
   return { scene, namespace: play.namespace, writes, ...(await settle(stage, play)) };
 }
 
-/** Undefined where the tick did not come to that write. */
+/** Returns undefined if the tick did not reach that write. */
 async function playTrouble(scene: Scene, write: number, trouble: Trouble): Promise<Play | undefined> {
   const { isEndless, retryBudgetMs, fault, repeat } = trouble;
   const rule: FaultRule = { when: nthWrite(write), fault, ...(repeat === undefined ? {} : { repeat }) };
@@ -84,7 +84,7 @@ async function playCell({ run, write }: Cell<Undisturbed>, trouble: Trouble): Pr
   return [...late, ...differences(run.outcome, outcome)];
 }
 
-describeOnServer('on a real API server', () => {
+describeOnServer('fault injection on a real API server', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     await install(server, await readDefinitions(OUR_DEFINITIONS));
@@ -101,14 +101,14 @@ describeOnServer('on a real API server', () => {
     await stage.proxy.close();
   });
 
-  test('the chosen scenarios write what they are chosen for', () => {
+  test('each chosen scenario makes the expected number of writes', () => {
     const found = Object.fromEntries(runs.map(({ scene, writes }) => [scene.name, writes]));
     expect(found).toEqual(CHOSEN);
   });
 
-  describe('a tick is made good by clean ones when a write', () => {
+  describe('later ticks reach the fault-free result', () => {
     test.each(ALL_TROUBLES)(
-      '%s',
+      'after a write that %s',
       async (name, trouble) => {
         const chosen = cells.filter((cell, index) => cell.trouble === name && index % STRIDE === 0);
         const wrong: string[] = [];
@@ -124,7 +124,7 @@ describeOnServer('on a real API server', () => {
     );
   });
 
-  test('no run was started twice, and none that an undisturbed tick does not start', async () => {
+  test('runs are created exactly once, and only those that a fault-free tick creates', async () => {
     const created = new Map<string, string[]>();
     const sent = await sentTo(stage.server).next();
     for (const { verb, objectRef = {}, responseStatus } of sent.filter(isWrite)) {

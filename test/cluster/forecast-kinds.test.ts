@@ -96,7 +96,7 @@ describeOnServer('forecast-only kinds', () => {
     },
   );
 
-  test('diff compares with the live object, and claims nothing if it cannot be read', async () => {
+  test('diff compares with the live object, and reports unknown if it cannot be read', async () => {
     const diff = (role: keyof typeof kubeconfigs) =>
       run(role, 'diff --base cluster -f -', JSON.stringify(velero('0 5 * * *')));
     expect(await diff('read')).toMatchObject({ code: 0, json: { totals: { firingsMoved: 7, firesNow: 1 } } });

@@ -367,7 +367,7 @@ async function besideOperator(operator: Operator): Promise<void> {
 }
 
 describeOnServer(
-  'handing over and back neither repeats nor loses a slot',
+  'handover and hand-back run every slot exactly once',
   () => {
     beforeAll(async () => {
       server = await sharedServer();
@@ -384,7 +384,7 @@ describeOnServer(
       60_000,
     );
     test.each(['apply', 'merge'] as const)(
-      "if the hand-back comes before a tick's %s",
+      "if the hand-back arrives just before a tick's %s request",
       handBackDuringTick,
       60_000,
     );
@@ -394,7 +394,7 @@ describeOnServer(
       [2, false],
       [2, true],
     ])(
-      'if the hand-back follows %i writes for the very first slot (killed: %s)',
+      "if the hand-back follows %i writes for the schedule's first slot (tick killed: %s)",
       handBackInFirstSlot,
       60_000,
     );

@@ -28,7 +28,7 @@ function pathsOf(requests: readonly AuditEntry[]): readonly string[] {
   return requests.map(({ requestURI }) => requestURI.split('?')[0] ?? '').sort();
 }
 
-/** One list of each type over all namespaces, and what came besides. */
+/** The expected request paths: one cluster-wide list per type, plus `further`. */
 function expected(further: readonly string[] = []): readonly string[] {
   return [...FIRST_TYPES.map((type) => resourcePath(type, { namespace: '' })), ...further].sort();
 }
@@ -53,13 +53,13 @@ describeOnServer('an idle tick', () => {
     sent = sentTo(await sharedServer());
   });
 
-  test('in a cluster without any operator asks once for each type and says once what is absent', async () => {
+  test('lists each type once and reports missing CRDs once on a cluster without operators', async () => {
     const { kubeconfig } = await sharedServer();
     const { code, stdout, stderr } = await runProcess(tickAt(kubeconfig, NOW));
     expect(code).toBe(0);
     expect(stdout).toContain('No schedules were found.');
     const absent = FIRST_TYPES.filter(({ group }) => !BUILT_IN.has(group)).map(({ plural }) => plural);
-    // Groups have the names of types in them.
+    // Remove the API groups, whose names contain the names of types.
     const plurals = stderr.replaceAll(/\([^)]*\)/g, '');
     const named = (plurals.match(/\w+/g) ?? []).filter((word) => absent.includes(word));
     expect(named.sort(), stderr).toEqual(absent.sort());
@@ -69,7 +69,7 @@ describeOnServer('an idle tick', () => {
     expect(pathsOf(requests)).toEqual(expected());
   });
 
-  test('over many schedules writes nothing and asks only for further pages besides', async () => {
+  test('writes nothing for 1,200 schedules, and sends only list requests', async () => {
     const server = await sharedServer();
     await install(server, await readDefinitions(OUR_DEFINITIONS));
     await createSchedules();
@@ -90,7 +90,7 @@ describeOnServer('an idle tick', () => {
     );
   });
 
-  test('with some slots due sends three requests for each, or two without events, and reads runs only beside them', async () => {
+  test('sends three writes per due slot, or two without events, and lists runs only in those namespaces', async () => {
     const server = await sharedServer();
     await createNamespace(server, CELLARS);
     const names = Array.from({ length: DUE }, (_, index) => `policy-${index}`);

@@ -50,35 +50,47 @@ const ROWS: readonly Row[] = [
   ['a negative deadline', { activeDeadlineSeconds: -1 }],
   ['a negative back-off limit', { backoffLimit: -1 }],
   ['a negative time to live', { ttlSecondsAfterFinished: -1 }],
-  ['a negative limit per index', { ...INDEXED, backoffLimitPerIndex: -1 }],
-  ['a negative number of failed indexes', { ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: -1 }],
+  ['a negative backoffLimitPerIndex', { ...INDEXED, backoffLimitPerIndex: -1 }],
+  ['a negative maxFailedIndexes', { ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: -1 }],
   ['Indexed without completions', { completionMode: 'Indexed', parallelism: 2 }],
-  ['too much parallelism', { ...INDEXED, completions: 100_001, parallelism: 100_001 }],
-  ['a name that makes no host name', INDEXED, {}, 'with.dots'],
-  ['a name that leaves no room for an index', INDEXED, {}, 'x'.repeat(62)],
-  ['a name that leaves room for an index', INDEXED, {}, 'x'.repeat(61)],
-  ['the longest name', {}, {}, LONGEST],
+  [
+    'an Indexed Job with parallelism above 100,000',
+    { ...INDEXED, completions: 100_001, parallelism: 100_001 },
+  ],
+  ['an Indexed Job with dots in its name', INDEXED, {}, 'with.dots'],
+  ['an Indexed Job whose name is too long for an index suffix', INDEXED, {}, 'x'.repeat(62)],
+  ['an Indexed Job whose name just fits an index suffix', INDEXED, {}, 'x'.repeat(61)],
+  ['a name of the maximum length', {}, {}, LONGEST],
   ['a name longer than a label', {}, {}, `${LONGEST}x`],
   [
-    'a name longer than a label, with a selector of its own',
+    'a name longer than a label, with a manual selector',
     { ...SELECTED, ...labelled({ app: 'a' }) },
     {},
     `${LONGEST}x`,
   ],
-  ['its own name in the labels', labelled({ 'job-name': 'it', 'batch.kubernetes.io/job-name': 'it' })],
-  ['another name in the labels', labelled({ 'job-name': 'other' })],
-  ['another name in the label with a domain', labelled({ 'batch.kubernetes.io/job-name': 'other' })],
   [
-    'another name in the labels, with a selector of its own',
+    "the Job's own name in the job-name labels",
+    labelled({ 'job-name': 'it', 'batch.kubernetes.io/job-name': 'it' }),
+  ],
+  ['another name in the job-name label', labelled({ 'job-name': 'other' })],
+  [
+    'another name in the batch.kubernetes.io/job-name label',
+    labelled({ 'batch.kubernetes.io/job-name': 'other' }),
+  ],
+  [
+    'another name in the job-name label, with a manual selector',
     { ...SELECTED, ...labelled({ app: 'a', 'job-name': 'other' }) },
   ],
   ['the uid of another Job in the labels', labelled({ 'controller-uid': 'other' })],
-  ['a limit per index without Indexed', { backoffLimitPerIndex: 1 }],
-  ['failed indexes without a limit', { ...INDEXED, maxFailedIndexes: 1 }],
-  ['more failed indexes than completions', { ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: 5 }],
-  ['many completions without a maximum', { ...INDEXED, completions: 100_001, backoffLimitPerIndex: 1 }],
+  ['backoffLimitPerIndex without Indexed', { backoffLimitPerIndex: 1 }],
+  ['maxFailedIndexes without backoffLimitPerIndex', { ...INDEXED, maxFailedIndexes: 1 }],
+  ['maxFailedIndexes above completions', { ...INDEXED, backoffLimitPerIndex: 1, maxFailedIndexes: 5 }],
   [
-    'many completions with a large maximum',
+    '100,001 completions without maxFailedIndexes',
+    { ...INDEXED, completions: 100_001, backoffLimitPerIndex: 1 },
+  ],
+  [
+    '100,001 completions with maxFailedIndexes above 10,000',
     {
       ...INDEXED,
       completions: 100_001,
@@ -88,49 +100,69 @@ const ROWS: readonly Row[] = [
     },
   ],
   ['an unknown completion mode', { completionMode: 'Sorted' }],
-  ['a rule without anything', rules({ action: 'FailJob' })],
-  ['a rule of both sorts', rules({ action: 'Count', onExitCodes: CODES, onPodConditions: [{ type: 'A' }] })],
-  ['an unknown action', rules({ action: 'Retry', onExitCodes: CODES })],
+  ['a failure rule without exit codes or pod conditions', rules({ action: 'FailJob' })],
+  [
+    'a failure rule with both exit codes and pod conditions',
+    rules({ action: 'Count', onExitCodes: CODES, onPodConditions: [{ type: 'A' }] }),
+  ],
+  ['a failure rule with an unknown action', rules({ action: 'Retry', onExitCodes: CODES })],
   ['FailIndex without a limit per index', rules({ action: 'FailIndex', onExitCodes: CODES })],
   ['exit code 0 with In', rules({ action: 'FailJob', onExitCodes: { operator: 'In', values: [0] } })],
   [
     'exit codes out of order',
     rules({ action: 'FailJob', onExitCodes: { operator: 'NotIn', values: [2, 1] } }),
   ],
-  ['an exit code twice', rules({ action: 'FailJob', onExitCodes: { operator: 'In', values: [1, 1] } })],
-  ['no exit code', rules({ action: 'FailJob', onExitCodes: { operator: 'In', values: [] } })],
-  ['an unknown operator', rules({ action: 'FailJob', onExitCodes: { operator: 'Not', values: [1] } })],
-  ['an unknown container', rules({ action: 'FailJob', onExitCodes: { ...CODES, containerName: 'other' } })],
+  ['a duplicate exit code', rules({ action: 'FailJob', onExitCodes: { operator: 'In', values: [1, 1] } })],
+  ['an empty list of exit codes', rules({ action: 'FailJob', onExitCodes: { operator: 'In', values: [] } })],
   [
-    'a condition of an odd status',
+    'an unknown exit code operator',
+    rules({ action: 'FailJob', onExitCodes: { operator: 'Not', values: [1] } }),
+  ],
+  [
+    'a failure rule for an unknown container',
+    rules({ action: 'FailJob', onExitCodes: { ...CODES, containerName: 'other' } }),
+  ],
+  [
+    'a failure rule with an invalid condition status',
     rules({ action: 'Ignore', onPodConditions: [{ type: 'A', status: 'No' }] }),
   ],
-  ['too many rules', rules(...Array.from({ length: 21 }, () => ({ action: 'Count', onExitCodes: CODES })))],
   [
-    'a replacement beside a failure policy',
+    'more than 20 failure rules',
+    rules(...Array.from({ length: 21 }, () => ({ action: 'Count', onExitCodes: CODES }))),
+  ],
+  [
+    'podReplacementPolicy TerminatingOrFailed with a failure policy',
     { ...rules({ action: 'Count', onExitCodes: CODES }), podReplacementPolicy: 'TerminatingOrFailed' },
   ],
   ['a success policy without Indexed', { successPolicy: { rules: [{ succeededCount: 1 }] } }],
   ['a success policy without rules', policy()],
-  ['a success rule without anything', policy({})],
-  ['indexes that are no list', policy({ succeededIndexes: '3-1' })],
-  ['indexes beyond the completions', policy({ succeededIndexes: '0-4' })],
-  ['a count above the completions', policy({ succeededCount: 5 })],
-  ['a count above the listed indexes', policy({ succeededIndexes: '0,2', succeededCount: 3 })],
-  ['a manager without a domain', { managedBy: 'somebody' }],
-  ['a manager with a long name', { managedBy: `example.com/${'x'.repeat(52)}` }],
+  ['an empty success rule', policy({})],
+  ['malformed succeededIndexes', policy({ succeededIndexes: '3-1' })],
+  ['succeededIndexes above completions', policy({ succeededIndexes: '0-4' })],
+  ['succeededCount above completions', policy({ succeededCount: 5 })],
+  [
+    'succeededCount above the number of succeededIndexes',
+    policy({ succeededIndexes: '0,2', succeededCount: 3 }),
+  ],
+  ['managedBy without a domain', { managedBy: 'somebody' }],
+  ['a managedBy value that is too long', { managedBy: `example.com/${'x'.repeat(52)}` }],
   ['a manager', { managedBy: 'minutehand.dev/job' }],
 ];
 
-/** Rows whose CronJob the API takes, whatever it says of the Jobs. */
+/** The server accepts each of these CronJobs, but may reject its Jobs. */
 const CRON_JOBS: readonly Row[] = [
-  ['indexes behind a name with dots', INDEXED, {}, 'with.dots'],
+  ['an Indexed template and a name with dots', INDEXED, {}, 'with.dots'],
   ['a name with dots', {}, {}, 'with.dots'],
-  ['indexes behind the longest name', INDEXED, {}, 'x'.repeat(52)],
-  ['an index too many behind the longest name', { ...INDEXED, completions: 11 }, {}, 'x'.repeat(52)],
-  ['two digits behind a name that leaves room for them', { ...INDEXED, completions: 11 }, {}, 'x'.repeat(51)],
-  ['a name whose Jobs by hand are the longest', { ...INDEXED, completions: 10 }, {}, 'x'.repeat(44)],
-  ['no index behind a name with dots', { ...INDEXED, completions: 0 }, {}, 'with.dots'],
+  ['an Indexed template and a 52-character name', INDEXED, {}, 'x'.repeat(52)],
+  ['two-digit indexes and a 52-character name', { ...INDEXED, completions: 11 }, {}, 'x'.repeat(52)],
+  ['two-digit indexes and a 51-character name', { ...INDEXED, completions: 11 }, {}, 'x'.repeat(51)],
+  [
+    'an Indexed template and a name that gives manual Jobs the maximum length',
+    { ...INDEXED, completions: 10 },
+    {},
+    'x'.repeat(44),
+  ],
+  ['zero Indexed completions and a name with dots', { ...INDEXED, completions: 0 }, {}, 'with.dots'],
   ['the name of a Job in the labels', labelled({ 'job-name': 'it' })],
   ['the uid of a Job in the labels', labelled({ 'controller-uid': 'other' })],
 ];
@@ -156,37 +188,37 @@ function cronJobOf({ apiVersion, metadata, spec = {} }: KubeObject): KubeObject 
   };
 }
 
-/** Keys of labels stand in brackets there, with or without a domain. */
+/** The server always prints label keys in brackets. */
 function toldOf({ what }: { readonly what: string }): string {
   return what.replace(/labels\.([a-z-]+):/, 'labels[$1]:');
 }
 
-describeOnServer('what the API says of a Job, validate says offline', () => {
+describeOnServer('offline Job validation agrees with the API server', () => {
   let server: ApiServer;
 
   beforeAll(async () => {
     server = await sharedServer();
   });
 
-  /** A dry run: what the server takes is not kept. */
+  /** Sends a create as a dry run. */
   async function post(type: ResourceType, body: KubeObject) {
     const path = resourcePath(type, { namespace: 'default' }, { dryRun: 'All' });
     const answer = await request(server, 'POST', path, { body });
     return { ...answer, said: comparable(refusalWords(answer)) };
   }
 
-  test.for(ROWS)('%s', async ([, spec, pod = {}, name = 'it'], context) => {
+  test.for(ROWS)('for %s', async ([, spec, pod = {}, name = 'it'], context) => {
     needsJobFields(context, spec);
     const job = jobOf(spec, pod, name);
     const { status, body, said } = await post(JOB, job);
     const told = MANAGED_JOBS.check(job).map(toldOf);
     expect(comparable(told)).toEqual(said);
-    // What a server took, with all that it adds, is refused by nobody here.
+    // The stored Job, with the server's defaults, must pass our validation too.
     if (status === 201) expect(validateJob(body as unknown as KubeObject)).toEqual([]);
   });
 
   test.each(CRON_JOBS.map((row) => [row[0], row] as const))(
-    'in a CronJob: %s',
+    'for the Jobs of a CronJob with %s',
     async (_what, [, spec, pod = {}, name = 'it']) => {
       const cronJob = cronJobOf(jobOf(spec, pod, name));
       expect(await post(CRON_JOB, cronJob)).toMatchObject({ status: 201 });

@@ -16,19 +16,19 @@ import { describeOnServer, sharedServer } from './support/with-server.ts';
 
 /** These rows depend on image volumes or on mutable resources of suspended Jobs, which Kubernetes 1.34 lacks. */
 const NEEDS_1_36 = [
-  'a volume image that is spelled out',
-  'the pull policy of a volume that is latest',
-  'another pull policy of a volume',
-  'resources of a suspended Job',
-  'a suspended Job that had begun and is marked',
-  'an image of a suspended Job',
-  'a container more of a suspended Job',
-  'pods apart of a suspended Job',
-  'pods apart that go, with their place',
-  'an image of a Job that is let go',
+  'setting the defaults of a volume of type image',
+  'setting the default pull policy of an untagged image volume',
+  'changing the pull policy of an image volume',
+  'changing resources while suspended',
+  'adding a node selector to a started Job with the Suspended condition',
+  'changing the image while suspended',
+  'adding a container while suspended',
+  'adding pod anti-affinity while suspended',
+  'removing pod anti-affinity and node affinity while suspended',
+  'changing the image while resuming',
 ];
 
-describeOnServer('what the API says of a change of a Job, diff says offline', () => {
+describeOnServer('offline validation of a Job update agrees with the API server', () => {
   let server: ApiServer;
 
   beforeAll(async () => {
@@ -42,7 +42,7 @@ describeOnServer('what the API says of a change of a Job, diff says offline', ()
     return request(server, 'PATCH', path, { body, contentType: 'application/apply-patch+yaml' });
   }
 
-  /** The Job as the server has it, with what a controller wrote. */
+  /** Creates the Job, writes its status as a controller would, and returns the stored object. */
   async function stored(job: KubeObject, status: KubeObject['status']): Promise<KubeObject> {
     const created = await apply(job);
     expect(created.status).toBe(201);
@@ -54,10 +54,10 @@ describeOnServer('what the API says of a change of a Job, diff says offline', ()
   }
 
   test.for(UPDATE_ROWS.map((row, index) => [row.what, index, row] as const))(
-    '%s',
+    'for %s',
     async ([what, index, { old, fresh, says, status }], context) => {
       if (NEEDS_1_36.includes(what)) needsKubernetes(context, 36);
-      if (what.startsWith('resources of the pod that')) needsKubernetes(context, 34);
+      if (what.includes('pod-level resources')) needsKubernetes(context, 34);
       needsJobFields(context, [old, fresh]);
       const name = `update-${index}`;
       const after = jobWith(fresh, name);
@@ -66,7 +66,7 @@ describeOnServer('what the API says of a change of a Job, diff says offline', ()
       const rules = validateJob(after).map(({ what }) => what);
       expect(comparable(refusalWords(answer))).toEqual(comparable([...says, ...rules]));
       expect(answer.status).toBe(says.length === 0 ? 200 : 422);
-      // As where the cluster is the base: what it holds, with all that it adds, and the manifest applied to that.
+      // Like `diff --base cluster`: apply the manifest to the stored object, which includes the server's defaults.
       const judged = (manifest: KubeObject): readonly string[] =>
         issueLines(checkJobUpdate(before, applyOnto(before, manifest, meansTheSame)));
       expect(judged(after)).toEqual(says);

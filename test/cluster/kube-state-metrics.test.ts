@@ -13,7 +13,7 @@ import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.t
 
 const ACCOUNT = { namespace: 'monitoring', name: 'kube-state-metrics' };
 
-/** The rights of the example and no other. */
+/** Creates an account with only the example's RBAC permissions. */
 async function kubeconfigOfAccount(server: ApiServer): Promise<string> {
   await createNamespace(server, ACCOUNT.namespace);
   await must(server, 'POST', `/api/v1/namespaces/${ACCOUNT.namespace}/serviceaccounts`, {
@@ -23,7 +23,7 @@ async function kubeconfigOfAccount(server: ApiServer): Promise<string> {
   return server.kubeconfigFor(await server.tokenFor(ACCOUNT.namespace, ACCOUNT.name));
 }
 
-/** @returns the series that must be there, with what the server says of the creation */
+/** Creates the objects, and returns the expected series with the server's creation times. */
 async function plant(server: ApiServer): Promise<ReadonlyMap<string, number>> {
   const wanted = new Map<string, number>();
   for (const exported of EXPORTED) {
@@ -41,7 +41,7 @@ async function plant(server: ApiServer): Promise<ReadonlyMap<string, number>> {
 const metricOf = (series: string) => series.split('{')[0] ?? '';
 
 describeOnServer(
-  'kube-state-metrics with the file and the rights of the example',
+  "kube-state-metrics with the example's configuration and RBAC",
   () => {
     const isOurs = (name: string) => [...namesOfObjects(), ...OF_CRON_JOBS].includes(metricOf(name));
     let wanted: ReadonlyMap<string, number>;
@@ -56,20 +56,20 @@ describeOnServer(
         definitions.filter((one) => !isLate(one)),
       );
       metrics = await startKubeStateMetrics(server, await kubeconfigOfAccount(server));
-      // It answers before this kind is there, and finds it when it comes.
+      // It must start before this CRD exists, and discover the CRD later.
       await metrics.scrape(() => true);
       await install(server, definitions.filter(isLate));
       await createNamespace(server, NAMESPACE);
       wanted = await plant(server);
     }, 60_000);
 
-    test('exports exactly these series of these objects', async () => {
+    test('exports exactly the expected series for the test objects', async () => {
       const found = await metrics.scrape((series) => [...wanted.keys()].every((name) => series.has(name)));
       const ours = [...found].filter(([name]) => isOurs(name));
       expect(Object.fromEntries(ours.sort())).toEqual(Object.fromEntries([...wanted].sort()));
     }, 60_000);
 
-    test('has every metric of the file, and every one of the rules that it is asked for', () => {
+    test('exports every configured metric, and every kube_ metric that the alert rules use', () => {
       const exported = new Set([...wanted.keys()].map(metricOf));
       expect(namesOfObjects().filter((name) => !exported.has(name))).toEqual([]);
       const asked = allRules().flatMap(({ expr }) =>
@@ -79,10 +79,10 @@ describeOnServer(
       expect([...new Set(asked)].sort()).toEqual([...OF_CRON_JOBS].sort());
     });
 
-    test('was refused nothing, and complains of no field that is not there', async () => {
+    test('logs no permission errors and no missing fields', async () => {
       const log = await metrics.log();
       expect(log).not.toMatch(/forbidden|cannot list|got nil|expected value/i);
-      // Written where the rights and the file were fine.
+      // It logs this line only if the permissions and the configuration are valid.
       expect(log).toContain('Custom resource state added metrics');
     });
   },

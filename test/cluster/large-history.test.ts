@@ -68,7 +68,7 @@ describeOnServer('a history above the size limit', () => {
     await seed(server, BACKUP_JOB, [running, WORLD.runOf(unrecorded, SLOT)]);
   }, 180_000);
 
-  test('keeps a hold and finds an unrecorded run without paging, with or without the get verb', async (context) => {
+  test('a tick finds an old active run and an unrecorded run without paging, with or without the get verb', async (context) => {
     needsKubernetes(context, SINCE.selectableFields);
     for (const account of [writer, reader]) expect(await expectFullDecision(account)).toEqual([]);
   });
@@ -87,7 +87,7 @@ describeOnServer('a history above the size limit', () => {
     expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace))).toEqual(new Set([NAMESPACE]));
   });
 
-  test('gives the same decision if the CRD has no selectable fields', async () => {
+  test('a tick decides the same if the CRD has no selectable fields', async () => {
     const server = await sharedServer();
     const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/backupjobs.${BACKUP_JOB.group}`;
     const patch = [{ op: 'remove', path: '/spec/versions/0/selectableFields' }];
@@ -101,7 +101,7 @@ describeOnServer('a history above the size limit', () => {
     expect(await expectFullDecision(writer)).not.toEqual([]);
   });
 
-  test('is swept after the due run is created, within the budget and in one report', async () => {
+  test('a tick sweeps it after creating the due run, and stays within --max-deletes', async () => {
     let now = NOW;
     while (!isSwept(NAMESPACE, now)) now = instant(now + 60);
     const { document, requests } = await run('reconcile', writer, now, '--max-deletes', '4');

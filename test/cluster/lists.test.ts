@@ -28,11 +28,11 @@ const ROOT = join(import.meta.dirname, '..', '..');
 const OBJECTS = 501;
 const ACCOUNT = 'narrow';
 
-/** What is read in every tick. */
+/** The types that every tick lists. */
 const FIRST = FIRST_TYPES.filter(({ namespaced }) => namespaced)
   .map(({ plural }) => plural)
   .sort();
-/** Where nothing is seen, nothing is seen to point anywhere. */
+/** Without visible schedules, a tick does not list the types that they refer to. */
 const NAMESPACED = ALL_TYPES.filter((type) => type.namespaced && !isReferred(type))
   .map(({ plural }) => plural)
   .sort();
@@ -54,7 +54,10 @@ async function createConfigMaps(namespace: string): Promise<void> {
   );
 }
 
-/** Every request of a store asks for credentials first: that is when something can be done between two pages. */
+/**
+ * Lists ConfigMaps and calls `before` ahead of each page. The hook is the credentials callback, which every
+ * request calls.
+ */
 async function listWhile(namespace: string, before: (request: number) => Promise<void>): Promise<Listing> {
   const { url, ca, adminToken } = await sharedServer();
   let asked = 0;
@@ -87,7 +90,7 @@ function namesIn(listing: Listing): readonly string[] {
   return listing.state === 'read' ? listing.objects.map(({ object }) => object.metadata.name) : [];
 }
 
-/** The rights of `policies/rbac/reconcile.yaml` in some namespaces, as `examples/cluster/one-namespace` gives them. */
+/** Grants `policies/rbac/reconcile.yaml` in some namespaces, as `examples/cluster/one-namespace` does. */
 async function makeAccount(server: ApiServer, namespaces: readonly string[]): Promise<string> {
   const example = join(ROOT, 'examples', 'cluster', 'one-namespace', 'cluster-repositories.yaml');
   const repositories = (await readFile(example, 'utf8'))
@@ -127,23 +130,23 @@ function placeOf({ objectRef }: AuditEntry): string {
   return namespace === undefined ? resource : `${namespace}/${resource}`;
 }
 
-/** Another version than the one that is asked for. */
+/** Changes the CRD to serve a version that Minutehand does not request. */
 function otherVersion(definition: Definition): Definition {
   const versions = definition.spec.versions.map((version) => ({ ...version, name: 'v1alpha9' }));
   return { ...definition, spec: { ...definition.spec, versions } };
 }
 
 describeOnServer(
-  'lists',
+  'listing resources',
   () => {
     beforeAll(async () => {
       sent = sentTo(await sharedServer());
     });
 
-    describe('that expire while they are read', () => {
+    describe('with an expired continue token', () => {
       beforeAll(() => createConfigMaps('pages'));
 
-      test('start again, and are whole as of one moment', async () => {
+      test('restarts the list and returns a consistent result', async () => {
         const server = await sharedServer();
         await sent.next();
         const listing = await listWhile('pages', async (number) => {
@@ -157,7 +160,7 @@ describeOnServer(
         expect(namesIn(listing)).toHaveLength(OBJECTS);
       });
 
-      test('again and again are unreadable, never short', async () => {
+      test('reports the list as unreadable instead of partial if it keeps expiring', async () => {
         const server = await sharedServer();
         const listing = await listWhile('pages', async (number) => {
           if (number % 2 !== 0) return;
@@ -169,7 +172,7 @@ describeOnServer(
       });
     });
 
-    test('of a server that is not trusted are told as its fault', async () => {
+    test('reports a certificate error if the server is not trusted', async () => {
       const server = await sharedServer();
       const trusting = await readFile(server.kubeconfig, 'utf8');
       const file = join(server.folder, 'no-authority.yaml');
@@ -185,7 +188,7 @@ describeOnServer(
       );
     });
 
-    test('of an address that is none of an API server are no success', async () => {
+    test('fails with a hint if the URL is not that of an API server', async () => {
       const server = await sharedServer();
       const file = join(server.folder, 'elsewhere.yaml');
       const right = await readFile(server.kubeconfig, 'utf8');
@@ -195,7 +198,7 @@ describeOnServer(
       expect(stderr).toContain('is this the address of an API server?');
     });
 
-    describe('that are forbidden across namespaces', () => {
+    describe('without cluster-wide permission', () => {
       const OURS = ['alpha', 'beta'];
       const ALL = [...OURS, 'gamma'];
       let kubeconfig = '';
@@ -228,7 +231,7 @@ describeOnServer(
         kubeconfig = await makeAccount(server, OURS);
       });
 
-      test('are unreadable, and the setting is named', async () => {
+      test('fails, and suggests -n or the namespaces setting', async () => {
         const { code, stdout, stderr } = await tick(NOW);
         expect([code, stdout]).toEqual([1, '']);
         expect(unreadableIn(stderr)).toEqual([NAMESPACED.join(', ')]);
@@ -241,7 +244,7 @@ describeOnServer(
         expect((await sent.next()).filter(isWrite)).toEqual([]);
       });
 
-      test('are read namespace by namespace where some are configured', async () => {
+      test('lists each configured namespace separately', async () => {
         const { code, stderr } = await tick(NOW, '--config', await configFor(OURS));
         expect([code, unreadableIn(stderr)]).toEqual([0, []]);
         const lists = (await sent.next()).filter(({ verb }) => verb === 'list').map(placeOf);
@@ -251,7 +254,7 @@ describeOnServer(
         expect(await runs()).toEqual(OURS.map((namespace) => `${namespace}/nightly-${SLOT}`));
       });
 
-      test('are read in the one that is asked for', async () => {
+      test('lists only the namespace given with -n', async () => {
         const before = await runs();
         const { code, stderr } = await tick(daysAfter(NOW, 1), '-n', 'alpha');
         expect([code, unreadableIn(stderr)]).toEqual([0, []]);
@@ -259,7 +262,7 @@ describeOnServer(
         expect(await runs()).toEqual([...before, run].sort());
       });
 
-      test('have a gap where one of the configured namespaces is forbidden too', async () => {
+      test('reports an incomplete result and exits with 3 if one configured namespace is forbidden', async () => {
         const before = await runs();
         const config = await configFor(['alpha', 'gamma']);
         const { code, stdout, stderr } = await tick(daysAfter(NOW, 2), '--config', config);
@@ -271,13 +274,13 @@ describeOnServer(
       });
     });
 
-    test('of a kind of which another version is served are absent, told once, and no error', async () => {
+    test('treats a kind that is served only in another version as absent, with one note and no error', async () => {
       const server = await sharedServer();
       const definitions = await readDefinitions(OUR_DEFINITIONS);
       await install(
         server,
         definitions
-          // Those of the group before are there already.
+          // The previous tests installed this group.
           .filter(({ spec }) => spec.group !== POLICY.group)
           .map((one) => (one.spec.names.plural === SCHEDULE.plural ? otherVersion(one) : one)),
       );
@@ -293,7 +296,7 @@ describeOnServer(
       );
     });
 
-    test('of runs that are not served leave their schedules undecided', async () => {
+    test('reports schedules as unreadable and writes nothing if their run kind is not served', async () => {
       const server = await sharedServer();
       const definition = `${DEFRAG.plural}.${DEFRAG.group}`;
       const patch = JSON.stringify([{ op: 'replace', path: '/spec/versions/0/served', value: false }]);

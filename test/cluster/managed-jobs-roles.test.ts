@@ -26,7 +26,7 @@ const SPEC = {
   successPolicy: { rules: [{ succeededIndexes: '0' }] },
 };
 
-/** Ticks that are enough for the whole life of such a Job. */
+/** Enough ticks to take such a Job from creation to deletion. */
 const TICKS = 6;
 
 let server: ApiServer;
@@ -41,7 +41,7 @@ interface Life {
   readonly beyondLists: readonly string[];
 }
 
-/** From the first pod to the deletion of the Job; somebody else touches a pod just before it is released. */
+/** Runs a Job from its first pod to its deletion. Another client edits a pod just before its finalizer is removed. */
 async function life(): Promise<Life> {
   count += 1;
   const namespace = `life-${count}`;
@@ -68,7 +68,7 @@ async function life(): Promise<Life> {
   };
 }
 
-/** What is refused without a right: the request that takes it, or one that the server lets nobody make without. */
+/** The request that fails without a permission. Creating a pod needs the permission for the Job's finalizers. */
 function refusedWithout(right: string): string {
   return right === 'update jobs.batch/finalizers' ? 'create pods' : right;
 }
@@ -83,7 +83,7 @@ describeOnServer(
       sent = sentTo(server);
     }, 120_000);
 
-    test('suffices for the whole life of a Job', async () => {
+    test("allows every request from a Job's first pod to its deletion", async () => {
       const { ended, forbidden, beyondLists } = await life();
       expect({ ended, forbidden }).toEqual({ ended: true, forbidden: [] });
       expect(beyondLists).toEqual(
@@ -100,10 +100,10 @@ describeOnServer(
     });
 
     test.each(rightsOf(ROLE).map((right) => [rightText(right), right] as const))(
-      'needs %s',
+      'needs the permission %s',
       async (name, right) => {
         const { ended, forbidden } = await without(server, { role: ROLE, right, subject: account }, life);
-        // What cannot be read once more is decided by the next tick.
+        // If a tick cannot re-read the pod, the next tick handles it.
         expect({ ended, forbidden }).toEqual({
           ended: name === 'get pods',
           forbidden: [refusedWithout(name)],

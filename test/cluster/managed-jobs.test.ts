@@ -22,7 +22,7 @@ const THEIRS = 'theirs';
 const KILLED = 'killed';
 const MANAGED_BY = 'minutehand.dev/job';
 const NAMES = Object.keys(SPECS);
-/** Twins of one that is killed after every write. */
+/** The spec of the Job whose ticks are killed after every write. */
 const MIXED = { completionMode: 'Indexed', completions: 3, parallelism: 3, backoffLimitPerIndex: 0 };
 
 let config: string;
@@ -56,7 +56,7 @@ async function tick(server: ApiServer, ...more: readonly string[]): Promise<void
   if (code !== 0) throw new Error(`the tick ended with ${code}:\n${stdout}${stderr}`);
 }
 
-/** A tick of which the process ends before its second write. */
+/** Runs a tick that dies before its second write. */
 async function tickOfOneWrite(server: ApiServer): Promise<void> {
   let written = 0;
   await runHere(['reconcile', '--kubeconfig', server.kubeconfig, '--config', config, '-n', KILLED], () => {
@@ -90,7 +90,7 @@ async function untilFinished(server: ApiServer, namespaces: readonly string[]): 
   );
 }
 
-/** Suspended before it ran, resumed, suspended while pods run, and resumed for good. */
+/** Suspends the Jobs before they start, resumes them, suspends them while pods run, and resumes them again. */
 async function pauseAndResume(server: ApiServer): Promise<void> {
   const runsOn: Fates = () => 'runs';
   const both = [OURS, THEIRS];
@@ -145,7 +145,7 @@ async function makeTwins(server: ApiServer): Promise<void> {
 }
 
 describeOnServer(
-  'Jobs that we manage, beside the built-in controller',
+  'managed Jobs, compared with the built-in Job controller',
   () => {
     let server: ApiServer;
 
@@ -159,7 +159,7 @@ describeOnServer(
       await untilFinished(server, [OURS, THEIRS, KILLED]);
     }, 180_000);
 
-    test.each(NAMES)('end as their twins do: %s', async (name) => {
+    test.each(NAMES)('end with the same status and number of pods for the Job "%s"', async (name) => {
       const ours = await jobIn(server, OURS, name);
       const theirs = await jobIn(server, THEIRS, name);
       expect(statusLikeness(ours.status)).toEqual(statusLikeness(theirs.status));
@@ -171,7 +171,7 @@ describeOnServer(
       expect(mine).toBe(others);
     });
 
-    test('count every pod once where each process ends after one write', async () => {
+    test('count every pod once, even if each tick dies after one write', async () => {
       const ours = await jobIn(server, KILLED, 'mixed');
       const theirs = await jobIn(server, THEIRS, 'mixed');
       expect(statusLikeness(ours.status)).toEqual(statusLikeness(theirs.status));
@@ -192,7 +192,7 @@ describeOnServer(
       expect(served.length).toBeGreaterThan(20);
     });
 
-    test('write nothing once all is done', async () => {
+    test('cause no writes once they have finished', async () => {
       const before = (await server.auditLog()).length;
       await tick(server, '-n', OURS);
       const written = (await server.auditLog()).slice(before).filter(isWrite);
@@ -219,7 +219,7 @@ async function trackedPods(server: ApiServer): Promise<readonly Tracked[]> {
 
 const GONE = 'gone';
 
-/** Two pods of a Job that run when it is deleted. */
+/** Deletes a Job while two of its pods are running. */
 async function leavePods(server: ApiServer): Promise<void> {
   await createNamespace(server, GONE);
   await create(server, JOB, jobBody(GONE, 'two', { completions: 2, parallelism: 2 }, MANAGED_BY));
@@ -229,9 +229,9 @@ async function leavePods(server: ApiServer): Promise<void> {
 }
 
 describeOnServer(
-  'pods of a Job that is gone lose their finalizer',
+  'the tracking finalizer on the pods of a deleted Job',
   () => {
-    test('by the built-in controller, where it runs', async () => {
+    test('is removed by the built-in controller if that is running', async () => {
       const server = await sharedServer();
       await leavePods(server);
       await until('no pod is left', async () => {
@@ -240,7 +240,7 @@ describeOnServer(
       });
     });
 
-    test('by the tick, where nobody else does it', async () => {
+    test('is removed by a later tick if no controller is running', async () => {
       const server = await startApiServer();
       try {
         await leavePods(server);

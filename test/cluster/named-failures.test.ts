@@ -21,9 +21,9 @@ import { DAILY } from './world/times.ts';
 
 const CASES: readonly FailureCase[] = [...CREATE_CASES, ...OTHER_CASES];
 const FAILURES = CASES.filter(({ failure }) => failure !== undefined);
-/** The others were known before anything was tried. */
+/** The cases in which a write fails. The others are detected before any write. */
 const FAILED_WRITES = FAILURES.filter(({ failure = [] }) => failure[2] === undefined);
-/** The same slot, still wanted. */
+/** A minute later, when the same slot is still due. */
 const MINUTE_LATER = instant(SECOND_NOW + 60);
 
 interface Ticked extends CliResult {
@@ -44,14 +44,14 @@ async function tick(
   return { ...result, writes: (await sent.next()).filter(isWrite) };
 }
 
-/** In one namespace, which is left out of the lines; events are best effort. */
+/** The writes in one namespace, without the namespace prefix and without events. */
 function writesIn({ writes }: Ticked, namespace: string): readonly string[] {
   return writes
     .filter(({ objectRef }) => objectRef?.namespace === namespace && objectRef.resource !== 'events')
     .map((entry) => lineOf(entry).replace(`${namespace}/`, ''));
 }
 
-/** Everything has run once, and what a defragmentation can end has ended. */
+/** Creates the schedules, runs their first slot and finishes the defragmentations. */
 async function plant(): Promise<void> {
   const server = await sharedServer();
   folder = await mkdtemp(join(tmpdir(), 'minutehand-test-'));
@@ -64,7 +64,7 @@ async function plant(): Promise<void> {
     await createNamespace(server, namespace);
     for (const [type, object] of objects) await create(server, type, object);
   }
-  // The first of them pins the slots of the SnapshotSchedules.
+  // The first tick pins the slots of the SnapshotSchedules.
   for (const now of [instant(FIRST - 60), instant(FIRST + 10)]) {
     const { code, stdout, stderr } = await tick(now, runHere);
     expect(code, stdout + stderr).toBe(0);
@@ -78,7 +78,7 @@ async function plant(): Promise<void> {
   }
 }
 
-describeOnServer('what the server does not let through', () => {
+describeOnServer('writes that the server blocks', () => {
   let first: Ticked;
   let second: Ticked;
 
@@ -92,8 +92,8 @@ describeOnServer('what the server does not let through', () => {
 
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  describe('while it stands', () => {
-    test('is one error each, exit code 3, and everything else is done', () => {
+  describe('while the obstacles exist', () => {
+    test('a tick reports one error per failure, exits with 3 and runs the other schedules', () => {
       expect(first.code).toBe(3);
       expect(first.stderr.match(/^error /gm)).toHaveLength(FAILURES.length);
       expect(first.stderr).toMatch(new RegExp(`\\n${FAILURES.length} errors\\.\\n$`));
@@ -103,13 +103,16 @@ describeOnServer('what the server does not let through', () => {
       ]);
     });
 
-    test.each(CASES)('$title: $namespace', ({ namespace, failure, meanwhile }) => {
-      expect(writesIn(first, namespace)).toEqual(meanwhile);
-      if (failure === undefined) expect(first.stderr).not.toContain(` ${namespace}/`);
-      else expect(first.stderr).toMatch(errorAbout(...failure));
-    });
+    test.each(CASES)(
+      'a tick makes the expected writes and errors with $title ($namespace)',
+      ({ namespace, failure, meanwhile }) => {
+        expect(writesIn(first, namespace)).toEqual(meanwhile);
+        if (failure === undefined) expect(first.stderr).not.toContain(` ${namespace}/`);
+        else expect(first.stderr).toMatch(errorAbout(...failure));
+      },
+    );
 
-    test('the next tick tries what failed, and nothing else', () => {
+    test('the next tick retries only the failed writes', () => {
       expect(second.code).toBe(3);
       const tried = CASES.map(({ namespace }) => [namespace, writesIn(second, namespace)]);
       expect(tried).toEqual(CASES.map(({ namespace, again }) => [namespace, again]));
@@ -118,13 +121,16 @@ describeOnServer('what the server does not let through', () => {
     });
   });
 
-  test.each(FAILED_WRITES)('$title fails a tick by itself: $namespace', async ({ namespace, again }) => {
-    const alone = await tick(SECOND_NOW, runHere, '-n', namespace);
-    expect([alone.code, alone.stderr]).toEqual([3, expect.stringMatching(/\n1 error\.\n$/)]);
-    expect(writesIn(alone, namespace)).toEqual(again);
-  });
+  test.each(FAILED_WRITES)(
+    '$title is enough to make a tick exit with 3 ($namespace)',
+    async ({ namespace, again }) => {
+      const alone = await tick(SECOND_NOW, runHere, '-n', namespace);
+      expect([alone.code, alone.stderr]).toEqual([3, expect.stringMatching(/\n1 error\.\n$/)]);
+      expect(writesIn(alone, namespace)).toEqual(again);
+    },
+  );
 
-  describe('once it is gone', () => {
+  describe('after the obstacles are removed', () => {
     let healed: Ticked;
 
     beforeAll(async () => {
@@ -132,22 +138,25 @@ describeOnServer('what the server does not let through', () => {
       healed = await tick(MINUTE_LATER, runProcess);
     }, 60_000);
 
-    test('everything is made up for', () => {
+    test('the next tick succeeds', () => {
       expect([healed.code, healed.stderr]).toEqual([0, '']);
     });
 
-    test.each(CASES)('$title: $namespace', ({ namespace, afterwards }) => {
-      expect(writesIn(healed, namespace)).toEqual(afterwards);
-    });
+    test.each(CASES)(
+      'the next tick makes the writes that were blocked by $title ($namespace)',
+      ({ namespace, afterwards }) => {
+        expect(writesIn(healed, namespace)).toEqual(afterwards);
+      },
+    );
 
-    test('and nothing is left to do', async () => {
+    test('a further tick writes nothing', async () => {
       const { code, stderr, writes } = await tick(MINUTE_LATER, runHere);
       expect([code, stderr, writes.map(lineOf)]).toEqual([0, '', []]);
     });
   });
 });
 
-/** One error with the words in its first line and the object in its second. */
+/** Matches an error with `words` in its first line and `object` in its details. */
 function errorAbout(words: string, object: string, code: DiagnosticCode = 'WriteFailed'): RegExp {
   const literal = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   return new RegExp(

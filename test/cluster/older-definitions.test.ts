@@ -21,7 +21,7 @@ import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const NAMESPACE = 'older';
 
-/** Whole fields, fields of fields, and fields of entries of a list. */
+/** The status fields to remove from the CRDs: top-level, nested and inside list entries. */
 const UNDECLARED: Readonly<Record<string, readonly string[]>> = {
   [POLICY.plural]: ['lastSuccessfulTime', 'conditions.observedGeneration'],
   [SCHEDULE.plural]: [
@@ -30,7 +30,7 @@ const UNDECLARED: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** As an older release, or another author, would have it. */
+/** Simulates an older or third-party CRD. */
 function older(definition: Definition): Definition {
   const { plural } = definition.spec.names;
   const left = withoutStatusFields(definition, UNDECLARED[plural] ?? []);
@@ -40,7 +40,7 @@ function older(definition: Definition): Definition {
 interface Ticked {
   /** Without events, and without the namespace. */
   readonly writes: readonly string[];
-  /** What was told not to be declared. */
+  /** The fields that the tick reported as not declared. */
   readonly told: readonly string[];
 }
 
@@ -61,13 +61,13 @@ async function tick(now: Instant): Promise<Ticked> {
     .filter(isWrite)
     .filter(({ objectRef }) => objectRef?.resource !== 'events');
   const lines = writes.map((entry) => lineOf(entry).replace(`${NAMESPACE}/`, ''));
-  // Two schedules are written side by side, each in its own order.
+  // The two schedules are written concurrently, so only the order within each is fixed.
   const isOfPolicy = (line: string): boolean => line.includes('etcddefrag');
   const ordered = [...lines.filter(isOfPolicy), ...lines.filter((line) => !isOfPolicy(line))];
   return { writes: ordered, told: toldIn(stderr) };
 }
 
-/** What is told of once in a tick may be told in the next one, but nothing is tried again. */
+/** Checks that further ticks write nothing. They may repeat the warnings. */
 async function expectNothingLeft(now: Instant): Promise<void> {
   for (let again = 0; again < 2; again += 1) {
     const ticked = await tick(now);
@@ -81,7 +81,7 @@ async function statusOf(type: ResourceType, name: string): Promise<unknown> {
   return status;
 }
 
-/** A defragmentation that went well and a Snapshot that failed. */
+/** Completes the defragmentation and fails the Snapshot. */
 async function endRuns(slot: Instant): Promise<void> {
   const server = await sharedServer();
   const defrag = { type: DEFRAG, namespace: NAMESPACE, name: `defrag-${slot}` };
@@ -94,7 +94,7 @@ async function endRuns(slot: Instant): Promise<void> {
 const POLICY_STATUS = 'patch etcddefragpolicies/status defrag';
 const SCHEDULE_STATUS = 'patch snapshotschedules/status nightly';
 
-/** Both kinds start a run. */
+/** The writes when both schedules start a run. */
 function firings(slot: Instant): readonly string[] {
   return [
     `create etcddefrags defrag-${slot}`,
@@ -104,12 +104,12 @@ function firings(slot: Instant): readonly string[] {
   ];
 }
 
-/** A process that starts anew does not know what was refused to the last one: the first try of a status may be. */
+/** Drops rejected status writes. Each process learns the undeclared fields from its first failed write. */
 function accepted(writes: readonly string[]): readonly string[] {
   return writes.filter((line) => !/\/status \w+ 500$/.test(line));
 }
 
-describeOnServer('a definition that lacks fields of the status', () => {
+describeOnServer('with a CRD that lacks some status fields', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     sent = sentTo(server);
@@ -121,7 +121,7 @@ describeOnServer('a definition that lacks fields of the status', () => {
     await create(server, SCHEDULE, snapshotSchedule(`${NAMESPACE}/nightly`, { cron: DAILY }));
   }, 60_000);
 
-  test('is noticed at the first write, which goes through without them', async () => {
+  test('a tick retries the rejected status write without those fields, and warns', async () => {
     const before = instant(SLOT - 60);
     const { writes, told } = await tick(before);
     expect(writes).toEqual([
@@ -137,13 +137,13 @@ describeOnServer('a definition that lacks fields of the status', () => {
     await expectNothingLeft(before);
   });
 
-  test('stops no run', async () => {
+  test('due runs still start', async () => {
     const { writes } = await tick(NOW);
     expect(accepted(writes)).toEqual(firings(SLOT));
     await expectNothingLeft(NOW);
   });
 
-  test('counts what came of the runs once', async () => {
+  test('run results are recorded exactly once', async () => {
     await endRuns(SLOT);
     const later = instant(SLOT + 700);
     const { told } = await tick(later);
@@ -165,7 +165,7 @@ describeOnServer('a definition that lacks fields of the status', () => {
     });
   });
 
-  test('stops none of the next day either', async () => {
+  test("the next day's runs start too, and failures keep being counted", async () => {
     const { writes } = await tick(daysAfter(NOW, 1));
     expect(accepted(writes)).toEqual(firings(daysAfter(SLOT, 1)));
     await endRuns(daysAfter(SLOT, 1));

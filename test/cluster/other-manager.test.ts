@@ -34,7 +34,7 @@ function theirs(namespace: string): Whereabouts {
   return { type: POLICY, namespace, name: 'theirs' };
 }
 
-/** Two schedules, of which one is theirs. */
+/** Creates two schedules, and returns the one that another manager will own. */
 async function plant(namespace: string): Promise<Whereabouts> {
   const server = await sharedServer();
   await createNamespace(server, namespace);
@@ -49,14 +49,14 @@ async function tick(namespace: string, now: Instant, before?: BeforeWrite): Prom
   return runHere(tickAt(kubeconfig, now, '-n', namespace), before);
 }
 
-/** As a restored copy, or a tool that drops what it does not know, leaves an object. */
+/** Clears managedFields, as a restore or an unaware tool would. */
 async function forgetManagers(where: Whereabouts): Promise<void> {
   const server = await sharedServer();
   const body = await must(server, 'PATCH', pathOf(where), { metadata: { managedFields: [{}] } }, MERGE);
   expect(body.metadata?.managedFields ?? []).toEqual([]);
 }
 
-/** Somebody's `kubectl apply --server-side`: from now on the server keeps record. */
+/** Simulates `kubectl apply --server-side`, after which the server tracks managed fields again. */
 async function applyAsKubectl(where: Whereabouts, fields: object, subresource?: 'status'): Promise<ApiBody> {
   const { type, name } = where;
   const body = {
@@ -69,7 +69,7 @@ async function applyAsKubectl(where: Whereabouts, fields: object, subresource?: 
   return must(await sharedServer(), 'PATCH', path, body, APPLY);
 }
 
-/** Planned, explained and ticked over: the actor is named every time, and the object never written. */
+/** Checks that plan, explain and reconcile name the other manager and never write the object. */
 async function expectObserved(where: Whereabouts, actor: string): Promise<void> {
   const server = await sharedServer();
   const { namespace, name } = where;
@@ -99,21 +99,21 @@ async function expectObserved(where: Whereabouts, actor: string): Promise<void> 
   expect(namesOf(await listAll(server, DEFRAG, namespace))).toEqual([`ours-${SLOT}`]);
 }
 
-describeOnServer('another manager', () => {
+describeOnServer('a status that another field manager owns', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     sent = sentTo(server);
     await install(server, await readDefinitions(OUR_DEFINITIONS));
   });
 
-  describe('of the status makes a schedule observed', () => {
-    test('when it is recorded', async () => {
+  describe('makes a tick only observe the schedule', () => {
+    test('if managedFields names that manager', async () => {
       const where = await plant('recorded');
       await patchStatus(await sharedServer(), where, { lastScheduleTime: SETTLED }, OTHER);
       await expectObserved(where, OTHER);
     });
 
-    test('when it wrote before the records began', async () => {
+    test('if managedFields attributes it to before-first-apply', async () => {
       const where = await plant('ancient');
       await patchStatus(await sharedServer(), where, { lastScheduleTime: SETTLED }, OTHER);
       await forgetManagers(where);
@@ -123,7 +123,7 @@ describeOnServer('another manager', () => {
       await expectObserved(where, 'before-first-apply');
     });
 
-    test('when only its spec has a record', async () => {
+    test('if managedFields has no entry for the status', async () => {
       const where = await plant('partly');
       await patchStatus(await sharedServer(), where, { lastScheduleTime: SETTLED }, OTHER);
       await forgetManagers(where);
@@ -131,7 +131,7 @@ describeOnServer('another manager', () => {
       await expectObserved(where, 'an unrecorded manager');
     });
 
-    test('when nothing is recorded', async () => {
+    test('if managedFields is empty', async () => {
       const where = await plant('forgotten');
       await patchStatus(await sharedServer(), where, { lastScheduleTime: SETTLED }, OTHER);
       await forgetManagers(where);
@@ -139,7 +139,7 @@ describeOnServer('another manager', () => {
     });
   });
 
-  describe('that takes a field in the middle', () => {
+  describe('when that manager writes during a tick', () => {
     async function expectOneFailure(where: Whereabouts, before: BeforeWrite): Promise<void> {
       const { namespace } = where;
       await sent.next();
@@ -163,7 +163,7 @@ describeOnServer('another manager', () => {
       expect(next.stdout).toContain(`managed by      ${OTHER}; Minutehand only observes it`);
     }
 
-    test('is one failure, and nothing is forced', async () => {
+    test('fails one status write, which the tick does not force', async () => {
       const server = await sharedServer();
       const where = await plant('taken');
       await expectOneFailure(where, async ({ verb, key }) => {
@@ -173,7 +173,7 @@ describeOnServer('another manager', () => {
       });
     });
 
-    test('is that also where the object had been edited before, and is read once more', async () => {
+    test('fails the same way on the retry after an unrelated edit', async () => {
       const server = await sharedServer();
       const where = await plant('taken-later');
       let applies = 0;
@@ -187,14 +187,14 @@ describeOnServer('another manager', () => {
     });
   });
 
-  describe('gives a schedule up', () => {
+  describe('with minutehand adopt', () => {
     async function adopt({ namespace, name }: Whereabouts, ...more: readonly string[]): Promise<CliResult> {
       const { kubeconfig } = await sharedServer();
       const flags = ['-n', namespace, '--kubeconfig', kubeconfig, ...more];
       return runHere(['adopt', `etcddefragpolicy/${name}`, ...flags]);
     }
 
-    /** The tick acts on it, from the slot that the other one settled last. */
+    /** Checks that a tick manages the schedule and continues from the other manager's last slot. */
     async function expectOurs(where: Whereabouts): Promise<void> {
       const server = await sharedServer();
       const { namespace } = where;
@@ -205,7 +205,7 @@ describeOnServer('another manager', () => {
       expect((await sent.next()).filter(isWrite).map(lineOf)).toEqual([]);
     }
 
-    test('to adopt, which leaves what else it wrote alone', async () => {
+    test('changes owner, while spec, status and labels stay the same', async () => {
       const server = await sharedServer();
       const where = await plant('adopted');
       await patchMetadata(server, where, { labels: { team: 'db' } });
@@ -228,7 +228,7 @@ describeOnServer('another manager', () => {
       await expectOurs(where);
     });
 
-    test('by several names, by label and with --all', async () => {
+    test('is adopted for schedules selected by name, by label or with --all', async () => {
       const server = await sharedServer();
       const where = await plant('many');
       for (const name of ['a', 'b', 'c', 'd']) {
@@ -255,7 +255,7 @@ describeOnServer('another manager', () => {
       }
     });
 
-    test('whose managers are not recorded', async () => {
+    test('is adopted even if managedFields is empty', async () => {
       const where = await plant('unrecorded');
       await patchStatus(await sharedServer(), where, { lastScheduleTime: SETTLED }, OTHER);
       await forgetManagers(where);
@@ -264,7 +264,7 @@ describeOnServer('another manager', () => {
       await expectOurs(where);
     });
 
-    test.each(['client', 'server'])('and stores nothing in a dry run of the %s', async (side) => {
+    test.each(['client', 'server'])('is unchanged with --dry-run=%s', async (side) => {
       const server = await sharedServer();
       const where = await plant(`dry-${side}`);
       await patchStatus(server, where, { lastScheduleTime: SETTLED }, OTHER);
@@ -275,7 +275,7 @@ describeOnServer('another manager', () => {
       expect(await read(server, where)).toEqual(before);
     });
 
-    test('only at the version that was read', async () => {
+    test('is not adopted if the object changed after it was read', async () => {
       const server = await sharedServer();
       const where = await plant('edited');
       await patchStatus(server, where, { lastScheduleTime: SETTLED }, OTHER);

@@ -18,7 +18,7 @@ import { tryAttempt } from './support/try-attempt.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
-/** The rows of a table of `kubectl get`, by the names of its columns. */
+/** Parses `kubectl get` output into rows keyed by column name. */
 async function table(args: readonly string[]): Promise<readonly Readonly<Record<string, string>>[]> {
   const text = await mustKubectl(await sharedServer(), ['get', '-n', NAMESPACE, ...args]);
   const [head = '', ...rows] = text.trimEnd().split('\n');
@@ -63,7 +63,7 @@ function condition(type: string, reason: string): JsonObject {
 
 const DAY = { at: '2026-01-01T03:00:00Z' };
 
-/** Every status field that we write, with every field inside it. */
+/** Every status field that Minutehand writes, including nested ones. */
 const STATUS: Readonly<Record<string, JsonObject>> = {
   'etcd-defrag-policy': {
     lastScheduleTime: '2026-01-01T03:00:00Z',
@@ -93,7 +93,7 @@ async function removed(object: JsonObject): Promise<void> {
 describeOnServer('policies/ on a real API server', () => {
   beforeAll(async () => installPolicies(await sharedServer()), 120_000);
 
-  test.each(RULE_CASES)('refuse $name ($file)', async (one) => {
+  test.each(RULE_CASES)('reject or warn about $name ($file)', async (one) => {
     const server = await sharedServer();
     const accepted = await tryAttempt(server, one.accepted);
     expect({ status: accepted.status < 300, said: accepted.body.message }).toEqual({
@@ -118,7 +118,7 @@ describeOnServer('policies/ on a real API server', () => {
     expect(refused.body.message).toContain(one.field ?? '');
   });
 
-  test('are applied a second time without a difference', async (context) => {
+  test('show no kubectl diff after being applied twice', async (context) => {
     needsKubernetes(context, SINCE.selectableFields);
     const server = await sharedServer();
     await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
@@ -126,13 +126,13 @@ describeOnServer('policies/ on a real API server', () => {
     expect({ code, stdout }).toEqual({ code: 0, stdout: '' });
   });
 
-  test('store a policy whose schedule cannot be read, so that a tick can tell', async () => {
+  test('accept an unparseable schedule, so that a tick can report it', async () => {
     const odd = defragPolicy({ schedule: 'every blue moon' }, { name: 'odd' });
     await create(odd);
     await removed(odd);
   });
 
-  test('declare every status field that is written', async () => {
+  test('declare every status field that Minutehand writes', async () => {
     const objects = { 'etcd-defrag-policy': defragPolicy({}), 'snapshot-schedule': snapshotSchedule({}) };
     for (const [id, object] of Object.entries(objects)) {
       const kind = KINDS.find((one) => one.id === id);
@@ -152,7 +152,7 @@ describeOnServer('policies/ on a real API server', () => {
     }
   });
 
-  test('show the columns of schedules', async () => {
+  test('define the kubectl printer columns of schedules', async () => {
     const age = expect.stringMatching(/^\d+[smhdy]\S*$/);
     expect(await table(['etcddefragpolicies', 'told'])).toEqual([
       {
@@ -180,7 +180,7 @@ describeOnServer('policies/ on a real API server', () => {
     ]);
   });
 
-  test('show the columns of runs, and select them by phase', async (context) => {
+  test('define the printer columns and selectable fields of runs', async (context) => {
     needsKubernetes(context, SINCE.selectableFields);
     const marks = { annotations: { 'minutehand.dev/slot': '2026-01-01T03:00:00Z' } };
     const runs = [
@@ -212,14 +212,14 @@ describeOnServer('policies/ on a real API server', () => {
       'json',
       'snapshots/taken',
     ]);
-    // What only the operator knows is kept.
+    // Status fields that only the operator writes are preserved.
     expect(JSON.parse(text)).toMatchObject({
       status: { stats: { files: 3 }, snapshot: { identity: { hostname: 'billing' } } },
     });
     for (const run of runs) await removed(run);
   });
 
-  test('say what a field is for', async () => {
+  test('provide field descriptions for kubectl explain', async () => {
     const text = await mustKubectl(await sharedServer(), [
       'explain',
       'snapshotschedules.spec.schedule.jitter',
@@ -227,7 +227,7 @@ describeOnServer('policies/ on a real API server', () => {
     expect(text).toContain('Maximum delay added to each slot');
   });
 
-  test('let a schedule that was stored before live on: marked, told, mended and deleted', async () => {
+  test('allow annotating, status writes, fixing and deleting a schedule that predates a policy it violates', async () => {
     const server = await sharedServer();
     const wide = named(snapshotSchedule({ jitter: '25h' }), 'wide');
     const one = ['snapshotschedule/wide', '-n', NAMESPACE];
@@ -261,7 +261,7 @@ describeOnServer('policies/ on a real API server', () => {
     );
   });
 
-  test('let a schedule that breaks a rule of its definition be told', async (context) => {
+  test('allow status writes to a stored schedule that violates a CRD rule', async (context) => {
     needsKubernetes(context, SINCE.statusRatcheting);
     const server = await sharedServer();
     const aimless = named(snapshotSchedule({}, { policyRef: null }), 'aimless');
@@ -277,7 +277,7 @@ describeOnServer('policies/ on a real API server', () => {
     await until('the rule is off', async () =>
       (await server.kubectl(['create', '-f', '-'], JSON.stringify(aimless))).code === 0 ? true : undefined,
     );
-    // What another manager has changed is not overwritten unasked.
+    // Without --force-conflicts, the other manager's change is not overwritten.
     const { stderr } = await server.kubectl(['apply', '--server-side', '-k', POLICIES]);
     expect(stderr).toContain('conflict with "kubectl-patch"');
     await mustKubectl(server, ['apply', '--server-side', '--force-conflicts', '-k', POLICIES]);
@@ -293,7 +293,7 @@ describeOnServer('policies/ on a real API server', () => {
     await removed(aimless);
   });
 
-  test('let a run go that is being deleted, marks and all', async () => {
+  test('allow removing annotations and finalizers from a terminating run', async () => {
     const server = await sharedServer();
     const marks = { 'minutehand.dev/slot': '2026-01-01T03:00:00Z', 'minutehand.dev/owner-uid': 'a' };
     await create(

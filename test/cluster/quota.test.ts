@@ -67,7 +67,7 @@ describeOnServer('a full quota', () => {
   });
 
   test.each(['quota', 'terminating'])(
-    'with --rejected-writes report, %s is reported on the Plan',
+    'with --rejected-writes report, a rejection (%s) notifies about the Plan and the tick exits with 0',
     async (namespace) => {
       const server = await sharedServer();
       const tenant = await moveIn(server, namespace, 'succeeded');

@@ -17,12 +17,12 @@ const NAMES = ['a', 'b', 'c'];
 const RUNS = NAMES.map((name) => `${name}-${SLOT}`);
 const LATE = RUNS.slice(1);
 const ACCOUNT = 'ticker';
-/** The server remembers for ten seconds that a token was good. */
+/** The server caches a successful token review for ten seconds. */
 const FORGOTTEN = 20_000;
 
 let sent: SentRequests;
 
-/** Three schedules, and an account that may do everything. */
+/** Creates three schedules and an account with full access. */
 async function plant(namespace: string): Promise<string> {
   const server = await sharedServer();
   await createNamespace(server, namespace);
@@ -40,7 +40,7 @@ async function plant(namespace: string): Promise<string> {
   return server.tokenFor(namespace, ACCOUNT);
 }
 
-/** Returns when the server takes the token no more. */
+/** Deletes the account, and waits until the server rejects its token. */
 async function revoke(namespace: string, token: string): Promise<void> {
   const server = await sharedServer();
   await must(server, 'DELETE', `/api/v1/namespaces/${namespace}/serviceaccounts/${ACCOUNT}`);
@@ -54,7 +54,7 @@ async function revoke(namespace: string, token: string): Promise<void> {
   );
 }
 
-/** A tick whose token is good until the runs of `b` and `c` are to be created, which go side by side. */
+/** Runs a tick whose token is revoked just before the concurrent creates for `b` and `c`. */
 async function interruptedTick(
   namespace: string,
   afterwards: (kubeconfig: string) => Promise<void>,
@@ -88,7 +88,7 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
     ]);
   }, 60_000);
 
-  test('fails every write that is left by name, and what was written stays', async () => {
+  test('fails each remaining write with its own error, and keeps the earlier writes', async () => {
     const server = await sharedServer();
     expect(revoked.code).toBe(3);
     const errors = ['b', 'c'].flatMap((name) => [
@@ -102,13 +102,13 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
     expect(namesOf(await listAll(server, DEFRAG, 'revoked'))).toEqual([`a-${SLOT}`]);
   });
 
-  test('is read anew where the kubeconfig has another one meanwhile', async () => {
+  test('is replaced by a new token from the kubeconfig, and the tick succeeds', async () => {
     const server = await sharedServer();
     expect([renewed.code, renewed.stderr]).toEqual([0, '']);
     expect(namesOf(await listAll(server, DEFRAG, 'renewed'))).toEqual(RUNS);
   });
 
-  test('costs no slot: the next tick with a good one makes up for what is missing', async () => {
+  test('loses no slot: the next tick with a valid token makes the missing writes', async () => {
     const server = await sharedServer();
     await sent.next();
     const { code, stderr } = await runHere(tickAt(server.kubeconfig, NOW, '-n', 'revoked'));
@@ -128,7 +128,7 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
     expect(namesOf(await listAll(server, DEFRAG, 'revoked'))).toEqual(RUNS);
   });
 
-  test('and was bad from the start: nothing is read, and nothing done', async () => {
+  test('fails with exit code 1 and no writes if it was already invalid at the start', async () => {
     const server = await sharedServer();
     await sent.next();
     const { code, stdout, stderr } = await runHere(tickAt(await server.kubeconfigFor('bad'), NOW));

@@ -34,13 +34,13 @@ import { unswept } from './world/times.ts';
 
 const BEHAVIOURS = [...DEFRAG_BEHAVIOURS, ...SNAPSHOT_BEHAVIOURS, ...CRON_JOB_BEHAVIOURS, ...PLAN_BEHAVIOURS];
 
-/** Taken only where an older definition lacks the field of the anchor, as the definitions of the platform do. */
+/** Needed only if the CRD lacks the anchor's status field, as the Cozystack CRDs do. */
 const OF_OLDER_DEFINITIONS = [rightTo('patch', PLAN)];
 
 interface Lack {
   readonly role: Role;
   readonly right: Right;
-  /** The first one that takes it. */
+  /** The first behaviour that needs the permission. */
   readonly behaviour: Behaviour | undefined;
 }
 
@@ -64,7 +64,7 @@ async function placeOf(namespace: string): Promise<Place> {
 
 let count = 0;
 
-/** A place of its own for each behaviour that is tried. */
+/** Sets up the behaviour in a new namespace. */
 async function planted(behaviour: Behaviour): Promise<Place> {
   count += 1;
   const place = await placeOf(unswept(`place-${count}`, NOW));
@@ -74,7 +74,7 @@ async function planted(behaviour: Behaviour): Promise<Place> {
 
 function reconcileRole(): void {
   for (const behaviour of BEHAVIOURS) {
-    test(`suffice: a tick ${behaviour.does}`, async () => {
+    test(`allow every request when a tick ${behaviour.does}`, async () => {
       const place = await planted(behaviour);
       const account = accountFor(behaviour, accounts.reconcile);
       const { outcome, requests } = await twoTicks(behaviour, place, { account, sent });
@@ -87,12 +87,12 @@ function reconcileRole(): void {
   for (const { role, right, behaviour } of LACKS) {
     const name = rightText(right);
     if (behaviour === undefined) {
-      test(`need ${name}`, () => {
+      test(`grant ${name} only if a tested behaviour needs it`, () => {
         throw new Error(`no behaviour takes this right: delete it from ${role}, or name what takes it`);
       });
       continue;
     }
-    test(`need ${name}: without it no tick ${behaviour.does}`, async () => {
+    test(`must grant ${name} for a tick that ${behaviour.does}`, async () => {
       const place = await planted(behaviour);
       const account = accountFor(behaviour, accounts.reconcile);
       const { outcome, requests } = await without(place.server, { role, right, subject: account }, () =>
@@ -106,7 +106,7 @@ function reconcileRole(): void {
 
 function planRole(): void {
   for (const behaviour of BEHAVIOURS.filter(({ meanwhile }) => meanwhile === undefined)) {
-    test(`suffices for a dry run on the server of a tick that ${behaviour.does}`, async () => {
+    test(`allows a server-side dry run of a tick that ${behaviour.does}`, async () => {
       const place = await planted(behaviour);
       const account = accountFor(behaviour, accounts.plan);
       const before = await stateOf(place);
@@ -119,7 +119,7 @@ function planRole(): void {
     });
   }
 
-  test('is no use for a real write: a rule refuses each, and says what to do', async () => {
+  test('is denied every real write by an admission policy, with a hint to use a dry run', async () => {
     const place = await placeOf('real-write');
     const account = accounts.plan.withCronJobs;
     await plantOneOfEach(place);
@@ -154,7 +154,7 @@ function readRole(): void {
     await plantOneOfEach(place);
   });
 
-  /** Everything that is shown, after a comparison with what the administrator sees. */
+  /** Runs the read-only commands, checks that their output equals the administrator's, and returns it. */
   async function look(): Promise<string> {
     const { read, administrator } = accounts;
     let shown = '';
@@ -172,11 +172,11 @@ function readRole(): void {
     return shown;
   }
 
-  test('suffices for plan, next and explain, which show what they show to an administrator', async () => {
+  test('gives plan, next and explain the same output as an administrator gets', async () => {
     expect(await look()).toContain('fired  EtcdDefragPolicy read/defrag (StampedRun)');
   });
 
-  test('is refused every write', async () => {
+  test('is denied every write', async () => {
     const before = await stateOf(place);
     await sent.next();
     const { code, stderr } = await runHere(['reconcile', ...flagsOf(place, accounts.read)]);
@@ -191,7 +191,7 @@ function readRole(): void {
     expect(await stateOf(place)).toEqual(before);
   });
 
-  test('suffices for what was done and told, too', async () => {
+  test('lets explain show the events of an earlier tick', async () => {
     await tickBefore(place, NOW);
     expect(await look()).toMatch(/Latest events\n.+Normal StampedRun/);
   });
@@ -199,21 +199,21 @@ function readRole(): void {
 
 const OVERLAY = join(CLUSTER, 'one-namespace');
 
-/** Where nothing is seen, nothing is seen to point there. */
+/** The types that a tick lists only if a visible schedule refers to them. */
 const REFERRED = ALL_TYPES.filter(isReferred);
 
 function isReferredTo(resource: string): boolean {
   return REFERRED.some(({ plural }) => plural === resource);
 }
 
-/** Of events nothing is said: nothing depends on them. */
+/** The lists that an error names. Events are omitted because no decision depends on them. */
 const TOLD_LISTS = rightsOf('minutehand-reconcile')
   .filter(({ verb, resource }) => verb === 'list' && resource !== 'events' && !isReferredTo(resource))
   .map(({ resource }) => resource)
   .sort()
   .join(', ');
 
-/** What is asked for in a namespace where no schedule can be seen, while there are some in another. */
+/** The lists requested in a namespace without visible schedules, when another namespace has some. */
 const FIRST_LISTS = [...FIRST_TYPES, ...REFERRED]
   .filter(({ namespaced }) => namespaced)
   .map(({ plural }) => plural)
@@ -240,7 +240,7 @@ function oneNamespace(): void {
     }
   });
 
-  test('suffices for its namespace, and asks for nothing elsewhere', async () => {
+  test('allows a tick in its namespace, which sends no forbidden request', async () => {
     const { kubeconfig, config } = account;
     const argv = tickAt(kubeconfig, NOW, '--config', config);
     const before = await stateOf(elsewhere);
@@ -248,16 +248,16 @@ function oneNamespace(): void {
     const { code, stderr } = await runHere(argv);
     expect([code, stderr]).toEqual([0, '']);
     expect((await requestsOf(sent, account)).forbidden).toEqual([]);
-    // The CronJob of the tick itself is only foretold.
+    // Minutehand's own CronJob is only forecast.
     const settled = ['minutehand never', ...ONE_OF_EACH.settled].sort();
     expect(await stateOf(here)).toEqual({ ...ONE_OF_EACH, settled });
     expect(await stateOf(elsewhere)).toEqual(before);
     await runHere(argv);
-    // Its watermark.
+    // An idle tick writes only its Lease.
     expect((await requestsOf(sent, account)).writes).toEqual(['patch leases.coordination.k8s.io']);
   });
 
-  /** All at once, with the account as the server names it, and the way out. */
+  /** Expects one error that names all forbidden lists, the account and the fix. */
   function expectTold(stderr: string, where: string, notThere: string, fix: string): void {
     const denied = `could not be read: User "${account.user}" may not list them ${notThere}`;
     const lists = where === '' ? TOLD_LISTS : FIRST_LISTS;
@@ -269,7 +269,7 @@ function oneNamespace(): void {
   test.each([
     ['in another namespace', ['-n', 'team-b'], 'in namespace team-b', THERE],
     ['in the whole cluster', ['-A'], 'in the whole cluster', 'or name the namespaces that it may read'],
-  ])('is told what it may not read %s', async (_where, flags, says, fix) => {
+  ])('gets one error that names the lists it cannot read %s', async (_where, flags, says, fix) => {
     const before = await stateOf(elsewhere);
     const { code, stderr } = await runHere(
       tickAt(account.kubeconfig, NOW, '--config', account.config, ...flags),
@@ -279,7 +279,7 @@ function oneNamespace(): void {
     expect(await stateOf(elsewhere)).toEqual(before);
   });
 
-  test('does its work where the configuration names one namespace more, and tells of that one', async () => {
+  test('runs its own namespace and reports an error for a second, forbidden one in the configuration', async () => {
     const config = join((await sharedServer()).folder, 'wider.yaml');
     await writeFile(config, 'namespaces: [team-a, team-b]\n');
     await endRuns(here, DEFRAG, () => ({ phase: 'Complete', completedAt: at(NOW) }));
@@ -293,7 +293,7 @@ function oneNamespace(): void {
 }
 
 describeOnServer(
-  'on a real API server',
+  'RBAC roles on a real API server',
   () => {
     beforeAll(async () => {
       const server = await sharedServer();
@@ -302,7 +302,7 @@ describeOnServer(
       sent = sentTo(server);
     }, 120_000);
 
-    describe('minutehand-reconcile, with minutehand-cron-jobs where CronJobs are managed,', reconcileRole);
+    describe('minutehand-reconcile and minutehand-cron-jobs', reconcileRole);
     describe('minutehand-plan', planRole);
     describe('minutehand-read', readRole);
     describe('the role of examples/cluster/one-namespace', oneNamespace);

@@ -33,8 +33,8 @@ async function createConfigMap(server: Parameters<typeof request>[0], name: stri
   expect(made.status, made.text).toBe(201);
 }
 
-describeOnServer('the API server of the tests', () => {
-  test('is of the release that the set-up builds', async () => {
+describeOnServer('the test API server', () => {
+  test('reports a Kubernetes 1.x version', async () => {
     const server = await sharedServer();
     const { body } = await request(server, 'GET', '/version');
     expect(body['gitVersion']).toMatch(/^v1\.\d+\./);
@@ -47,19 +47,19 @@ describeOnServer('the API server of the tests', () => {
     expect(namespaces.stdout.split('\n')).toContain('namespace/default');
   });
 
-  test('gives kubectl its input', async () => {
+  test("can be sent manifests through kubectl's stdin", async () => {
     const server = await sharedServer();
     const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: from-input}\n';
     const applied = await server.kubectl(['apply', '--server-side', '-f', '-'], manifest);
     expect(applied).toEqual({ code: 0, stdout: 'configmap/from-input serverside-applied\n', stderr: '' });
   });
 
-  test('is not believed by a client that knows another authority', async () => {
+  test('fails TLS verification for a client without its CA', async () => {
     const server = await sharedServer();
     await expect(request({ ...server, ca: '' }, 'GET', '/version')).rejects.toThrow(/certificate/);
   });
 
-  test('gives a ServiceAccount a token with its own rights and no more', async () => {
+  test('issues ServiceAccount tokens that are limited by RBAC', async () => {
     const server = await sharedServer();
     await server.kubectl(['create', 'serviceaccount', 'reader']);
     await server.kubectl(['create', 'role', 'reader', '--verb=list', '--resource=configmaps']);
@@ -75,7 +75,7 @@ describeOnServer('the API server of the tests', () => {
     expect(whoami.stdout).toContain('system:serviceaccount:default:reader');
   });
 
-  test('writes down every request with its user, and none of its own', async () => {
+  test('logs each client request with its user, and omits its own requests', async () => {
     const server = await sharedServer();
     const before = await server.auditLog();
     const headers = { 'user-agent': 'audited' };
@@ -96,7 +96,7 @@ describeOnServer('the API server of the tests', () => {
     expect(after.filter(({ user }) => user.username === 'system:apiserver')).toEqual([]);
   });
 
-  test('stands beside a second one, whose end leaves no process, no folder and the first alone', async () => {
+  test('is isolated from a second server, which leaves no processes or files when stopped', async () => {
     const first = await sharedServer();
     const second = await startApiServer();
     onTestFinished(() => second.stop());
@@ -114,7 +114,7 @@ describeOnServer('the API server of the tests', () => {
     expect((await request(first, 'GET', `${CONFIG_MAPS}/of-the-first`)).status).toBe(200);
   });
 
-  test('ends with the process that started it, however that dies', async () => {
+  test('is cleaned up when the process that started it is killed', async () => {
     const program = fileURLToPath(new URL('./support/server-child.ts', import.meta.url));
     const child = spawn(process.execPath, [program], { stdio: ['ignore', 'pipe', 'inherit'] });
     onTestFinished(() => {
@@ -133,8 +133,8 @@ describeOnServer('the API server of the tests', () => {
   });
 });
 
-describeOnServer('a port that somebody takes in the meantime', () => {
-  test('is left to him for another one', async () => {
+describeOnServer('starting the test API server', () => {
+  test('retries on another port if the chosen port is taken', async () => {
     const folder = await temporaryFolder();
     const guard = guardProcesses(folder);
     const running: StartedProcess[] = [];
@@ -172,9 +172,9 @@ describeOnServer('a port that somebody takes in the meantime', () => {
 });
 
 describeOnServer(
-  'the controller manager of the tests',
+  'the test controller manager',
   () => {
-    test('runs the controllers that were asked for and no other', async () => {
+    test('runs only the requested controllers', async () => {
       const server = await sharedServer();
       const manager = await server.controllerManager(['job-controller']);
       const manifest = `
@@ -198,7 +198,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]
       expect(isAlive(manager.pid)).toBe(false);
     });
 
-    test('says what it said where it does not know a controller', async () => {
+    test('fails to start for an unknown controller, and includes its log in the error', async () => {
       const server = await sharedServer();
       const started = server.controllerManager(['clockwork-controller']);
       await expect(started).rejects.toThrow(/clockwork-controller.* is not in the list of known controllers/);

@@ -23,7 +23,7 @@ const PATH = `${LEASES}/${LEASE_OF_TEST.name}`;
 const LEASED = ['--lease', `${NAMESPACE}/${LEASE_OF_TEST.name}`];
 const MINUTE = 60;
 const SCHEDULES = 24;
-/** Milliseconds, on a machine with much else to do. */
+/** A timeout in milliseconds that allows for a busy machine. */
 const PATIENCE = 120_000;
 
 let bundle = '';
@@ -45,7 +45,7 @@ async function holder(): Promise<string | undefined> {
   return Object(spec).holderIdentity;
 }
 
-/** The next minute, in which every schedule is due once more. */
+/** Advances to the next minute, in which every schedule is due again. */
 function nextMinute(): Instant {
   minute = instant(minute + MINUTE);
   return minute;
@@ -102,11 +102,11 @@ describeOnServer('several processes on one cluster', () => {
     );
   });
 
-  describe('under one Lease', () => {
+  describe('with a shared Lease', () => {
     beforeEach(forget);
 
     test(
-      'a hand beside a tick waits for the next minute, and is told whose it is',
+      'a second process exits with 1 and names the holder while a tick is running',
       async () => {
         const now = nextMinute();
         const hand: CliResult[] = [];
@@ -130,7 +130,7 @@ describeOnServer('several processes on one cluster', () => {
     );
 
     test(
-      'of several that start at once one has it at a time, and no slot is started twice',
+      'three processes that start at once take turns or exit, and no slot starts twice',
       async () => {
         const before = (await runs()).length;
         const now = nextMinute();
@@ -153,7 +153,7 @@ describeOnServer('several processes on one cluster', () => {
     );
 
     test(
-      'what a killed process left is free when its time is over, and the next tick ends its work and names the lag',
+      "after a killed tick's Lease expires, the next tick starts the remaining runs and reports the lag",
       async () => {
         expect((await runProcess(await argvAt(nextMinute(), ...LEASED), bundle)).code).toBe(0);
         nextMinute();
@@ -172,7 +172,7 @@ describeOnServer('several processes on one cluster', () => {
           code: 1,
           stderr: expect.stringContaining(`process ${child.pid} on host`),
         });
-        // Its time goes by.
+        // Backdate the Lease so that it has expired.
         await edit({ spec: { renewTime: new Date(Date.now() - 16_000).toISOString().replace('Z', '000Z') } });
         const next = await runProcess(await argvAt(now, ...LEASED), bundle);
         expect(next.code).toBe(0);
@@ -184,7 +184,7 @@ describeOnServer('several processes on one cluster', () => {
   });
 
   test(
-    'shards at the same time, and another number of them in the next minute, start every slot once',
+    'concurrent shards start every slot once, even if the shard count changes each minute',
     async () => {
       const before = (await runs()).length;
       for (const [round, count] of [3, 2, 4].entries()) {

@@ -47,7 +47,7 @@ async function createOver(name: string, phase: string): Promise<void> {
   await patchStatus(server, { type: BACKUP_JOB, namespace: NAMESPACE, name }, { phase });
 }
 
-/** Until its first slot it owes nothing. */
+/** Creates a Plan that is not due before `SLOT`. */
 async function createPlan(): Promise<void> {
   const server = await sharedServer();
   const spec = { ...REFERENCE, schedule: { type: 'cron', cron: DAILY } };
@@ -55,7 +55,7 @@ async function createPlan(): Promise<void> {
   await create(server, PLAN, { apiVersion: apiVersionOf(PLAN), kind: PLAN.kind, metadata, spec });
 }
 
-/** The lists of BackupJobs of a tick, without what does not matter of their queries. */
+/** Runs a tick, and returns its BackupJob list requests without irrelevant query parameters. */
 async function tick(now: Instant): Promise<readonly string[]> {
   const { kubeconfig } = await sharedServer();
   await sent.next();
@@ -78,7 +78,7 @@ function quiet(from: Instant): Instant {
   return isSwept(NAMESPACE, from) ? quiet(instant(from - 60)) : from;
 }
 
-/** The field of the definition is declared, or is not. */
+/** Adds or removes the CRD's selectable field. */
 async function declare(selectable: boolean): Promise<void> {
   const server = await sharedServer();
   const { spec } = await must(server, 'GET', DEFINITION);
@@ -98,7 +98,7 @@ async function declare(selectable: boolean): Promise<void> {
 }
 
 describeOnServer(
-  'ticks of a cluster with more BackupJobs that succeeded than a page holds',
+  'with more than a page of succeeded BackupJobs, ticks',
   () => {
     beforeAll(async () => {
       const server = await sharedServer();
@@ -112,11 +112,11 @@ describeOnServer(
     });
 
     const before = quiet(instant(SLOT - 3600));
-    test('list those alone that are not, as long as no Plan owes anything', async () => {
+    test('list only BackupJobs that have not succeeded while no Plan is due', async () => {
       expect(await tick(before)).toEqual([SELECTED]);
     });
 
-    test('list all of a namespace where one does, and start the slot once', async () => {
+    test('list all BackupJobs in the namespace of a due Plan, and start its slot once', async () => {
       const server = await sharedServer();
       const inNamespace = resourcePath(BACKUP_JOB, { namespace: NAMESPACE });
       expect(await tick(NOW)).toEqual([SELECTED, inNamespace, `${inNamespace}, a further page`]);
@@ -124,7 +124,8 @@ describeOnServer(
         name.startsWith('nightly'),
       );
       expect(run).toHaveLength(1);
-      // Over at once, and its status lost: only the run tells, and it is not among those that the first list has.
+      // The run has succeeded and the Plan's status is lost. Only the run proves the slot, and the filtered list
+      // omits it.
       const [name = ''] = run;
       await patchStatus(server, { type: BACKUP_JOB, namespace: NAMESPACE, name }, { phase: 'Succeeded' });
       await patchStatus(
@@ -140,7 +141,7 @@ describeOnServer(
       expect(status).toMatchObject({ lastScheduleTime: formatInstant(SLOT) });
     });
 
-    test('list all of them where the definition does not let them be selected, and say nothing of it', async () => {
+    test('silently list all BackupJobs if the CRD has no selectable fields', async () => {
       await declare(false);
       const now = quiet(instant(NOW + 3600));
       expect(await tick(now)).toEqual([`${SELECTED}, 400`, ORDERS, `${ORDERS}, a further page`]);

@@ -118,28 +118,28 @@ describeOnServer('status', () => {
     await recordBackup('healthy');
   }, 120_000);
 
-  test.each(HEALTH_STATES)('finds a %s schedule of each kind', async (health) => {
+  test.each(HEALTH_STATES)('reports a %s schedule of each kind', async (health) => {
     const { code, stdout } = await run(now, ['status', '-n', health, '-o', 'json', '--fail-on', 'unhealthy']);
     const consecutiveFailures = health === 'failing' ? 2 : 0;
     expect(JSON.parse(stdout).schedules).toMatchObject(KINDS.map(() => ({ health, consecutiveFailures })));
     expect(code).toBe(isUnhealthy(health) ? 3 : 0);
   });
 
-  test('only reads', async () => {
+  test('sends no write requests', async () => {
     const sent = sentTo(await sharedServer());
     await sent.next();
     expect((await run(now, ['status'])).code).toBe(0);
     expect(new Set((await sent.next()).map(isWrite))).toEqual(new Set([false]));
   });
 
-  test('a slot that a stuck run holds raises one Warning event', async () => {
+  test('a tick emits one RunStuck warning per schedule that a stuck run holds', async () => {
     await tick(now, '-n', 'stuck');
     const events = await listAll(await sharedServer(), EVENT, 'stuck');
     const warned = events.filter(({ reason }) => reason === 'RunStuck');
     expect(warned).toMatchObject([{ type: 'Warning' }, { type: 'Warning' }]);
   });
 
-  test('a tick with --health pushes the same health', async () => {
+  test('a tick pushes health metrics only with --health', async () => {
     const { url, received } = await startReceiver();
     for (const flags of [[], ['--health']])
       await run(now, ['reconcile', '-n', 'failing', '--pushgateway', url, ...flags]);

@@ -27,7 +27,7 @@ function tally(words: readonly string[]): Readonly<Record<string, number>> {
   return Object.fromEntries([...Map.groupBy(words, (word) => word)].map(([word, all]) => [word, all.length]));
 }
 
-/** The same as the server counts it. */
+/** Counts the requests in the audit log, in the format of the tick's log line. */
 function counted(requests: readonly AuditEntry[]): object {
   return {
     total: requests.length,
@@ -59,7 +59,7 @@ async function tickLine(...more: readonly string[]): Promise<{
   return { line: lines.at(-1), stdout };
 }
 
-describeOnServer('what a tick on a cluster tells of itself', () => {
+describeOnServer('the telemetry of a tick on a cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     sent = sentTo(server);
@@ -68,7 +68,7 @@ describeOnServer('what a tick on a cluster tells of itself', () => {
     await create(server, POLICY, defragPolicy('vaults/nightly', { spec: { schedule: DAILY } }));
   });
 
-  test('a dry run counts its requests as the server does, and says that nothing was stored', async () => {
+  test('a dry run logs dryRun: true and the same request counts as the audit log', async () => {
     await sent.next();
     const { line } = await tickLine('--dry-run=server');
     expect(line).toMatchObject({
@@ -79,7 +79,7 @@ describeOnServer('what a tick on a cluster tells of itself', () => {
     expect(line['requests']).toEqual(counted(await sent.next()));
   });
 
-  test('so does a tick that writes, in its log and in what it pushes', async () => {
+  test('a real tick logs and pushes the same request counts as the audit log', async () => {
     const { url, received } = await startReceiver();
     await sent.next();
     const { line, stdout } = await tickLine('--pushgateway', url);
@@ -96,7 +96,7 @@ describeOnServer('what a tick on a cluster tells of itself', () => {
     expect(body).toContain('minutehand_schedules{kind="EtcdDefragPolicy",verdict="fired"} 1\n');
   });
 
-  test('an idle tick is one line', async () => {
+  test('an idle tick logs a single line', async () => {
     await sent.next();
     const { line, stdout } = await tickLine();
     expect(stdout.trimEnd().split('\n')).toHaveLength(1);

@@ -22,15 +22,15 @@ import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
 
 const NAMESPACE = 'harbor';
 const MINUTE = 60;
-/** Of two processes that are started at once. */
+/** Rounds in which two processes start at the same time. */
 const ROUNDS = IS_LONG ? 200 : 30;
-/** Writes of one tick of a round, about; the second tick starts before any one of them. */
+/** The approximate number of writes per tick. The second tick starts before each of them in turn. */
 const WRITES = 16;
 /** Rounds in which the second tick starts in the middle of the first. */
 const STAGGERED = 3 * WRITES;
-/** Milliseconds, on a machine with much else to do. */
+/** A timeout in milliseconds that allows for a busy machine. */
 const PATIENCE = 900_000;
-/** Events of older rounds are of no use to a later one. */
+/** Events are deleted after this many rounds. */
 const ROUNDS_OF_EVENTS = 20;
 
 const RUNS = ['etcddefrags', 'jobs', 'snapshots'];
@@ -47,12 +47,15 @@ interface World {
 
 let world: World;
 
-/** Three schedules that fire in every minute: a limited history, a replacement and a replacement for two targets. */
+/**
+ * Creates three schedules that fire every minute: one with a history limit, and two with Replace, one of which has
+ * two targets.
+ */
 async function plant(): Promise<World> {
   const server = await sharedServer();
   await install(server, await readDefinitions(OUR_DEFINITIONS));
   await createNamespace(server, NAMESPACE);
-  // No run that is still active keeps the second tick from starting another one.
+  // With Allow, an active run does not stop the second tick from starting another.
   const spec = { historyLimit: 2, concurrencyPolicy: 'Allow' };
   await create(server, POLICY, defragPolicy('harbor/defrag', { spec }));
   await create(server, CRON_JOB, cronJob('harbor/rotate', { spec: { concurrencyPolicy: 'Replace' } }));
@@ -74,7 +77,7 @@ async function flagsAt(now: Instant): Promise<readonly string[]> {
   return tickAt(kubeconfig, now, '--config', world.config, '-o', 'json');
 }
 
-/** The second tick starts before the write of this number of the first, or at once. */
+/** Runs two ticks. The second starts before write number `startBefore` of the first. */
 async function pairHere(argv: readonly string[], startBefore: number): Promise<readonly CliResult[]> {
   let count = 0;
   let start: () => void = () => {};
@@ -90,7 +93,7 @@ async function pairHere(argv: readonly string[], startBefore: number): Promise<r
   return Promise.all([first, second]);
 }
 
-/** Every defragmentation is complete before the next round. */
+/** Completes every defragmentation before the next round. */
 async function finishRuns(slot: Instant): Promise<void> {
   const server = await sharedServer();
   for (const { metadata, status } of await listAll(server, DEFRAG, NAMESPACE)) {
@@ -100,7 +103,7 @@ async function finishRuns(slot: Instant): Promise<void> {
   }
 }
 
-/** What a round starts, once each. */
+/** The creates expected in one round. */
 function runsOf(slot: Instant): readonly string[] {
   return [
     `create etcddefrags harbor/defrag-${slot}`,
@@ -110,7 +113,7 @@ function runsOf(slot: Instant): readonly string[] {
   ];
 }
 
-/** The slot that each schedule's status tells. */
+/** The last slot in each schedule's status. */
 async function recorded(): Promise<readonly unknown[]> {
   const server = await sharedServer();
   const schedules = [
@@ -127,7 +130,7 @@ async function recorded(): Promise<readonly unknown[]> {
   );
 }
 
-/** Codes of what went wrong in a tick; what was left for the next tick without a fault has none. */
+/** The codes of a tick's failures. Writes that are merely left to the next tick have none. */
 function problemsOf({ code, stdout, stderr }: CliResult): readonly string[] {
   if (code !== 0 && code !== 3) throw new Error(`exit code ${code}: ${stderr}`);
   const { applied } = JSON.parse(stdout);
@@ -139,7 +142,7 @@ function isStarted({ verb, objectRef, responseStatus }: AuditEntry): boolean {
   return verb === 'create' && RUNS.includes(objectRef?.resource ?? '') && responseStatus?.code === 201;
 }
 
-describeOnServer('two writers at once', () => {
+describeOnServer('two concurrent ticks', () => {
   beforeAll(async () => {
     world = await plant();
     // Pins the first slot of the SnapshotSchedule.
@@ -152,7 +155,7 @@ describeOnServer('two writers at once', () => {
     if (world !== undefined) await rm(world.folder, { recursive: true, force: true });
   });
 
-  test('no slot twice and none lost, in every round', { timeout: PATIENCE }, async () => {
+  test('start every slot exactly once in every round', { timeout: PATIENCE }, async () => {
     const server = await sharedServer();
     const problems: string[] = [];
     const expected: string[] = [];

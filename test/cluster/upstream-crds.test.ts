@@ -12,13 +12,13 @@ import { defragPolicy } from './world/objects.ts';
 import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
-/** As other operators ship them; data that stand beside the project, and are read where they are. */
+/** The operators' own CRDs. They are not part of this repository, so the tests are skipped without them. */
 const SHARED = '../shared/upstream-crds';
 const FOLDER = join(import.meta.dirname, '..', '..', SHARED);
 const NAMESPACE = 'vault-a';
 const DAYS = 3;
 
-/** One policy for each thing that a status may tell. */
+/** One policy for each state that a status can report. */
 const POLICIES = {
   defrag: { historyLimit: 1, rule: { freeSpaceAbove: '200Mi' }, ttlSecondsAfterFinished: 86_400 },
   held: { concurrencyPolicy: 'Forbid' },
@@ -26,7 +26,7 @@ const POLICIES = {
   late: { startingDeadlineSeconds: 3600 },
   paused: { suspend: true },
 } as const;
-/** Their runs never end. */
+/** The policies whose runs never end. */
 const ENDLESS = ['held', 'overlap'];
 
 interface Side {
@@ -59,22 +59,22 @@ async function endRuns({ server }: Side, at: Instant): Promise<void> {
   }
 }
 
-/** What a tick writes; nothing is to be said besides. */
+/** Runs a tick, checks its diagnostics and returns its writes. */
 async function tick({ server, sent }: Side, now: Instant): Promise<readonly string[]> {
   await sent.next();
   const { code, stdout, stderr } = await runHere(tickAt(server.kubeconfig, now));
   const codes = stderr.match(/(?<=^(?:note|warning|error) )\w+/gm) ?? [];
   expect([code, codes.filter((one) => one !== 'KindAbsent' && one !== 'RunStuck')], stdout).toEqual([0, []]);
-  // Those of several schedules come in any order.
+  // The writes of different schedules have no fixed order.
   const writes = (await sent.next()).filter(isWrite);
   return writes.map((entry) => lineOf(entry).replace(/\.[0-9a-f]{16}$/, '')).sort();
 }
 
 interface Day {
   readonly writes: readonly string[];
-  /** Of a second and a third tick of the same minute. */
+  /** The writes of a second and third tick in the same minute. */
   readonly again: readonly string[];
-  /** Once the runs have ended. */
+  /** The writes after the runs have ended. */
   readonly afterwards: readonly string[];
 }
 
@@ -88,7 +88,10 @@ async function passDay(side: Side, day: number): Promise<Day> {
   return { writes, again: [...again, ...(await tick(side, end)), ...(await tick(side, end))], afterwards };
 }
 
-/** What is written of schedules, whose specs may have other defaults, and the whole of runs. */
+/**
+ * Returns the schedules' statuses and the complete runs. Schedule specs are omitted because their defaults may
+ * differ.
+ */
 async function stored({ server }: Side): Promise<readonly unknown[]> {
   const policies = await listAll(server, POLICY, NAMESPACE);
   const runs = await listAll(server, DEFRAG, NAMESPACE);
@@ -102,7 +105,7 @@ async function stored({ server }: Side): Promise<readonly unknown[]> {
 }
 
 function describeUpstream(): void {
-  describeOnServer("the definitions of other operators' own", () => {
+  describeOnServer("the operators' upstream CRDs", () => {
     let other: ApiServer | undefined;
     let theirDays: readonly Day[];
     let ourDays: readonly Day[];
@@ -127,7 +130,7 @@ function describeUpstream(): void {
     }, 120_000);
     afterAll(() => other?.stop());
 
-    test('take the same ticks as ours: the same writes, and nothing that is not declared', () => {
+    test('lead to the same writes as the bundled CRDs, with no undeclared fields', () => {
       expect(theirDays).toEqual(ourDays);
       const firings = theirDays.map(({ writes }) => writes.filter((line) => line.startsWith('create etcd')));
       expect(firings.map((lines) => lines.length)).toEqual([4, 3, 3]);
@@ -136,11 +139,11 @@ function describeUpstream(): void {
       );
     });
 
-    test('bring no write with them in a second or third tick', () => {
+    test('cause no writes when a tick is repeated', () => {
       expect(theirDays.flatMap(({ again }) => again)).toEqual([]);
     });
 
-    test('keep all that is written of schedules and runs', async () => {
+    test('store every field that ticks write to schedules and runs', async () => {
       const theirs = await stored(upstream);
       expect(theirs).toEqual(await stored(ours));
       const last = formatInstant(daysAfter(SLOT, DAYS - 1));
@@ -160,7 +163,7 @@ function describeUpstream(): void {
 
 if (existsSync(FOLDER)) describeUpstream();
 else {
-  const skipped = `the definitions of other operators' own: needs the folder ${SHARED}, which is absent`;
+  const skipped = `the operators' upstream CRDs: needs the directory ${SHARED}, which is absent`;
   console.warn(`SKIPPED ${skipped}`);
   test.skip(skipped);
 }

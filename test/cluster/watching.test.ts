@@ -11,7 +11,7 @@ import { describeOnServer, sharedServer } from './support/with-server.ts';
 const PATIENCE = 60_000;
 const NAME = 'The local trial in docs/guides/monitoring.md';
 
-/** What a machine for tests lacks, and what stands for it. */
+/** The steps of the guide that this test replaces, and their substitutes. */
 const STAND_INS = [
   'npm ci: the modules that are installed already',
   'the ports: others that are free, since more than one test may run',
@@ -26,7 +26,7 @@ const [schedules, kubeStateMetrics, prometheus, ask, ...otherShell] = blocks.fla
 const [shown, ...otherShown] = blocks.flatMap(({ language, text }) => (language === 'text' ? [text] : []));
 const [definitions, remove, ...otherProse] = commandsInProse(section);
 
-/** Without what differs from one run to the next. */
+/** Masks the values that differ between runs. */
 function shapeOf(text: string): readonly string[] {
   return text
     .replace(/127\.0\.0\.1:\d+/g, 'ADDRESS')
@@ -36,7 +36,7 @@ function shapeOf(text: string): readonly string[] {
     .split('\n');
 }
 
-test('the monitoring page has these blocks and commands and no other', () => {
+test('the monitoring page has exactly the code blocks that these tests run', () => {
   expect([blocks.length, otherShell, otherShown, otherProse]).toEqual([5, [], [], []]);
   expect([definitions, remove]).toEqual([
     'kubectl apply --server-side -k policies/crd',
@@ -60,7 +60,7 @@ function define(): void {
     await newcomer.run(`sed -i '${scripts}' examples/monitoring/try/prometheus.yaml`);
   }, 120_000);
 
-  /** What the newcomer sees when they ask, at the latest until it is so. */
+  /** Repeats the guide's query until `isSo` accepts its output. */
   async function see(what: string, isSo: (said: string) => boolean): Promise<string> {
     return until(
       what,
@@ -76,7 +76,7 @@ function define(): void {
   }
 
   test(
-    'the schedules are there, and a tick has looked at them',
+    "the guide's commands create the schedules and run a tick",
     async () => {
       for (const what of STAND_INS) console.log(`stand-in for ${what}`);
       await newcomer.run(definitions ?? '');
@@ -89,7 +89,7 @@ function define(): void {
   );
 
   test(
-    'a metric for a dashboard and a firing alert are seen, as shown',
+    'Prometheus returns the metric and the firing alert that the guide shows',
     async () => {
       begun.push(await newcomer.begin(here(kubeStateMetrics)));
       begun.push(await newcomer.begin(here(prometheus)));
@@ -104,7 +104,7 @@ function define(): void {
   );
 
   test(
-    'both go with the schedules',
+    'the metric and the alert disappear when the schedules are deleted',
     async () => {
       await newcomer.run(remove ?? '');
       await see('neither metric nor alert', (text) => !/ALERTS|nightly/.test(text));

@@ -12,8 +12,8 @@ import {
 } from './probe.ts';
 
 export function applyStatusAnswers(): void {
-  describe('apply to /status', () => {
-    test('with the current resourceVersion is done and owned by our manager for the subresource', async () => {
+  describe('server-side apply to /status', () => {
+    test('succeeds with the current resourceVersion, and records our field manager for the subresource', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'current');
       const metadata = { uid: uidOf(made), resourceVersion: resourceVersionOf(made) };
@@ -29,7 +29,7 @@ export function applyStatusAnswers(): void {
       );
     });
 
-    test('with a stale resourceVersion is a Conflict', async () => {
+    test('returns 409 Conflict for a stale resourceVersion', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'stale');
       await applyStatus(server, 'stale', { lastSlot: 'a' });
@@ -42,7 +42,7 @@ export function applyStatusAnswers(): void {
       expect(await readProbe(server, 'stale')).toMatchObject({ status: { lastSlot: 'a' } });
     });
 
-    test('with the uid of another object is done all the same: only the resourceVersion guards', async () => {
+    test('succeeds even with the uid of another object', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'uid');
       const metadata = { uid: OTHER_UID };
@@ -51,7 +51,7 @@ export function applyStatusAnswers(): void {
       expect(applied.body).toMatchObject({ metadata: { uid: uidOf(made) }, status: { lastSlot: 'a' } });
     });
 
-    test('of the same again leaves the resourceVersion', async () => {
+    test('keeps the resourceVersion when the same status is applied again', async () => {
       const server = await sharedServer();
       await createProbe(server, 'again');
       const first = await applyStatus(server, 'again', { lastSlot: 'a' });
@@ -60,13 +60,13 @@ export function applyStatusAnswers(): void {
       expect(resourceVersionOf(second.body)).toBe(resourceVersionOf(first.body));
     });
 
-    test('of a missing object is 404', async () => {
+    test('returns 404 for a missing object', async () => {
       const server = await sharedServer();
       const refused = await applyStatus(server, 'nowhere', { lastSlot: 'a' });
       expect([refused.status, refused.body.reason]).toEqual([404, 'NotFound']);
     });
 
-    test('takes nothing from a manager that wrote the field by Update, unless by force', async () => {
+    test('overwrites a field that another manager wrote with Update only when forced', async () => {
       const server = await sharedServer();
       await createProbe(server, 'taken');
       await applyStatus(server, 'taken', { lastSlot: 'ours', nextSlot: 'ours' });
@@ -108,7 +108,7 @@ export function applyStatusAnswers(): void {
       expect(forced.body.status).toEqual({ lastSlot: 'ours' });
     });
 
-    test('removes the fields that we owned and no longer name, and those alone', async () => {
+    test('removes omitted fields that we own, and keeps those of other managers', async () => {
       const server = await sharedServer();
       await createProbe(server, 'fewer');
       await applyStatus(server, 'fewer', { failures: 3 }, { manager: 'other' });
@@ -118,21 +118,21 @@ export function applyStatusAnswers(): void {
     });
 
     test.each(['Ignore', 'Warn', 'Strict'])(
-      'of a field that the definition does not declare fails with 500 and writes nothing (%s)',
+      'returns 500 and writes nothing for a field that the CRD does not declare (fieldValidation=%s)',
       async (validation) => {
         const server = await sharedServer();
         const name = `undeclared-${validation.toLowerCase()}`;
         const made = await createProbe(server, name);
         const query = `fieldValidation=${validation}`;
         const refused = await applyStatus(server, name, { lastSlot: 'a', jitter: 'b' }, { query });
-        // The only refusals without a reason are those that the server did not foresee.
+        // Only errors that the server did not anticipate have no reason.
         expect([refused.status, refused.body.reason]).toEqual([500, undefined]);
         expect(refused.body.message).toMatch(/\.status\.jitter: field not declared in schema$/);
         expect(await readProbe(server, name)).toEqual(made);
       },
     );
 
-    test('names only one of two undeclared fields', async () => {
+    test('reports only one of two undeclared fields', async () => {
       const server = await sharedServer();
       await createProbe(server, 'undeclared-two');
       const refused = await applyStatus(server, 'undeclared-two', { jitter: 'b', drift: 'c' });
@@ -141,7 +141,7 @@ export function applyStatusAnswers(): void {
       expect(refused.body.message).not.toMatch(/jitter.*drift|drift.*jitter/s);
     });
 
-    test('names an undeclared field inside a list with its place', async () => {
+    test('reports the path of an undeclared field inside a list', async () => {
       const server = await sharedServer();
       await createProbe(server, 'undeclared-deep');
       const refused = await applyStatus(server, 'undeclared-deep', {
@@ -153,7 +153,7 @@ export function applyStatusAnswers(): void {
       );
     });
 
-    test('of a value of the wrong type fails with 500 too, with words of its own', async () => {
+    test('returns 500 with a different message for a value of the wrong type', async () => {
       const server = await sharedServer();
       await createProbe(server, 'mistyped');
       const refused = await applyStatus(server, 'mistyped', { failures: 'many' });
@@ -161,7 +161,7 @@ export function applyStatusAnswers(): void {
       expect(refused.body.message).not.toContain('not declared in schema');
     });
 
-    test('with dryRun=All answers as if it were done and writes nothing', async () => {
+    test('returns the result but stores nothing with dryRun=All', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'dry');
       const dry = await applyStatus(server, 'dry', { lastSlot: 'a' }, { query: 'dryRun=All' });
@@ -170,7 +170,7 @@ export function applyStatusAnswers(): void {
       expect(await readProbe(server, 'dry')).toEqual(made);
     });
 
-    test('drops changed annotations without a word', async () => {
+    test('silently drops changed annotations', async () => {
       const server = await sharedServer();
       await createProbe(server, 'annotated');
       const metadata = { annotations: { 'minutehand.dev/slot': 'a' } };
@@ -180,7 +180,7 @@ export function applyStatusAnswers(): void {
       expect(applied.body.metadata?.annotations).toBeUndefined();
     });
 
-    test('lets two managers own entries of a list of type map, but only the whole of an atomic one', async () => {
+    test('lets two managers share a list of type map, but not an atomic list', async () => {
       const server = await sharedServer();
       await createProbe(server, 'lists');
       const ours = { type: 'Ready', status: 'True' };

@@ -13,7 +13,7 @@ import {
 } from './probe.ts';
 
 export function applyAnswers(): void {
-  describe('apply to an object itself', () => {
+  describe('server-side apply to the main resource', () => {
     test('ignores status', async () => {
       const server = await sharedServer();
       await createProbe(server, 'main');
@@ -23,7 +23,7 @@ export function applyAnswers(): void {
       expect((await readProbe(server, 'main')).status).toBeUndefined();
     });
 
-    test('with a uid does not create what is missing', async () => {
+    test('does not create a missing object if the body has a uid', async () => {
       const server = await sharedServer();
       const uid = uidOf(await createProbe(server, 'other'));
       const body = probe('gone', { metadata: { name: 'gone', uid } });
@@ -33,7 +33,7 @@ export function applyAnswers(): void {
       expect((await request(server, 'GET', probePath('gone'))).status).toBe(404);
     });
 
-    test('with another uid than that of the object is 422 Invalid', async () => {
+    test('returns 422 Invalid if the uid differs from the stored one', async () => {
       const server = await sharedServer();
       await createProbe(server, 'replaced');
       const body = probe('replaced', { metadata: { name: 'replaced', uid: OTHER_UID } });
@@ -44,7 +44,7 @@ export function applyAnswers(): void {
       );
     });
 
-    test('with only a resourceVersion does create what is missing', async () => {
+    test('creates a missing object if the body has a resourceVersion but no uid', async () => {
       const server = await sharedServer();
       const resourceVersion = resourceVersionOf(await createProbe(server, 'read'));
       const body = probe('risen', { metadata: { name: 'risen', resourceVersion } });
@@ -52,7 +52,7 @@ export function applyAnswers(): void {
       expect(created.status, created.text).toBe(201);
     });
 
-    test('of an undeclared field of spec fails with 500 as well', async () => {
+    test('returns 500 for a spec field that the CRD does not declare', async () => {
       const server = await sharedServer();
       await createProbe(server, 'undeclared-spec');
       const body = probe('undeclared-spec', { spec: { jitter: '5m' } });
@@ -61,7 +61,7 @@ export function applyAnswers(): void {
       expect(refused.body.message).toMatch(/\.spec\.jitter: field not declared in schema$/);
     });
 
-    test('with fieldValidation=Strict refuses a key that stands twice', async () => {
+    test('rejects a duplicate key with fieldValidation=Strict', async () => {
       const server = await sharedServer();
       await createProbe(server, 'twice');
       const text = JSON.stringify(probe('twice')).replace('"spec":', '"spec":{},"spec":');

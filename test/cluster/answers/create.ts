@@ -5,7 +5,7 @@ import { API_VERSION, applyAt, createProbe, GROUP_PATH, probe, probePath, readPr
 
 export function createAnswers(): void {
   describe('create', () => {
-    test('of a name that is taken is 409 AlreadyExists, where other conflicts have reason Conflict', async () => {
+    test('returns 409 AlreadyExists for an existing name', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'taken-name');
       const refused = await request(server, 'POST', probePath(), { body: probe('taken-name') });
@@ -18,7 +18,7 @@ export function createAnswers(): void {
       expect(await readProbe(server, 'taken-name')).toEqual(made);
     });
 
-    test('of a name that is taken, but goes away, is AlreadyExists as well', async () => {
+    test('returns 409 AlreadyExists while the existing object is terminating', async () => {
       const server = await sharedServer();
       const metadata = { name: 'leaving', finalizers: ['test.minutehand.dev/held'] };
       await createProbe(server, 'leaving', { metadata });
@@ -28,13 +28,13 @@ export function createAnswers(): void {
       expect(refused.body.message).toContain('object is being deleted');
     });
 
-    test('drops status where the kind has the subresource', async () => {
+    test('drops status if the kind has a status subresource', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'with-status', { status: { lastSlot: 'a' } });
       expect(made.status).toBeUndefined();
     });
 
-    test('keeps status where the kind has no subresource, and /status is then as if it were missing', async () => {
+    test('keeps status if the kind has no status subresource, whose path then returns 404', async () => {
       const server = await sharedServer();
       const path = `${GROUP_PATH}/namespaces/default/plains`;
       const body = {
@@ -51,7 +51,7 @@ export function createAnswers(): void {
       expect(refused.body.details).toEqual({ name: 'a', group: 'test.minutehand.dev', kind: 'plains' });
     });
 
-    test('with fieldValidation=Strict refuses an unknown field, with Warn prunes it aloud', async () => {
+    test('rejects an unknown field with fieldValidation=Strict, and prunes it with a warning with Warn', async () => {
       const server = await sharedServer();
       const body = probe('unknown-field', { spec: { schedule: '@hourly', jitter: '5m' } });
       const refused = await request(server, 'POST', `${probePath()}?fieldValidation=Strict`, { body });
@@ -63,7 +63,7 @@ export function createAnswers(): void {
       expect(warned.body.spec).toEqual({ schedule: '@hourly' });
     });
 
-    test('with a value of the wrong type is 422 Invalid and names the field', async () => {
+    test('returns 422 Invalid and the field path for a value of the wrong type', async () => {
       const server = await sharedServer();
       const body = probe('mistyped-spec', { spec: { schedule: 5 } });
       const refused = await request(server, 'POST', probePath(), { body });
@@ -73,7 +73,7 @@ export function createAnswers(): void {
       ]);
     });
 
-    test('with a resourceVersion in the body is a 500', async () => {
+    test('returns 500 if the body has a resourceVersion', async () => {
       const server = await sharedServer();
       const body = probe('versioned', { metadata: { name: 'versioned', resourceVersion: '1' } });
       const refused = await request(server, 'POST', probePath(), { body });
@@ -81,7 +81,7 @@ export function createAnswers(): void {
       expect(refused.body.message).toContain('resourceVersion should not be set on objects to be created');
     });
 
-    test('with dryRun=All answers with a uid and creates nothing', async () => {
+    test('returns a uid but stores nothing with dryRun=All', async () => {
       const server = await sharedServer();
       const dry = await request(server, 'POST', `${probePath()}?dryRun=All`, { body: probe('dry-create') });
       expect(dry.status).toBe(201);
@@ -89,14 +89,14 @@ export function createAnswers(): void {
       expect((await request(server, 'GET', probePath('dry-create'))).status).toBe(404);
     });
 
-    test('in a namespace that is missing is a 404 about the namespace', async () => {
+    test('returns a 404 that names the namespace if the namespace is missing', async () => {
       const server = await sharedServer();
       const refused = await request(server, 'POST', probePath('', 'nowhere'), { body: probe('lost') });
       expect([refused.status, refused.body.reason]).toEqual([404, 'NotFound']);
       expect(refused.body.details).toEqual({ name: 'nowhere', kind: 'namespaces' });
     });
 
-    test('in a namespace that goes away is 403 with the cause NamespaceTerminating', async () => {
+    test('returns 403 with the cause NamespaceTerminating in a terminating namespace', async () => {
       const server = await sharedServer();
       const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'leaving' } };
       await request(server, 'POST', '/api/v1/namespaces', { body: namespace });

@@ -11,7 +11,7 @@ function deleteProbe(server: Endpoint, name: string, preconditions: object = {})
 
 export function deleteAnswers(): void {
   describe('delete', () => {
-    test('with the uid and the resourceVersion that were read is done', async () => {
+    test('succeeds if the uid and resourceVersion preconditions match', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'doomed');
       const preconditions = { uid: uidOf(made), resourceVersion: resourceVersionOf(made) };
@@ -25,7 +25,7 @@ export function deleteAnswers(): void {
       expect((await request(server, 'GET', probePath('doomed'))).status).toBe(404);
     });
 
-    test('with a stale resourceVersion is a Conflict and the object stays', async () => {
+    test('returns 409 Conflict and keeps the object for a stale resourceVersion', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'changed');
       await applyStatus(server, 'changed', { phase: 'Done' });
@@ -36,7 +36,7 @@ export function deleteAnswers(): void {
       expect(await readProbe(server, 'changed')).toMatchObject({ status: { phase: 'Done' } });
     });
 
-    test('with the uid of an object that was made anew is a Conflict', async () => {
+    test('returns 409 Conflict for the old uid of a recreated object', async () => {
       const server = await sharedServer();
       const { metadata } = await createProbe(server, 'anew');
       await deleteProbe(server, 'anew');
@@ -46,13 +46,13 @@ export function deleteAnswers(): void {
       expect(refused.body.message).toContain('the UID in the precondition');
     });
 
-    test('of what is missing is 404', async () => {
+    test('returns 404 for a missing object', async () => {
       const server = await sharedServer();
       const refused = await deleteProbe(server, 'never');
       expect([refused.status, refused.body.reason]).toEqual([404, 'NotFound']);
     });
 
-    test('of what a finalizer holds answers with the object, and again the same', async () => {
+    test('returns the terminating object, also when repeated, if it has a finalizer', async () => {
       const server = await sharedServer();
       const finalizers = ['test.minutehand.dev/held'];
       await createProbe(server, 'held', { metadata: { name: 'held', finalizers } });
@@ -65,7 +65,7 @@ export function deleteAnswers(): void {
       expect(second.body).toEqual(first.body);
     });
 
-    test('with dryRun=All answers as if it were done and deletes nothing', async () => {
+    test('succeeds but deletes nothing with dryRun=All', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'dry-delete');
       const body = { apiVersion: 'v1', kind: 'DeleteOptions', dryRun: ['All'] };

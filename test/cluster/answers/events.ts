@@ -32,21 +32,18 @@ function createEvent(
 }
 
 export function eventAnswers(): void {
-  describe('events.k8s.io/v1', () => {
-    test.each(['reportingInstance', 'action', 'reason'])(
-      'takes 128 characters of %s and no more',
-      async (field) => {
-        const server = await sharedServer();
-        const name = `long-${field.toLowerCase()}`;
-        const made = await createEvent(server, name, { [field]: 'a'.repeat(128) });
-        expect(made.status, made.text).toBe(201);
-        const refused = await createEvent(server, `${name}-2`, { [field]: 'a'.repeat(129) });
-        expect(refused.status, refused.text).toBe(422);
-        expect(refused.body.details?.causes).toMatchObject([{ field }]);
-      },
-    );
+  describe('creating an Event in events.k8s.io/v1', () => {
+    test.each(['reportingInstance', 'action', 'reason'])('limits %s to 128 characters', async (field) => {
+      const server = await sharedServer();
+      const name = `long-${field.toLowerCase()}`;
+      const made = await createEvent(server, name, { [field]: 'a'.repeat(128) });
+      expect(made.status, made.text).toBe(201);
+      const refused = await createEvent(server, `${name}-2`, { [field]: 'a'.repeat(129) });
+      expect(refused.status, refused.text).toBe(422);
+      expect(refused.body.details?.causes).toMatchObject([{ field }]);
+    });
 
-    test('takes 63 characters of reportingController after its domain and no more', async () => {
+    test('limits reportingController to 63 characters after its domain', async () => {
       const server = await sharedServer();
       const long = { reportingController: `minutehand.dev/${'a'.repeat(63)}` };
       expect((await createEvent(server, 'controller', long)).status).toBe(201);
@@ -58,7 +55,7 @@ export function eventAnswers(): void {
       ]);
     });
 
-    test('takes 1,024 bytes of a note and no more', async () => {
+    test('limits the note to 1,024 bytes', async () => {
       const server = await sharedServer();
       expect((await createEvent(server, 'note', { note: 'a'.repeat(1024) })).status).toBe(201);
       const long = await createEvent(server, 'note-2', { note: 'a'.repeat(1025) });
@@ -67,7 +64,7 @@ export function eventAnswers(): void {
       expect(wide.status).toBe(422);
     });
 
-    test('about what has no namespace lies in default or kube-system', async () => {
+    test('accepts an Event about a cluster-scoped object in default, but not in kube-public', async () => {
       const server = await sharedServer();
       const regarding = { apiVersion: 'v1', kind: 'Namespace', name: 'default' };
       expect((await createEvent(server, 'cluster-scoped', { regarding })).status).toBe(201);
@@ -76,7 +73,7 @@ export function eventAnswers(): void {
       expect(refused.body.details?.causes).toMatchObject([{ field: 'involvedObject.namespace' }]);
     });
 
-    test('may lie elsewhere than what it regards, and nobody looking there finds it', async () => {
+    test("accepts an Event outside its object's namespace, where a list of that namespace misses it", async () => {
       const server = await sharedServer();
       const regarding = { apiVersion: API_VERSION, kind: 'Probe', namespace: 'kube-system', name: 'astray' };
       expect((await createEvent(server, 'astray', { regarding })).status).toBe(201);
@@ -89,7 +86,7 @@ export function eventAnswers(): void {
       ['no fraction', '2026-06-10T03:00:10Z'],
       ['milliseconds', '2026-06-10T03:00:10.000Z'],
       ['nanoseconds', '2026-06-10T03:00:10.000000000Z'],
-    ])('refuses a time with %s: six digits it must have', async (name, eventTime) => {
+    ])('rejects an eventTime with %s instead of six fractional digits', async (name, eventTime) => {
       const server = await sharedServer();
       const refused = await createEvent(server, `time-${name.replace(' ', '-')}`, { eventTime });
       expect([refused.status, refused.body.reason]).toEqual([400, 'BadRequest']);
@@ -97,7 +94,7 @@ export function eventAnswers(): void {
     });
 
     test.each(['action', 'reason', 'reportingInstance', 'eventTime', 'type'])(
-      'is refused without %s',
+      'rejects an Event without %s',
       async (field) => {
         const server = await sharedServer();
         const refused = await createEvent(server, `no-${field.toLowerCase()}`, { [field]: undefined });
@@ -106,14 +103,14 @@ export function eventAnswers(): void {
       },
     );
 
-    test('of a name that is taken is AlreadyExists', async () => {
+    test('returns 409 AlreadyExists for an existing name', async () => {
       const server = await sharedServer();
       expect((await createEvent(server, 'once')).status).toBe(201);
       const refused = await createEvent(server, 'once');
       expect([refused.status, refused.body.reason]).toEqual([409, 'AlreadyExists']);
     });
 
-    test('is selected by reportingController, in this group and not in the core one', async () => {
+    test('makes it selectable by reportingController in this API group, but not in the core group', async () => {
       const server = await sharedServer();
       await createEvent(server, 'selected', { reportingController: 'chosen.dev/one' });
       const selector = 'fieldSelector=reportingController%3Dchosen.dev%2Fone';

@@ -26,7 +26,7 @@ function applyJobStatus(server: Endpoint, name: string, fields: object, manager?
 
 export function jobAnswers(): void {
   describe('a Job', () => {
-    test('keeps annotations that a write of its status changes', async () => {
+    test('stores annotations that are changed through its status subresource', async () => {
       const server = await sharedServer();
       await createJob(server, 'annotated');
       const body = { metadata: { annotations: { 'minutehand.dev/backoff': '{}' } }, status: { failed: 1 } };
@@ -36,7 +36,7 @@ export function jobAnswers(): void {
       expect(done.body.metadata?.annotations).toEqual({ 'minutehand.dev/backoff': '{}' });
     });
 
-    test('is selected by the number of its pods that succeeded', async () => {
+    test('can be listed with the field selector status.successful', async () => {
       const server = await sharedServer();
       await createJob(server, 'succeeded');
       await createJob(server, 'waiting');
@@ -47,7 +47,7 @@ export function jobAnswers(): void {
       expect(list.body.items?.map((item) => item.metadata?.name)).toEqual(['succeeded']);
     });
 
-    test('refuses a write of its status with the uid of another, where a custom object ignores it', async () => {
+    test('rejects a status write with the wrong uid, unlike a custom resource', async () => {
       const server = await sharedServer();
       await createJob(server, 'other-uid');
       const metadata = { name: 'other-uid', uid: OTHER_UID };
@@ -56,7 +56,7 @@ export function jobAnswers(): void {
       expect(refused.body.details?.causes).toContainEqual(expect.objectContaining({ field: 'metadata.uid' }));
     });
 
-    test('has conditions that belong to one manager as a whole', async () => {
+    test('has an atomic list of conditions that two field managers cannot share', async () => {
       const server = await sharedServer();
       await createJob(server, 'conditions');
       const suspended = { type: 'Suspended', status: 'False' };

@@ -9,7 +9,7 @@ function names(list: ApiBody): readonly (string | undefined)[] {
   return (list.items ?? []).map((item) => item.metadata?.name);
 }
 
-/** The token as a reader would hold it who began at that revision. */
+/** Rewrites a continue token as if the list had started at revision `rv`. */
 function withRevision(token = '', rv = 0): string {
   const fields = JSON.parse(Buffer.from(token, 'base64url').toString()) as object;
   return Buffer.from(JSON.stringify({ ...fields, rv })).toString('base64url');
@@ -21,7 +21,7 @@ export function listAnswers(): void {
       ['kind', `${GROUP_PATH}/nothings`],
       ['version', '/apis/test.minutehand.dev/v9/probes'],
       ['group', '/apis/absent.minutehand.dev/v1/probes'],
-    ])('of a %s that is not served is a 404 in plain text', async (_, path) => {
+    ])('returns a plain-text 404 for a %s that is not served', async (_, path) => {
       const server = await sharedServer();
       const absent = await request(server, 'GET', path);
       expect(absent.status).toBe(404);
@@ -29,7 +29,7 @@ export function listAnswers(): void {
       expect(absent.text).toBe('404 page not found\n');
     });
 
-    test('without the right to it is 403, whether the kind is served or not', async () => {
+    test('returns 403 without permission, whether or not the kind is served', async () => {
       const server = await sharedServer();
       const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'nobody' } };
       await request(server, 'POST', '/api/v1/namespaces/default/serviceaccounts', { body: account });
@@ -41,20 +41,20 @@ export function listAnswers(): void {
       }
     });
 
-    test('with a token that is not known is 401', async () => {
+    test('returns 401 for an unknown token', async () => {
       const server = await sharedServer();
       const refused = await request(server, 'GET', probePath(), { token: 'expired' });
       expect([refused.status, refused.body.reason]).toEqual([401, 'Unauthorized']);
       expect(refused.body.kind).toBe('Status');
     });
 
-    test('in a namespace that is missing is empty, not an error', async () => {
+    test('returns an empty list for a missing namespace', async () => {
       const server = await sharedServer();
       const list = await request(server, 'GET', probePath('', 'nowhere'));
       expect([list.status, list.body.items]).toEqual([200, []]);
     });
 
-    test('names the kind of each custom object, but not that of a built-in one', async () => {
+    test('includes the kind in each item for custom resources, but not for built-in ones', async () => {
       const server = await sharedServer();
       await createProbe(server, 'typed');
       const probes = await request(server, 'GET', probePath());
@@ -66,7 +66,7 @@ export function listAnswers(): void {
       expect(namespaces.body.items?.filter((item) => 'kind' in item || 'apiVersion' in item)).toEqual([]);
     });
 
-    test('selects by a field that the definition declares selectable, and refuses any other', async (context) => {
+    test('accepts a field selector only for fields that the CRD declares selectable', async (context) => {
       needsKubernetes(context, SINCE.selectableFields);
       const server = await sharedServer();
       await createProbe(server, 'selected');
@@ -78,7 +78,7 @@ export function listAnswers(): void {
       expect(refused.body.message).toContain('field label not supported: status.lastSlot');
     });
 
-    test('in pages tells how many are left, and is gone with its revision', async () => {
+    test('reports the remaining item count when paging, and returns 410 once the revision has expired', async () => {
       const server = await sharedServer();
       const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pages' } };
       await request(server, 'POST', '/api/v1/namespaces', { body: namespace });
@@ -96,7 +96,7 @@ export function listAnswers(): void {
       expect(names(second.body)).toEqual(['b']);
       expect(second.body.metadata?.resourceVersion).toBe(first.body.metadata?.resourceVersion);
 
-      // etcd has forgotten that revision, but from 1.34 on the server's cache still has it.
+      // etcd has compacted that revision, but from 1.34 on the server's cache still has it.
       await server.compact();
       const third = await request(server, 'GET', `${path}?limit=1&continue=${token}`);
       expect([third.status, names(third.body)]).toEqual(isOlderThan(34) ? [410, []] : [200, ['b']]);
@@ -104,14 +104,14 @@ export function listAnswers(): void {
       const old = encodeURIComponent(withRevision(first.body.metadata?.continue, 2));
       const gone = await request(server, 'GET', `${path}?limit=1&continue=${old}`);
       expect([gone.status, gone.body.reason]).toEqual([410, 'Expired']);
-      // Whoever goes on with this token reads the rest as it is now: one list of two moments.
+      // Continuing with this token returns the current state of the rest, so the list mixes two revisions.
       const rest = encodeURIComponent(gone.body.metadata?.continue ?? '');
       const mixed = await request(server, 'GET', `${path}?continue=${rest}`);
       expect(names(mixed.body)).toEqual(['c']);
       expect(mixed.body.metadata?.resourceVersion).not.toBe(first.body.metadata?.resourceVersion);
     });
 
-    test('with a continue token that is none is a 400', async () => {
+    test('returns 400 for a malformed continue token', async () => {
       const server = await sharedServer();
       const refused = await request(server, 'GET', `${probePath()}?limit=1&continue=abc`);
       expect([refused.status, refused.body.reason]).toEqual([400, 'BadRequest']);

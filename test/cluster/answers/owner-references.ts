@@ -7,7 +7,7 @@ import { API_VERSION, createProbe, probe, probePath, uidOf } from './probe.ts';
 
 const RBAC = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
 
-/** A ServiceAccount with these rights in `default`. */
+/** Creates a ServiceAccount with these RBAC rules in `default`. */
 async function accountWith(server: Endpoint, name: string, rules: readonly object[]): Promise<string> {
   const metadata = { name };
   const subject = { kind: 'ServiceAccount', name, namespace: 'default' };
@@ -29,8 +29,8 @@ const FINALIZERS = {
 };
 
 export function ownerReferenceAnswers(): void {
-  describe('a reference that blocks the deletion of its owner', () => {
-    test('needs the right to update the finalizers of the owner', async () => {
+  describe('an owner reference with blockOwnerDeletion', () => {
+    test("requires permission to update the owner's finalizers", async () => {
       const server = await sharedServer();
       const owner = await createProbe(server, 'owner');
       const reference = {
@@ -46,7 +46,7 @@ export function ownerReferenceAnswers(): void {
         const token = await server.tokenFor('default', account);
         const metadata = { name, ownerReferences: [{ ...reference, blockOwnerDeletion: blocks }] };
         const body = probe(name, { metadata });
-        // Rights are looked up in a cache, which may be a moment behind.
+        // The authorizer reads from a cache, which may lag briefly.
         return until(`${account} may create`, async () => {
           const answer = await request(server, 'POST', probePath(), { body, token });
           return answer.text.includes('cannot create resource') ? undefined : answer;

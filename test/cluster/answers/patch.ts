@@ -17,7 +17,7 @@ const SUSPEND = { op: 'add', path: '/spec/suspend', value: true };
 
 export function patchAnswers(): void {
   describe('JSON Patch', () => {
-    test('with tests on uid and resourceVersion that hold is done', async () => {
+    test('succeeds if its test operations on uid and resourceVersion pass', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'tested');
       const done = await jsonPatch(server, 'tested', [
@@ -31,9 +31,9 @@ export function patchAnswers(): void {
 
     test.each([
       ['a test fails', { op: 'test', path: '/metadata/resourceVersion', value: '1' }],
-      ['it adds to what is not there', { op: 'add', path: '/metadata/annotations/a', value: 'a' }],
-      ['it removes what is not there', { op: 'remove', path: '/metadata/annotations' }],
-    ])('is 422 without a word of why where %s', async (why, operation) => {
+      ['it adds below a missing path', { op: 'add', path: '/metadata/annotations/a', value: 'a' }],
+      ['it removes a missing path', { op: 'remove', path: '/metadata/annotations' }],
+    ])('returns 422 without details if %s', async (why, operation) => {
       const server = await sharedServer();
       const name = why.replaceAll(' ', '-');
       const made = await createProbe(server, name);
@@ -44,7 +44,7 @@ export function patchAnswers(): void {
       expect(await readProbe(server, name)).toEqual(made);
     });
 
-    test('that makes the object invalid is 422 too, with causes', async () => {
+    test('returns 422 with causes if the result is invalid', async () => {
       const server = await sharedServer();
       await createProbe(server, 'invalid-patch');
       const mistyped = { op: 'add', path: '/spec/suspend', value: 'true' };
@@ -53,7 +53,7 @@ export function patchAnswers(): void {
       expect(refused.body.details?.causes).toMatchObject([{ field: 'spec.suspend' }]);
     });
 
-    test('that sets the resourceVersion which was read is a Conflict where that is stale', async () => {
+    test('returns 409 Conflict if it sets a stale resourceVersion', async () => {
       const server = await sharedServer();
       const made = await createProbe(server, 'set-version');
       const set = { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersionOf(made) };
@@ -63,14 +63,14 @@ export function patchAnswers(): void {
       expect(refused.body.message).toContain('object has been modified');
     });
 
-    test('of an object that is missing is 404', async () => {
+    test('returns 404 for a missing object', async () => {
       const server = await sharedServer();
       expect((await jsonPatch(server, 'not-there', [SUSPEND])).status).toBe(404);
     });
   });
 
   describe('merge patch', () => {
-    test('of an undeclared field of status is pruned with a warning', async () => {
+    test('prunes an undeclared status field with a warning', async () => {
       const server = await sharedServer();
       await createProbe(server, 'merged');
       const path = `${probePath('merged')}/status?fieldValidation=Warn`;
@@ -80,7 +80,7 @@ export function patchAnswers(): void {
       expect(done.body.status).toEqual({ lastSlot: 'a' });
     });
 
-    test('with a stale resourceVersion is a Conflict', async () => {
+    test('returns 409 Conflict for a stale resourceVersion', async () => {
       const server = await sharedServer();
       await createProbe(server, 'merge-stale');
       const body = { metadata: { resourceVersion: '1' }, spec: { suspend: true } };

@@ -3,7 +3,7 @@ import type { Answer, ApiBody, Endpoint } from '#test/cluster/support/request.ts
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
 
-/** Two kinds of these tests' own: Probe has a status subresource, Plain has none. */
+/** These tests define two kinds: Probe has a status subresource, and Plain has none. */
 const GROUP = 'test.minutehand.dev';
 export const API_VERSION = `${GROUP}/v1`;
 export const GROUP_PATH = `/apis/${API_VERSION}`;
@@ -120,11 +120,11 @@ export function uidOf(body: ApiBody): string {
 export interface ApplyOptions {
   readonly metadata?: object;
   readonly manager?: string;
-  /** More of the query: `force=true`. */
+  /** Extra query parameters, such as `force=true`. */
   readonly query?: string;
 }
 
-/** Server-side apply to this path of an object; JSON is YAML too. */
+/** Sends a server-side apply to `path`. The body is JSON, which is valid YAML. */
 export function applyAt(
   server: Endpoint,
   path: string,

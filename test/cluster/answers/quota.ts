@@ -28,7 +28,7 @@ async function writeQuotaStatus(server: Endpoint, path: string, status: object):
   expect(written.status, written.text).toBe(200);
 }
 
-/** The admission looks at a cache, which may be a moment behind. */
+/** Repeats a dry-run create until `isIt` accepts the response, because quota admission reads from a cache. */
 function answerOf(server: Endpoint, namespace: string, what: string, isIt: (answer: Answer) => boolean) {
   return until(what, async () => {
     const path = `${probePath('', namespace)}?dryRun=All`;
@@ -38,8 +38,8 @@ function answerOf(server: Endpoint, namespace: string, what: string, isIt: (answ
 }
 
 export function quotaAnswers(): void {
-  describe('create under a quota', () => {
-    test('that is not counted yet is 403, status unknown; one without any status restrains nobody', async () => {
+  describe('create under a ResourceQuota', () => {
+    test('returns 403 "status unknown" until usage is counted, and ignores a quota without a status', async () => {
       const server = await sharedServer();
       const statusPath = await namespaceWithQuota(server, 'uncounted');
       await writeQuotaStatus(server, statusPath, { hard: { [COUNT]: '1' } });
@@ -50,7 +50,7 @@ export function quotaAnswers(): void {
       await answerOf(server, 'uncounted', 'creation', ({ status }) => status === 201);
     });
 
-    test('that is used up is 403 Forbidden and names the quota, without any cause', async () => {
+    test('returns 403 Forbidden with the quota name and no causes if the quota is exhausted', async () => {
       const server = await sharedServer();
       const statusPath = await namespaceWithQuota(server, 'exhausted');
       await writeQuotaStatus(server, statusPath, { hard: { [COUNT]: '1' }, used: { [COUNT]: '1' } });

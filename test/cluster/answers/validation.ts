@@ -20,7 +20,7 @@ import {
 const RULE = { rule: "!has(self.schedule) || self.schedule.startsWith('@')", message: 'must start with @' };
 const ADMISSION = '/apis/admissionregistration.k8s.io/v1';
 
-/** A kind that gets its rules after its first object was made. */
+/** Creates a CRD and one object, and then adds validation rules to the CRD. */
 async function tightened(
   server: Endpoint,
   kind: string,
@@ -52,7 +52,7 @@ async function tightened(
     });
 }
 
-/** Refuses Probes whose schedule is `forbidden`. */
+/** Installs a policy that rejects Probes whose schedule is `forbidden`. */
 async function installPolicy(server: Endpoint): Promise<void> {
   const metadata = { name: 'no-forbidden.test.minutehand.dev' };
   const policy = {
@@ -93,8 +93,8 @@ async function installPolicy(server: Endpoint): Promise<void> {
 }
 
 export function validationAnswers(): void {
-  describe('rules of a definition', () => {
-    test('forgive what they would refuse today where it did not change', async (context) => {
+  describe('CRD validation rules', () => {
+    test('allow a status write if the unchanged spec violates a newer rule on spec', async (context) => {
       needsKubernetes(context, SINCE.statusRatcheting);
       const server = await sharedServer();
       const apply = await tightened(server, 'Ratchet', { specRules: [RULE] });
@@ -102,7 +102,7 @@ export function validationAnswers(): void {
       expect(applied.status, applied.text).toBe(200);
     });
 
-    test('at the root of the object refuse a write of status alone', async () => {
+    test('reject a status write if the object violates a rule at the schema root', async () => {
       const server = await sharedServer();
       const rule = { rule: "self.spec.schedule.startsWith('@')", message: 'must start with @' };
       const apply = await tightened(server, 'Root', { rules: [rule] });
@@ -113,7 +113,7 @@ export function validationAnswers(): void {
   });
 
   describe('ValidatingAdmissionPolicy', () => {
-    test('refuses a create with 422, or with the code of its reason, and its words', async () => {
+    test('rejects a create with its message, and with 422 or the status code of its reason', async () => {
       const server = await sharedServer();
       const old = await createProbe(server, 'before-policy', { spec: { schedule: 'forbidden' } });
       await installPolicy(server);
@@ -126,7 +126,7 @@ export function validationAnswers(): void {
       expect([denied.status, denied.body.reason]).toEqual([403, 'Forbidden']);
       expect(denied.body.details?.causes).toMatchObject([{ message: expect.stringContaining('use @daily') }]);
 
-      // It forgives nothing, but does not look at /status when it names the resource alone.
+      // A policy also checks unchanged fields, but it skips /status unless it names that subresource.
       const contentType = 'application/merge-patch+json';
       const body = { metadata: { labels: { a: 'b' } } };
       const edited = await request(server, 'PATCH', probePath('before-policy'), { body, contentType });

@@ -1,4 +1,4 @@
-/** The fields of a cron expression that name this instant in a zone. */
+/** The cron fields of an instant in a time zone. */
 export interface CivilTime {
   readonly minute: number;
   readonly hour: number;
@@ -10,7 +10,7 @@ export interface CivilTime {
 
 const WEEKDAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
-/** By the platform's own zone data, not by the code under test. */
+/** Uses the platform's time zone data, not the code under test. */
 export function civilTime(seconds: number, timeZone = 'UTC'): CivilTime {
   const format = new Intl.DateTimeFormat('en-US', {
     timeZone,

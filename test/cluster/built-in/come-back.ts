@@ -11,10 +11,10 @@ import { foretoldStarts, plan, reconcile, startsOf, type Tick } from './minuteha
 import { minuteAfter, now, type Sides, settled, sleepUntil } from './minutes.ts';
 import { CRON_JOB_CONTROLLER } from './worlds.ts';
 
-/** Seconds until the next slot that the look, the start of the controller and its first pass have to themselves. */
+/** Seconds needed before the next slot to plan, start the controller and let it finish one pass. */
 const ROOM = 35;
 
-/** What happens to the CronJobs while nobody looks after them. */
+/** The CronJobs that change during the outage. */
 export const ENDED = 'forbid-running';
 export const DELETED = 'forbid-suspended-job';
 export const RESUMED = 'suspended';
@@ -28,7 +28,7 @@ export interface ComeBack {
   readonly theirs: readonly Start[];
   readonly tick: Tick;
   readonly ours: readonly Start[];
-  /** Of the CronJobs that are known to be treated otherwise. */
+  /** The Jobs of the CronJobs for which the two schedulers are known to differ. */
   readonly apart: { readonly theirs: readonly Job[]; readonly ours: readonly Job[] };
 }
 
@@ -40,7 +40,7 @@ function isOf(cronJob: string): (job: Job) => boolean {
   return (job) => job.metadata.ownerReferences?.[0]?.name === cronJob;
 }
 
-/** The Job of one CronJob ends, that of another is deleted, one is resumed, one gets another schedule. */
+/** During the outage, ends one Job, deletes another, resumes one CronJob and reschedules another. */
 async function meanwhile(server: ApiServer): Promise<void> {
   await endJobs(server, NAMESPACE, isOf(ENDED));
   for (const { metadata } of (await listJobs(server, NAMESPACE)).filter(isOf(DELETED))) {
@@ -53,7 +53,7 @@ async function meanwhile(server: ApiServer): Promise<void> {
   await settled(server);
 }
 
-/** Once as many Jobs are there as were foretold, or should have been for long. */
+/** Waits until the forecast number of Jobs exists, or for 25 seconds. */
 async function awaitJobs(server: ApiServer, known: ReadonlySet<string>, count: number): Promise<void> {
   for (const end = now() + 25; now() < end; await sleep(200)) {
     if ((await newJobs(server, known)).length >= count) break;
@@ -65,7 +65,7 @@ async function newJobs(server: ApiServer, known: ReadonlySet<string>): Promise<r
   return (await listJobs(server, NAMESPACE)).filter(({ metadata }) => !known.has(metadata.uid));
 }
 
-/** The controller was off, and starts again; what it owes is foretold just before. On the other side a tick follows. */
+/** Forecasts the due Jobs, restarts the controller, and then runs a tick on the other server. */
 export async function comeBack({ theirs, ours, config }: Sides): Promise<ComeBack> {
   await Promise.all([theirs, ours].map(meanwhile));
   const next = minuteAfter(ROOM);

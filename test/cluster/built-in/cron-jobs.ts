@@ -5,20 +5,20 @@ import type { CreateBody } from '#test/cluster/world/api.ts';
 import { civilTime } from './civil-time.ts';
 import { FULL_TEMPLATE, jobTemplate } from './job-template.ts';
 
-/** The thirty that both sides are to treat alike. */
+/** The namespace of the 30 CronJobs that both schedulers must treat alike. */
 export const NAMESPACE = 'beside';
-/** Those that are known to be treated otherwise. */
+/** The namespace of the CronJobs for which the two schedulers are known to differ. */
 export const APART = 'apart';
 
-/** Beside each of these a Job runs that was made by hand. */
+/** This CronJob has a manually created Job running. */
 export const WITH_MANUAL_JOB = 'forbid-beside-manual';
 
 export const PAST_DEADLINE = 'forbid-past-deadline';
-/** In seconds: when its Job of one minute ends, the slot that it held back is too late. */
+/** In seconds. When the previous minute's Job ends, the slot that it held is already past this deadline. */
 export const SHORT_DEADLINE = 20;
 
 const EVERY_MINUTE = '* * * * *';
-/** As long as a name of a CronJob may be. */
+/** Has the maximum length of a CronJob name. */
 const LONG_NAME = 'overlaps-with-a-name-of-exactly-fifty-two-characters';
 const KOLKATA = 'Asia/Kolkata';
 const KATHMANDU = 'Asia/Kathmandu';
@@ -34,7 +34,7 @@ function cronJob(namespace: string, name: string, spec: JsonObject): CreateBody 
   };
 }
 
-/** @param first the first of the slots that are looked at, in seconds since the epoch */
+/** @param first the first observed slot, in seconds since the epoch */
 function specs(first: number): Readonly<Record<string, JsonObject>> {
   const minuteOf = (index: number, zone?: string): number => civilTime(first + index * 60, zone).minute;
   const kolkata = civilTime(first + 60, KOLKATA);
@@ -57,7 +57,7 @@ function specs(first: number): Readonly<Record<string, JsonObject>> {
     'zone-one-slot': { timeZone: KOLKATA, schedule: `${kolkata.minute} ${kolkata.hour} * * *` },
     'zone-hours': { timeZone: KATHMANDU, schedule: `* ${hours.join(',')} * * *` },
     'zone-date': { timeZone: NEW_YORK, schedule: `* * ${newYork.day} ${newYork.month} *` },
-    // Either of the two days is enough, and the day of the month is a week off.
+    // Either day field may match. The day of the month is a week away, so only the weekday does.
     'zone-either-day': {
       timeZone: KIRITIMATI,
       schedule: `* * ${civilTime(first + 7 * 86_400, KIRITIMATI).day} * ${civilTime(first, KIRITIMATI).weekday}`,
@@ -85,7 +85,7 @@ function specs(first: number): Readonly<Record<string, JsonObject>> {
       startingDeadlineSeconds: 3600,
       jobTemplate: succeeds,
     },
-    // Nobody works on these Jobs, so that they stay active.
+    // No controller runs these Jobs, so they stay active.
     'replace-managed-elsewhere': {
       concurrencyPolicy: 'Replace',
       jobTemplate: jobTemplate('never', 0, { managedBy: 'example.com/runner' }),
@@ -104,18 +104,15 @@ export function cronJobs(first: number): readonly CreateBody[] {
   return Object.entries(specs(first)).map(([name, spec]) => cronJob(NAMESPACE, name, spec));
 }
 
-/** The names of those that are known to be treated otherwise. */
+/** The CronJobs for which the two schedulers are known to differ. */
 export const LOST_BY_ESTIMATE = 'two-in-a-row';
 export const WITHIN_THE_GRACE = 'deadline-within-the-grace';
 
 /**
- * Both are suspended until the controller comes back.
- *
- * The slots of the first are one minute apart, and the next two an hour later: the built-in controller takes the first
- * gap for all of them and finds no slot, where the second one is still owed. The slot of the other is then past its
- * deadline, but within the time that our tick forgives.
- *
- * @param lastSlot the last of the slots that are looked at
+ * Both CronJobs are suspended until the controller restarts. The first has two slots one minute apart in every
+ * hour. The built-in controller assumes that all gaps are one minute, and so misses the second slot. The slot of
+ * the other CronJob is past its deadline, but within the tick's grace period. `lastSlot` is the last observed
+ * slot.
  */
 export function cronJobsApart(first: number, lastSlot: number): readonly CreateBody[] {
   const [one, two, end] = [first, first + 60, lastSlot].map((slot) => civilTime(slot).minute);

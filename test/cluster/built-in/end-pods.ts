@@ -39,7 +39,7 @@ export function isDueBy(moment: number): (job: Job) => boolean {
   };
 }
 
-/** A pod may go in between, with its Job. */
+/** Tolerates a pod that has been deleted with its Job in the meantime. */
 async function send(server: Endpoint, method: string, path: string, body: object, contentType?: string) {
   const sent = await request(server, method, path, {
     body,
@@ -50,7 +50,7 @@ async function send(server: Endpoint, method: string, path: string, body: object
   }
 }
 
-/** Binds the pod, as a scheduler does, and writes how it ended, as the kubelet of its node does. */
+/** Binds the pod and writes its final status, as the scheduler and kubelet would. */
 async function endPod(server: Endpoint, namespace: string, { metadata, spec }: Pod): Promise<void> {
   const { name, labels } = metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
@@ -75,7 +75,7 @@ async function endPod(server: Endpoint, namespace: string, { metadata, spec }: P
   await send(server, 'PATCH', `${path}/status`, { status: { phase, containerStatuses: [container] } }, MERGE);
 }
 
-/** Plays scheduler and kubelet, of which there are none, until the Job controller has seen the end of all these Jobs. */
+/** Simulates the scheduler and kubelet until the Job controller has marked all matching Jobs as finished. */
 export async function endJobs(
   server: Endpoint,
   namespace: string,

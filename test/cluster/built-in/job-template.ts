@@ -4,12 +4,12 @@ import type { JsonObject } from '#core/object/object.ts';
 export const ENDS_LABEL = 'test.minutehand.dev/ends';
 export const LASTS_LABEL = 'test.minutehand.dev/lasts';
 
-/** `never`: the pods stay pending, as they do where nothing schedules them. */
+/** With `never`, the pods stay pending because no scheduler runs. */
 export type End = 'never' | 'Succeeded' | 'Failed';
 
 const CONTAINER = { name: 'work', image: 'registry.example/work:1' };
 
-/** @param lasts so many minutes after its slot the Job may end at the earliest */
+/** @param lasts the minimum number of minutes between the Job's slot and its end */
 export function jobTemplate(end: End, lasts = 0, spec: JsonObject = {}): JsonObject {
   const labels = end === 'never' ? {} : { [ENDS_LABEL]: end, [LASTS_LABEL]: String(lasts) };
   return {
@@ -21,7 +21,7 @@ export function jobTemplate(end: End, lasts = 0, spec: JsonObject = {}): JsonObj
   };
 }
 
-/** A bit of everything that a template can say. */
+/** A template that sets many optional fields. */
 export const FULL_TEMPLATE: JsonObject = {
   metadata: {
     labels: { app: 'report', 'example.com/tier': 'batch' },

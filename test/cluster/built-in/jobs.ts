@@ -40,12 +40,12 @@ export async function listCronJobs(server: Endpoint, namespace: string): Promise
   return (await list(server, CRON_JOB, namespace)) as readonly CronJob[];
 }
 
-/** Those made by hand too. */
+/** Includes manually created Jobs. */
 export async function listJobs(server: Endpoint, namespace: string): Promise<readonly Job[]> {
   return (await list(server, JOB, namespace)) as readonly Job[];
 }
 
-/** Seconds since the epoch, by the annotation that says it to everybody; undefined for a Job made by hand. */
+/** The scheduled-timestamp annotation in seconds since the epoch, or undefined for a manually created Job. */
 export function slotOf({ metadata }: Job): number | undefined {
   const text = metadata.annotations?.[SCHEDULED_TIMESTAMP];
   return text === undefined ? undefined : Date.parse(text) / 1000;
@@ -56,7 +56,7 @@ export function isFinished({ status }: Job): boolean {
   return ends.some((condition) => condition.status === 'True');
 }
 
-/** A Job that a schedule started: whose, for when, under which name. */
+/** A scheduled Job with its CronJob and slot. */
 export interface Start {
   readonly cronJob: string;
   readonly slot: string;
@@ -76,7 +76,7 @@ export function startOf(job: Job): Start {
   };
 }
 
-/** One line each, sorted, so that a difference shows the Job that is missing or too many. */
+/** Returns one sorted line per Job, so that a diff shows missing and extra Jobs. */
 export function startLines(starts: readonly Start[]): readonly string[] {
   return starts.map(({ cronJob, slot, job }) => `${cronJob} at ${slot}: ${job}`).sort();
 }

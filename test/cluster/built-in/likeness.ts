@@ -4,8 +4,8 @@ import type { CronJob, Job } from './jobs.ts';
 const OURS = [SLOT_ANNOTATION, OWNER_UID_ANNOTATION];
 
 /**
- * What the maker of a Job decides, without what the server gives to each: uids have a word in their place. Our two
- * annotations are left out, because only we write them.
+ * Normalizes a Job for comparison. Drops server-assigned fields and Minutehand's two annotations, and replaces
+ * uids with placeholders.
  */
 export function likenessOf(job: Job): unknown {
   const { name, namespace, labels, annotations = {}, ownerReferences, uid } = job.metadata;
@@ -20,7 +20,7 @@ export function likenessOf(job: Job): unknown {
   );
 }
 
-/** Times of day are those of the moment, so that only their presence is told. */
+/** Normalizes a CronJob status for comparison. Wall-clock times are reduced to whether they are set. */
 export function statusLikeness({ metadata, status }: CronJob): unknown {
   const { active = [], lastScheduleTime, lastSuccessfulTime } = status;
   return {

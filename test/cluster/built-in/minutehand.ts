@@ -36,7 +36,7 @@ export function schedulesIn(changeSet: ChangeSetDocument, namespace: string): re
   return changeSet.schedules.filter((schedule) => schedule.namespace === namespace);
 }
 
-/** The Jobs that the actor of observed CronJobs is expected to start. */
+/** The Jobs that the built-in controller is forecast to start. */
 export function foretoldStarts(changeSet: ChangeSetDocument, namespace: string): readonly Start[] {
   return schedulesIn(changeSet, namespace).flatMap(({ name, verdict: { foreseen } }) => {
     if (foreseen?.code !== 'fired' || foreseen.slot === undefined) return [];
@@ -63,7 +63,7 @@ export function startsOf({ changeSet, applied }: Tick, namespace: string): reado
   );
 }
 
-/** What is foretold of one CronJob. */
+/** The forecast verdict code of one CronJob. */
 export function foreseenOf(changeSet: ChangeSetDocument, cronJob: string): string | undefined {
   return changeSet.schedules.find(({ name }) => name === cronJob)?.verdict.foreseen?.code;
 }

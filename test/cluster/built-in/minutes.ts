@@ -7,35 +7,35 @@ import { endJobs, isDueBy } from './end-pods.ts';
 import { type Job, listCronJobs, listJobs, slotOf, slotText } from './jobs.ts';
 import { foretoldStarts, plan, reconcile, type Tick } from './minutehand.ts';
 
-/** The clock that a plan is given, so many seconds behind the slot that it foretells. */
+/** The plan's clock is set this many seconds after the slot that it forecasts. */
 const LEAD = 3;
-/** Just before a slot, in seconds: a plan takes about one, more on a machine that is busy with other things. */
+/** Seconds before a slot at which planning starts. A plan takes about one second, and longer on a busy machine. */
 const JUST_BEFORE = 12;
-/** Pods end so long after a slot that one which their Job held back is too late where its deadline is short. */
+/** Seconds after a slot at which pods end. A slot that their Job held is then past the short deadline. */
 const END = SHORT_DEADLINE + 2;
-/** Waited for after a slot; the controller usually acts within a second. */
+/** Seconds to wait for Jobs after a slot. The controller usually acts within one. */
 const DELAY = 20;
 
-/** Minutes that may be added. */
+/** The maximum number of extra minutes to observe on a slow machine. */
 const SPARE = 4;
 
 export interface Sides {
-  /** The built-in CronJob controller acts there. */
+  /** The server on which the built-in CronJob controller runs. */
   readonly theirs: ApiServer;
-  /** There a tick of ours does. */
+  /** The server on which Minutehand runs the CronJobs. */
   readonly ours: ApiServer;
-  /** The configuration of that tick. */
+  /** The path of Minutehand's configuration file. */
   readonly config: string;
 }
 
-/** What is written down about one slot. */
+/** The observations for one slot. */
 export interface Minute {
   /** In seconds since the epoch. */
   readonly slot: number;
   readonly plan: ChangeSetDocument;
-  /** Whether the plan was there before the slot; if not, the machine was too slow for it to mean anything. */
+  /** Whether the plan finished before the slot. If not, it does not count as a forecast. */
   readonly isForetold: boolean;
-  /** What our own tick did beside the controller, and the versions of all objects before and after it. */
+  /** A tick on the controller's server, with the versions of all objects before and after it. */
   readonly idle: {
     readonly tick: Tick;
     readonly before: readonly string[];
@@ -54,7 +54,7 @@ export async function sleepUntil(seconds: number): Promise<void> {
   await sleep(Math.max(0, seconds - now()) * 1000);
 }
 
-/** The next full minute that leaves this much time, in seconds. */
+/** The first full minute that is at least `room` seconds away. */
 export function minuteAfter(room: number): number {
   return Math.ceil((now() + room) / 60) * 60;
 }
@@ -64,7 +64,7 @@ async function versions(server: ApiServer): Promise<readonly string[]> {
   return objects.map(({ metadata }) => `${metadata.name} ${metadata.uid} ${metadata.resourceVersion}`).sort();
 }
 
-/** The versions once they have stood still for a second: the controllers have seen everything. */
+/** Returns the object versions once they have not changed for a second. */
 export async function settled(server: ApiServer): Promise<readonly string[]> {
   let last = await versions(server);
   return until('the controllers have come to rest', async () => {
@@ -76,7 +76,7 @@ export async function settled(server: ApiServer): Promise<readonly string[]> {
   });
 }
 
-/** Each call gives the scheduled Jobs that no call gave before. */
+/** Returns a function that lists the scheduled Jobs created since its last call. */
 function newJobs(server: ApiServer): () => Promise<readonly Job[]> {
   const seen = new Set<string>();
   return async () => {
@@ -87,7 +87,7 @@ function newJobs(server: ApiServer): () => Promise<readonly Job[]> {
   };
 }
 
-/** Until the Jobs are there, or should have been for long: what is missing then is found by the tests. */
+/** Waits until the Jobs exist or `upTo` has passed. The tests report missing Jobs. */
 async function awaitJobs(server: ApiServer, names: readonly string[], upTo: number): Promise<void> {
   while (now() < upTo) {
     const there = new Set((await listJobs(server, NAMESPACE)).map(({ metadata }) => metadata.name));
@@ -101,14 +101,14 @@ interface Watching extends Sides {
   readonly ourNew: () => Promise<readonly Job[]>;
 }
 
-/** A tick of ours on the controller's server, by a clock at which the next slot is due. */
+/** Runs a tick on the controller's server, at a time when the next slot is due. */
 async function idleBeside(server: ApiServer, slot: number): Promise<Minute['idle']> {
   const before = await settled(server);
   const tick = await reconcile(server.kubeconfig, '--now', slotText(slot + 60 + LEAD));
   return { tick, before, after: await versions(server) };
 }
 
-/** From some seconds before a slot until its Jobs have ended that were to end. */
+/** Observes one slot, from shortly before it until its short-lived Jobs have ended. */
 async function watchMinute(slot: number, watching: Watching): Promise<Minute> {
   const { theirs, ours, config, theirNew, ourNew } = watching;
   await sleepUntil(slot - JUST_BEFORE);
@@ -120,18 +120,18 @@ async function watchMinute(slot: number, watching: Watching): Promise<Minute> {
     reconcile(ours.kubeconfig, '--config', config),
     awaitJobs(theirs, names, slot + DELAY),
   ]);
-  // Before any of them ends and is deleted.
+  // List the Jobs before any of them ends and is deleted.
   const theirJobs = [...(await theirNew())];
   const ourJobs = await ourNew();
   await sleepUntil(slot + END);
   await Promise.all([theirs, ours].map((server) => endJobs(server, NAMESPACE, isDueBy(slot))));
   const idle = await idleBeside(theirs, slot);
-  // What came late counts too: it was not foretold, or it was not in time.
+  // Include late Jobs, so that the tests see unexpected or delayed starts.
   theirJobs.push(...(await theirNew()));
   return { slot, plan: foretold, isForetold, idle, tick, theirJobs, ourJobs };
 }
 
-/** So many minutes that were foretold in time, one after the other; some more where the machine was too slow. */
+/** Observes consecutive minutes until `count` of them were forecast in time, or the spare minutes are used up. */
 export async function watchMinutes(sides: Sides, first: number, count: number): Promise<readonly Minute[]> {
   const watching = { ...sides, theirNew: newJobs(sides.theirs), ourNew: newJobs(sides.ours) };
   const minutes: Minute[] = [];
@@ -140,7 +140,7 @@ export async function watchMinutes(sides: Sides, first: number, count: number): 
     // In every second minute, Forbid holds a slot past its short deadline. A last tick would start it within the grace.
     if (minutes.length % 2 === 0) continue;
     const isEnough = minutes.filter(({ isForetold }) => isForetold).length >= count;
-    // What follows has some seconds before the next slot is due.
+    // The tests that follow need a few seconds before the next slot is due.
     if ((isEnough && now() < slot + 60 - JUST_BEFORE) || minutes.length >= count + SPARE) return minutes;
   }
 }

@@ -5,11 +5,11 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { create, createNamespace } from '#test/cluster/world/api.ts';
 import { APART, cronJobs, cronJobsApart, NAMESPACE, WITH_MANUAL_JOB } from './cron-jobs.ts';
 
-/** Who carries out Jobs is the cluster's own on both sides. */
+/** Both servers run the real Job controller and garbage collector. */
 export const OTHER_CONTROLLERS = ['job-controller', 'garbage-collector-controller'];
 export const CRON_JOB_CONTROLLER = ['cronjob-controller'];
 
-/** @param first and `lastSlot`, the slots that are looked at, in seconds since the epoch */
+/** Creates the CronJobs. `first` and `lastSlot` bound the observed slots, in seconds since the epoch. */
 export async function populate(server: ApiServer, first: number, lastSlot: number): Promise<void> {
   await createNamespace(server, NAMESPACE);
   await createNamespace(server, APART);

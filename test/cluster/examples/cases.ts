@@ -4,19 +4,19 @@ import { type ClusterObject, readDocuments } from '#test/system/examples/cluster
 
 /** One tick over an example. */
 export interface ExampleCase {
-  /** A folder of `examples/`, with its manifests and what comes out beside them. */
+  /** A directory in `examples/` with manifests and expected output. */
   readonly example: string;
   readonly namespace: string;
   readonly now: string;
-  /** Beyond the ones that say what is read, and when. */
+  /** Flags in addition to those for the input and the time. */
   readonly flags: readonly string[];
   /** The plan below `expected/`. */
   readonly expected: string;
   /** How many changes this plan has, so that an empty one is noticed. */
   readonly changes: number;
-  /** The schedules with `H` or jitter: their slots follow from their uid, and the cluster gives them another one. */
+  /** The schedules with `H` or jitter. Their slots depend on their uid, which the cluster assigns. */
   readonly spread: readonly string[];
-  /** The API server fills in fields of the template that a run is made from. */
+  /** Set if the API server adds defaults to the run template. */
   readonly hasDefaults?: true;
 }
 

@@ -1,7 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import { UID } from './plant.ts';
 
-/** The same without the fields of these names, however deep they stand. */
+/** Removes the named fields at any depth. */
 export function without(fields: readonly string[], value: unknown): unknown {
   if (Array.isArray(value)) return value.map((one) => without(fields, one));
   if (!isObject(value)) return value;
@@ -9,7 +9,7 @@ export function without(fields: readonly string[], value: unknown): unknown {
   return Object.fromEntries(kept.map(([field, one]) => [field, without(fields, one)]));
 }
 
-/** Uids by the order in which they come: who is meant can be compared, however a store made them. */
+/** Replaces uids with numbers in order of appearance, so that output from different stores can be compared. */
 export function withNumberedUids(value: unknown): unknown {
   const numbers = new Map<string, number>();
   const text = JSON.stringify(value).replace(UID, (uid) => {
@@ -32,7 +32,7 @@ function withoutEventName(change: unknown): unknown {
   return { verb, object: withoutName(object), body: { ...body, metadata }, ...rest };
 }
 
-/** What is left of a schedule whose slots follow from its uid. */
+/** Reduces a schedule whose slots depend on its uid to the fields that do not. */
 function outline({ name, verdict, changes }: Record<string, unknown>): unknown {
   const { code, reason } = Object(verdict);
   const kinds = (changes as readonly unknown[]).map((change) => {
@@ -42,10 +42,7 @@ function outline({ name, verdict, changes }: Record<string, unknown>): unknown {
   return { name, code, reason, kinds };
 }
 
-/**
- * A published change set without what follows from uids.
- * @param spread the schedules with `H` or jitter
- */
+/** Removes everything that depends on uids from a change set. `spread` names the schedules with `H` or jitter. */
 export function withoutDigests(document: unknown, spread: readonly string[]): unknown {
   const { schedules, ...rest } = Object(document);
   const kept = schedules.map((schedule: Record<string, unknown>) => {

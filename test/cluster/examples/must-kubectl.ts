@@ -1,6 +1,6 @@
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 
-/** What real kubectl printed; a failure says what it was asked and what it answered. */
+/** Runs kubectl and returns its stdout. On failure, throws with the arguments and the output. */
 export async function mustKubectl(
   server: ApiServer,
   args: readonly string[],

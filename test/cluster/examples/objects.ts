@@ -19,31 +19,28 @@ export interface StoredObject {
     readonly finalizers?: readonly string[];
   };
   readonly status?: unknown;
-  /** Of an event: who wrote it. */
+  /** Set only on events. */
   readonly reportingController?: string;
 }
 
-/** What a tick reads. */
+/** The resource types that a tick reads. */
 const TYPES: readonly ResourceType[] = [...new Set([...typesOf(KINDS), EVENT])];
 
 function typeName({ plural, group }: ResourceType): string {
   return group === '' ? plural : `${plural}.${group}`;
 }
 
-/** Everything of a namespace that a tick reads, and what is in none, in the format that is asked for. */
+/** Dumps a tick's input for one namespace, including cluster-scoped objects. */
 export function dump(server: ApiServer, namespace: string, format: 'yaml' | 'json'): Promise<string> {
   return mustKubectl(server, ['get', '-n', namespace, TYPES.map(typeName).join(','), '-o', format]);
 }
 
-/** `kind name`: kinds are not of two groups here. */
+/** Returns `kind name`. No kind occurs in two API groups here. */
 export function nameOf({ kind, name }: { readonly kind: string; readonly name: string }): string {
   return `${kind} ${name}`;
 }
 
-/**
- * All that a tick reads, by name. Without what others say: now and then the API server itself writes an event, such
- * as one of the address of its own Service.
- */
+/** Returns a tick's input by name. Skips events from other controllers, which the API server may emit at any time. */
 export async function storedObjects(
   server: ApiServer,
   namespace: string,
@@ -55,7 +52,7 @@ export async function storedObjects(
   return new Map(ours.map((item) => [nameOf({ kind: item.kind, name: item.metadata.name }), item]));
 }
 
-/** Nothing is left of what a tick reads; who would take the finalizers away does not run here. */
+/** Deletes a tick's input. Removes finalizers too, because their controllers do not run here. */
 export async function clear(server: ApiServer, namespace: string): Promise<void> {
   for (const { kind, metadata } of (await storedObjects(server, namespace)).values()) {
     const type = TYPES.find((one) => one.kind === kind);

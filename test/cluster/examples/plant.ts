@@ -7,7 +7,7 @@ import type { ClusterObject } from '#test/system/examples/cluster-files.ts';
 import { mustKubectl } from './must-kubectl.ts';
 
 export const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
-/** Who brought the manifests, and who carries runs out: two that are not this program. */
+/** The field managers that apply the manifests and that execute the runs. */
 const PLANTER = 'planter';
 const OPERATOR = 'operator';
 
@@ -19,24 +19,24 @@ function uidOf({ metadata }: ClusterObject): string | undefined {
   return (metadata as Metadata).uid;
 }
 
-/** Every uid of a cluster is another one. */
+/** Replaces the manifest's uids with those that the server assigned. */
 function withUids(object: ClusterObject, uids: Uids): ClusterObject {
   return JSON.parse(JSON.stringify(object).replace(UID, (uid) => uids.get(uid) ?? uid)) as ClusterObject;
 }
 
-/** The uids of other objects that it names: those of owners. */
+/** The uids of the object's owners. */
 function ownersOf(object: ClusterObject): readonly string[] {
   const uid = uidOf(object);
   return (JSON.stringify(object).match(UID) ?? []).filter((one) => one !== uid);
 }
 
-/** What a server takes: uid, creation and generation are its own, and the status has a request of its own. */
+/** Drops the fields that a create cannot set: uid, creation time, generation and status. */
 function creatable({ status: _status, metadata, ...object }: ClusterObject): object {
   const { uid: _uid, creationTimestamp: _creation, generation: _generation, ...rest } = metadata as Metadata;
   return { ...object, metadata: rest };
 }
 
-/** Where each kind of schedule is paused, which is an edit that any of them takes. */
+/** The path of each kind's suspend field. Toggling it is always a valid edit. */
 const PAUSE: Readonly<Record<string, readonly string[]>> = {
   EtcdDefragPolicy: ['spec', 'suspend'],
   SnapshotSchedule: ['spec', 'schedule', 'suspend'],
@@ -48,8 +48,8 @@ function withValue(object: object, [field = '', ...rest]: readonly string[], val
 }
 
 /**
- * What an object was before it was as it is: a server counts its own generations, and a status says which of them it
- * was found for. Each version differs from the next one.
+ * Returns distinct earlier versions of an object. Applying them raises the server's generation to the one in the
+ * manifest, which its status refers to.
  */
 function earlierVersions(object: ClusterObject): readonly ClusterObject[] {
   const { generation = 1 } = object.metadata as { readonly generation?: number };
@@ -91,7 +91,7 @@ function listOf(items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }
 
-/** Applies objects and tells what the server made of them, in the same order. */
+/** Applies the objects, and returns the stored versions in the same order. */
 async function apply(
   server: ApiServer,
   items: readonly object[],
@@ -105,14 +105,14 @@ async function apply(
   return answer.items ?? [answer];
 }
 
-/** A manifest with the uid that the server gave, be there one in it or not. */
+/** Returns the manifest with the uid that the server assigned. */
 function asStored(manifest: ClusterObject, stored: ClusterObject | undefined): ClusterObject {
   const uid = stored === undefined ? undefined : uidOf(stored);
   if (uid === undefined) throw new Error(`${manifest.kind} ${manifest.metadata.name} was not stored`);
   return { ...manifest, metadata: { ...manifest.metadata, uid } as Metadata };
 }
 
-/** Owners first, since a run names the uid that the server gave to its owner. */
+/** Applies owners first, because a run refers to its owner's uid. */
 async function applyOwnersFirst(
   server: ApiServer,
   objects: readonly ClusterObject[],
@@ -139,9 +139,8 @@ async function applyOwnersFirst(
 }
 
 /**
- * Brings manifests into a cluster by real kubectl. The status of schedules is written in the name of this program, as
- * if its own ticks had written it, and that of runs in the name of the operator that carries them out.
- * @returns the manifests, had they been written for this cluster: with the uids that it gave
+ * Applies manifests with kubectl, and returns them with the uids that the server assigned. Schedule statuses are
+ * written with Minutehand's field manager, and run statuses with the operator's.
  */
 export async function plant(
   server: ApiServer,

@@ -4,19 +4,19 @@ import { without } from './comparable.ts';
 import { nameOf, type StoredObject } from './objects.ts';
 import { UID } from './plant.ts';
 
-/** What every store counts and remembers in its own way. */
+/** Metadata that differs between stores. */
 const OF_A_STORE = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion'];
-/** How a state folder remembers where an object came from. */
+/** The annotation in which a state directory records an object's source. */
 const ORIGIN = 'minutehand.dev/origin';
 
-/** The objects that a state folder holds, by the names that those of a cluster have. */
+/** The objects in a state directory, keyed like the objects from a cluster. */
 export function objectsIn(folder: string): ReadonlyMap<string, StoredObject> {
   const files = filesBelow(folder, '.json').filter((path) => !/\/(\.deleted\/|meta\.json$)/.test(path));
   const objects = files.map((path) => JSON.parse(readFileSync(path, 'utf8')) as StoredObject);
   return new Map(objects.map((one) => [nameOf({ kind: one.kind, name: one.metadata.name }), one]));
 }
 
-/** The same objects, had the cluster stored them: each has the uid that the one of its name has there. */
+/** Gives each object the uid of the cluster object with the same name. */
 export function asInCluster(
   objects: ReadonlyMap<string, StoredObject>,
   cluster: ReadonlyMap<string, StoredObject>,

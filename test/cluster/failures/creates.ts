@@ -16,14 +16,14 @@ const SELECTED = { spec: { policySelector: { matchLabels: BACKUP.metadata.labels
 const DEFRAG_RUN = `defrag-${SECOND}`;
 const STATUS = 'patch etcddefragpolicies/status defrag';
 
-/** Writes of a policy whose create is refused, and told in its status. */
+/** The writes for a policy whose create is rejected and reported in its status. */
 const TOLD = (code: number) => [`create etcddefrags ${DEFRAG_RUN} ${code}`, STATUS];
 const MADE_UP = [`create etcddefrags ${DEFRAG_RUN}`, STATUS];
 
-/** Runs that the server does not let come. */
+/** Cases in which the server rejects the creation of a run. */
 export const CREATE_CASES: readonly FailureCase[] = [
   {
-    title: 'a quota of Jobs',
+    title: 'a full Job quota',
     namespace: 'quota-jobs',
     objects: [[CRON_JOB, cronJob('quota-jobs/rotate', { spec: { schedule: DAILY } })]],
     putUp: (server) => {
@@ -39,7 +39,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     afterwards: [`create jobs rotate-${SECOND / 60}`, 'patch cronjobs/status rotate'],
   },
   {
-    title: 'a quota of custom resources, which the history relieves',
+    title: 'a full EtcdDefrag quota that pruning frees',
     namespace: 'quota-runs',
     objects: [[POLICY, defragPolicy('quota-runs/defrag', { spec: { schedule: DAILY, historyLimit: 0 } })]],
     putUp: (server) =>
@@ -53,7 +53,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     afterwards: MADE_UP,
   },
   {
-    title: 'an admission policy',
+    title: 'an admission policy that denies the create',
     namespace: 'refused-create',
     objects: [[POLICY, defragPolicy('refused-create/defrag', { spec: { schedule: DAILY } })]],
     putUp: (server) =>
@@ -86,7 +86,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     afterwards: MADE_UP,
   },
   {
-    title: 'an admission policy for one target of two',
+    title: 'an admission policy that denies one of two Snapshots',
     namespace: 'refused-target',
     objects: [
       [SNAPSHOT_POLICY, snapshotPolicy('refused-target/kv', BACKUP)],
@@ -114,7 +114,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     afterwards: [`create snapshots nightly-kv-${stampOf(SECOND)}`, 'patch snapshotschedules/status nightly'],
   },
   {
-    title: 'a namespace that goes away',
+    title: 'a terminating namespace',
     namespace: 'leaving',
     objects: [
       [

@@ -22,7 +22,7 @@ const FIRED = [`create etcddefrags ${DEFRAG_NOW}`, 'patch etcddefragpolicies/sta
 const REPLACE = { schedule: DAILY, concurrencyPolicy: 'Replace' };
 const NO_HISTORY = { spec: { schedule: DAILY, historyLimit: 0 } };
 
-/** A finalizer that nobody takes away. */
+/** Adds a finalizer that no controller removes. */
 async function hold(server: Endpoint, where: Whereabouts): Promise<Obstacle> {
   await patchMetadata(server, where, { finalizers: ['example.com/hold'] });
   return {
@@ -32,10 +32,10 @@ async function hold(server: Endpoint, where: Whereabouts): Promise<Obstacle> {
   };
 }
 
-/** Deletes and status writes that the server refuses, and deletes that do not come to their end. */
+/** Cases in which the server rejects a delete or a status write, or a finalizer blocks a delete. */
 export const OTHER_CASES: readonly FailureCase[] = [
   {
-    title: 'an admission policy for a run that is to be replaced',
+    title: 'an admission policy that denies deleting a replaced run',
     namespace: 'refused-victim',
     objects: [[CRON_JOB, cronJob('refused-victim/rotate', { spec: REPLACE })]],
     putUp: (server) =>
@@ -55,7 +55,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     afterwards: [`delete jobs ${JOB_BEFORE}`, `create jobs ${JOB_NOW}`, 'patch cronjobs/status rotate'],
   },
   {
-    title: 'an admission policy for the mark that comes before a delete',
+    title: 'an admission policy that denies annotating a run before its deletion',
     namespace: 'refused-mark',
     objects: [
       [SNAPSHOT_POLICY, snapshotPolicy('refused-mark/pg')],
@@ -84,7 +84,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     ],
   },
   {
-    title: 'an admission policy for a run beyond the history',
+    title: 'an admission policy that denies pruning an old run',
     namespace: 'refused-history',
     objects: [[POLICY, defragPolicy('refused-history/defrag', NO_HISTORY)]],
     putUp: (server) =>
@@ -104,7 +104,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     afterwards: [`delete etcddefrags ${DEFRAG_BEFORE}`],
   },
   {
-    title: 'an admission policy for the status, on which the history waits',
+    title: 'an admission policy that denies the status write before pruning',
     namespace: 'refused-status',
     objects: [[POLICY, defragPolicy('refused-status/defrag', NO_HISTORY)]],
     putUp: (server) =>
@@ -126,17 +126,17 @@ export const OTHER_CASES: readonly FailureCase[] = [
     afterwards: ['patch etcddefragpolicies/status defrag', `delete etcddefrags ${DEFRAG_BEFORE}`],
   },
   {
-    title: 'a finalizer of a run that is to be replaced, whose delete is accepted all the same',
+    title: 'a finalizer on a replaced run',
     namespace: 'held-victim',
     objects: [[CRON_JOB, cronJob('held-victim/rotate', { spec: REPLACE })]],
     putUp: (server) => hold(server, { type: JOB, namespace: 'held-victim', name: JOB_BEFORE }),
     meanwhile: [`delete jobs ${JOB_BEFORE}`, `create jobs ${JOB_NOW}`, 'patch cronjobs/status rotate'],
     again: [],
-    // The run that was held is not active any more.
+    // The run with the finalizer is no longer active.
     afterwards: ['patch cronjobs/status rotate'],
   },
   {
-    title: 'a finalizer of an object that has the name of the run',
+    title: "a terminating object with the new run's name",
     namespace: 'held-name',
     objects: [[POLICY, defragPolicy('held-name/defrag', { spec: { schedule: DAILY } })]],
     putUp: async (server) => {
@@ -157,13 +157,13 @@ export const OTHER_CASES: readonly FailureCase[] = [
       'EtcdDefragPolicy held-name/defrag',
       'NameTaken',
     ],
-    // The status says so.
+    // The status reports the conflict.
     meanwhile: ['patch etcddefragpolicies/status defrag'],
     again: [],
     afterwards: FIRED,
   },
   {
-    title: 'a finalizer of a run beyond the history, whose delete is accepted all the same',
+    title: 'a finalizer on a pruned run',
     namespace: 'held-history',
     objects: [[POLICY, defragPolicy('held-history/defrag', NO_HISTORY)]],
     putUp: (server) => hold(server, { type: DEFRAG, namespace: 'held-history', name: DEFRAG_BEFORE }),

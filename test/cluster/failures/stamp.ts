@@ -1,6 +1,6 @@
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
-/** How the name of a Snapshot says its slot. */
+/** The timestamp suffix in the name of a slot's Snapshot. */
 export function stampOf(slot: Instant): string {
   return formatInstant(slot).replace(/\D/g, '');
 }

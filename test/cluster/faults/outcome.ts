@@ -7,14 +7,14 @@ import type { ClusterStore } from '#store/cluster/open-cluster-store.ts';
 import { sortedConditions } from '#test/store/cluster/fault-matrix/sorted-conditions.ts';
 import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 
-/** One object, in words that are the same for every namespace. */
+/** One object, normalized so that namespaces can be compared. */
 interface Seen {
-  /** What became of it since it was planted. */
+  /** What happened to the object since the test created it. */
   readonly fate: string;
   readonly object: KubeObject;
 }
 
-/** By `Kind name`, what stands in a namespace. */
+/** The objects in a namespace, by `Kind name`. */
 export type Outcome = ReadonlyMap<string, Seen>;
 
 function nameOf(object: KubeObject): string {
@@ -22,7 +22,7 @@ function nameOf(object: KubeObject): string {
   return `${kind} ${name}`;
 }
 
-/** All that a tick reads but events, which are best effort. */
+/** Lists a tick's input except for events, which are best effort. */
 export async function objectsIn(store: ClusterStore): Promise<readonly KubeObject[]> {
   const objects: KubeObject[] = [];
   for (const type of TYPES.filter((one) => one !== EVENT && one.namespaced)) {
@@ -33,10 +33,10 @@ export async function objectsIn(store: ClusterStore): Promise<readonly KubeObjec
   return objects;
 }
 
-/** Of the server's clock and of its counting. */
+/** Fields that depend on the server's clock or counters. */
 const PASSING = new Set(['resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time']);
 
-/** With names in the place of uids, and the entries of managers in an order that is not that of their times. */
+/** Replaces uids with names, and sorts managed fields independently of their times. */
 function lasting(object: KubeObject, names: ReadonlyMap<string, string>): KubeObject {
   const text = JSON.stringify(object, (key, member) => (PASSING.has(key) ? undefined : member));
   const plain: KubeObject = JSON.parse(
@@ -54,7 +54,7 @@ function slotOutcome(before: KubeObject | undefined, { metadata }: KubeObject): 
   return `${isSame ? 'untouched' : 'changed'}${leaving}`;
 }
 
-/** @param before the objects as they were planted in the namespace */
+/** @param before the objects that the test created in the namespace */
 export function outcomeOf(
   namespace: string,
   before: readonly KubeObject[],
@@ -74,7 +74,7 @@ export function outcomeOf(
   );
 }
 
-/** Where two namespaces came to something else. */
+/** Lists the differences between the outcomes in two namespaces. */
 export function differences(wanted: Outcome, found: Outcome): readonly string[] {
   const jsonOf = (object: KubeObject): JsonObject => JSON.parse(JSON.stringify(sortedConditions(object)));
   return [...new Set([...wanted.keys(), ...found.keys()])].flatMap((name) => {

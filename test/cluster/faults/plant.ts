@@ -6,7 +6,7 @@ import { APPLY, type CreateBody, create, MERGE, must, pathOf, remove } from '#te
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 
-/** By the uid that an object has in its scenario: the one that the server gave it. */
+/** Maps an object's uid in the scenario to the uid that the server assigned. */
 type Uids = ReadonlyMap<string, string>;
 
 function typeOf({ kind, apiVersion }: KubeObject): ResourceType {
@@ -21,7 +21,7 @@ function withUids(object: KubeObject, uids: Uids): KubeObject {
   );
 }
 
-/** What a server takes: the rest it sets itself. A Job of a scenario says only what matters there. */
+/** Keeps the fields that a create may set, and completes the scenario's minimal Jobs. */
 function creatable({ status: _status, metadata, ...object }: KubeObject, namespace: string): CreateBody {
   const { name, labels, annotations, ownerReferences, finalizers } = metadata;
   const kept = { name, namespace, labels, annotations, ownerReferences, finalizers };
@@ -47,7 +47,7 @@ function statusOf({ kind, status }: KubeObject): JsonObject {
   return { startTime: time, ...completion, ...all, conditions: [...announced, ...conditions] };
 }
 
-/** Each of the managers that the object names writes what it owns; where none is named, one did all of it. */
+/** Writes each status field with the manager that owns it. Uses a single manager if the object names none. */
 async function writeStatus(server: Endpoint, object: KubeObject, namespace: string): Promise<void> {
   const { apiVersion, kind, metadata } = object;
   if (object.status === undefined) return;
@@ -69,7 +69,7 @@ async function writeStatus(server: Endpoint, object: KubeObject, namespace: stri
   }
 }
 
-/** Owners first, since what they own names the uids that the server gave them. */
+/** Creates owners first, because their dependents refer to the uids that the server assigns. */
 async function createAll(server: Endpoint, objects: readonly KubeObject[], namespace: string): Promise<Uids> {
   const uids = new Map<string, string>();
   let waiting = objects;
@@ -91,10 +91,7 @@ async function createAll(server: Endpoint, objects: readonly KubeObject[], names
   return uids;
 }
 
-/**
- * Brings the objects of a scenario into a namespace of a real server. What the scenario says of uids is said of those
- * that the server gave.
- */
+/** Creates a scenario's objects in a namespace, replacing its uids with those that the server assigns. */
 export async function plant(
   server: Endpoint,
   objects: readonly KubeObject[],

@@ -12,7 +12,7 @@ import { readAll } from '#test/system/scenarios/support/scenario-store.ts';
 import { type Outcome, objectsIn, outcomeOf } from './outcome.ts';
 import { plant } from './plant.ts';
 
-/** A real server with a proxy before it, on which each play has a namespace of its own. */
+/** A real server behind a fault-injecting proxy. Each test run gets its own namespace. */
 export interface Stage {
   readonly server: ApiServer;
   readonly proxy: FaultProxy;
@@ -32,7 +32,7 @@ export async function openStage(server: ApiServer): Promise<Stage> {
   };
 }
 
-/** On one namespace, through the proxy; repeating takes no time, as far as the store can tell. */
+/** Opens a store for one namespace through the proxy. A fake clock makes retry delays instant. */
 function open(
   { server, proxy }: Stage,
   namespace: string,
@@ -55,7 +55,7 @@ function open(
   });
 }
 
-/** A scenario that was planted. */
+/** A scenario whose objects exist on the server. */
 export interface Play {
   readonly scene: Scene;
   readonly namespace: string;
@@ -86,7 +86,7 @@ export async function playTick(
 
 const MOST_TICKS = 6;
 
-/** Clean ticks until nothing changes any more: how many changed something, and what they came to. */
+/** Runs fault-free ticks until nothing changes. Returns how many made changes, and the final state. */
 export async function settle(
   stage: Stage,
   play: Play,

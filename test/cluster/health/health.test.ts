@@ -77,7 +77,7 @@ async function check(expect: ExpectStatic, situation: Situation): Promise<void> 
 }
 
 describeOnServer(
-  'health',
+  'schedule health on a real API server',
   () => {
     beforeAll(async () => {
       const server = await sharedServer();

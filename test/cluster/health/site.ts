@@ -98,7 +98,7 @@ export class Site {
     });
   }
 
-  /** Creates an object as if at an earlier time. */
+  /** Creates an object and backdates it to `offset`. */
   async createAt(offset: number, type: ResourceType, manifest: Manifest): Promise<Stored> {
     const created = await this.create(type, manifest);
     await this.rewrite(type, created.metadata.name, (object) => stamp(object, this.time(offset)));
@@ -110,7 +110,7 @@ export class Site {
     return this.send<Stored>('PATCH', path, patch, MERGE);
   }
 
-  /** Patches an object as if at another time. */
+  /** Patches an object and backdates the write to `offset`. */
   async patchAt(offset: number, ...[type, name, patch, manager = 'gitops', part]: Parameters<Site['patch']>) {
     await this.patch(type, name, patch, manager, part);
     await this.rewrite(type, name, ({ metadata }) => {

@@ -14,15 +14,15 @@ interface LivePod {
   readonly status: { readonly phase: string };
 }
 
-/** What a pod does: it ends with this code, or runs on. */
+/** A pod either exits with this code or keeps running. */
 export type SlotOutcome = { readonly exitCode: number } | 'runs';
 
-/** By the name of its Job, and its index where it has one. */
+/** Chooses a pod's outcome from its Job's name and its index, if any. */
 export type Fates = (job: string, index: number | undefined) => SlotOutcome;
 
 const NODE = 'made-up-node';
 
-/** A pod may go in between. */
+/** Tolerates a pod that has been deleted in the meantime. */
 async function send(server: Endpoint, method: string, path: string, body: object, contentType?: string) {
   const sent = await request(server, method, path, {
     body,
@@ -62,7 +62,7 @@ function running(): object {
   };
 }
 
-/** One step of one pod: bound, running, over; one that is deleted is stopped, and then gone. */
+/** Advances a pod by one step: bound, running, finished. A terminating pod is stopped and then removed. */
 async function move(server: Endpoint, namespace: string, pod: LivePod, fates: Fates): Promise<void> {
   const { name, labels = {}, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
@@ -86,7 +86,7 @@ async function move(server: Endpoint, namespace: string, pod: LivePod, fates: Fa
   if (fate !== 'runs') await status(ended(fate.exitCode));
 }
 
-/** Plays scheduler and kubelet, of which there are none, for a moment: every pod of a namespace gets one step on. */
+/** Simulates the scheduler and kubelet by advancing every pod in the namespace by one step. */
 export async function movePods(server: Endpoint, namespace: string, fates: Fates): Promise<void> {
   const pods = (await listAll(server, POD, namespace)) as unknown as readonly LivePod[];
   for (const pod of pods) await move(server, namespace, pod, fates);

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 
 const TIMES = /(?:Time|At)$/;
 
-/** Names of pods are made up by either controller, and each twin has a namespace of its own. */
+/** Removes pod names and namespaces, which differ between the two Jobs that are compared. */
 function withoutNames(text: string): string {
   return text.replaceAll(/\bfor pod \S+/g, 'for pod its/own');
 }
@@ -24,7 +24,7 @@ function isEmpty(value: Json | undefined): boolean {
   return value === 0 || value === '' || (isObject(value) && Object.keys(value).length === 0);
 }
 
-/** A status field by field, but for times; absent and zero are alike. */
+/** Normalizes a Job status for comparison. Ignores the values of times, and treats zero as absent. */
 export function statusLikeness(status: unknown): JsonObject {
   const all = plain(JSON.parse(JSON.stringify(status ?? {})) as Json);
   if (!isObject(all)) return {};

@@ -4,7 +4,7 @@ const TEMPLATE: JsonObject = {
   spec: { restartPolicy: 'Never', containers: [{ name: 'worker', image: 'registry.example/worker:1' }] },
 };
 
-/** The examples of the document about Jobs, as they stand there. */
+/** Example Job specs. */
 export const SPECS: Readonly<Record<string, JsonObject>> = {
   shards: { completionMode: 'Indexed', completions: 4, parallelism: 2, ttlSecondsAfterFinished: 3600 },
   fail: { backoffLimit: 2 },

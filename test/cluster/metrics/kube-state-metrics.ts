@@ -8,9 +8,9 @@ import { seriesOf } from './series.ts';
 
 const CONFIG = resolve('examples/monitoring/kube-state-metrics.yaml');
 
-/** kube-state-metrics at work on this server with the rights of a kubeconfig. */
+/** A running kube-state-metrics process. */
 export interface KubeStateMetrics {
-  /** Each series with its value, once they are as the caller wants them; else what they are at the end. */
+  /** Scrapes until `isEnough` accepts the series or the timeout expires, and returns the last result. */
   scrape(isEnough: (series: ReadonlyMap<string, number>) => boolean): Promise<ReadonlyMap<string, number>>;
   log(): Promise<string>;
 }
@@ -43,7 +43,7 @@ export async function startKubeStateMetrics(
       series = seriesOf(reply.text);
       return isEnough(series) ? series : undefined;
     };
-    // What is missing is better told by the caller's comparison.
+    // On timeout, the caller's assertion gives the more useful message.
     return until('the series', enough, PATIENCE).catch(() => series);
   };
   return { scrape, log: () => started.log() };

@@ -18,12 +18,12 @@ function seconds(time: string): number {
   return Date.parse(time) / 1000;
 }
 
-/** An object, its status, and the series that must come of it; when it was created the server says. */
+/** An object, its status and its expected series. The server sets the creation time. */
 export interface Exported {
   readonly type: ResourceType;
   readonly object: CreateBody;
   readonly status?: JsonObject;
-  /** What tells when it was created, if anything does. */
+  /** The metric for its creation time, if any. */
   readonly created?: string;
   readonly series: readonly (readonly [
     metric: string,

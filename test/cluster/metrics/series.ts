@@ -1,7 +1,7 @@
 const LINE = /^([a-z_:]+)(?:\{(.*)\})? (\S+)$/;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 
-/** A series as it is compared: its labels by name, without those that say a second time what kind it is of. */
+/** A canonical series name with sorted labels. Omits the `customresource_` labels, which repeat the kind. */
 export function seriesName(metric: string, labels: Readonly<Record<string, string>>): string {
   const texts = Object.entries(labels)
     .filter(([name]) => !name.startsWith('customresource_'))
@@ -9,7 +9,7 @@ export function seriesName(metric: string, labels: Readonly<Record<string, strin
   return `${metric}{${texts.sort().join(',')}}`;
 }
 
-/** The text format of Prometheus, read. */
+/** Parses the Prometheus text format. */
 export function seriesOf(text: string): ReadonlyMap<string, number> {
   const series = new Map<string, number>();
   for (const line of text.split('\n')) {

@@ -5,10 +5,10 @@ import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
 import { type Role, rightsOf, type Subject, untilAllowed } from './rights.ts';
 
-/** Somebody who ticks. */
+/** An account that runs ticks. */
 export interface Account extends Subject {
   readonly kubeconfig: string;
-  /** The file of its configuration. */
+  /** The path of its configuration file. */
   readonly config: string;
 }
 
@@ -18,7 +18,7 @@ export interface AccountWish {
   readonly roles: readonly Role[];
 }
 
-/** With retention, so that everything is done that a tick may do with these roles. */
+/** Enables retention, so that a tick uses every permission of these roles. */
 async function writeConfig({ folder }: ApiServer, name: string, roles: readonly Role[]): Promise<string> {
   const path = join(folder, `${name}.yaml`);
   const cronJob = roles.includes('minutehand-cron-jobs') ? 'manage' : 'observe';
@@ -27,7 +27,7 @@ async function writeConfig({ folder }: ApiServer, name: string, roles: readonly 
   return path;
 }
 
-/** A ServiceAccount that is already there. */
+/** Builds an `Account` for an existing ServiceAccount. */
 export async function serviceAccount(
   server: ApiServer,
   { namespace, name, config }: { readonly namespace: string; readonly name: string; readonly config: string },
@@ -36,7 +36,7 @@ export async function serviceAccount(
   return { user: `system:serviceaccount:${namespace}:${name}`, kubeconfig, config };
 }
 
-/** Made with the commands of `docs/reference/permissions.md`. */
+/** Creates an account with the commands from `docs/reference/permissions.md`. */
 export async function makeAccount(
   server: ApiServer,
   { namespace, name, roles }: AccountWish,

@@ -2,18 +2,18 @@ import type { BeforeWrite } from '#test/cluster/world/command-line.ts';
 import type { Place } from './place.ts';
 import type { State } from './state.ts';
 
-/** One thing that a tick does, small enough to see which rights it takes. */
+/** One action of a tick, small enough to show which RBAC permissions it needs. */
 export interface Behaviour {
-  /** As the end of a sentence about the account. */
+  /** Completes the test title "a tick that ...". */
   readonly does: string;
   /** The configuration says `cronJob: manage`. */
   readonly managesCronJobs?: true;
-  /** Every right that it takes; of the lists, which every tick asks for, those that it is about. */
+  /** The permissions that it needs. Of the lists that every tick sends, names only the relevant ones. */
   readonly needs: readonly string[];
   readonly plant: (place: Place) => Promise<void>;
-  /** What others do between two writes of the tick. */
+  /** A concurrent change between two writes of the tick. */
   readonly meanwhile?: (place: Place) => BeforeWrite;
   readonly wants: State;
-  /** Rights of the writes that are left for the next tick; none if left out. */
+  /** The permissions for writes that are left to the next tick. Default: none. */
   readonly leaves?: readonly string[];
 }

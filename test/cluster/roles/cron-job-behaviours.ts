@@ -33,7 +33,7 @@ function plantCronJob(place: Place, spec: JsonObject = {}): Promise<void> {
   ]);
 }
 
-/** The Job of the night before, as its controller leaves it. */
+/** The status of the previous night's completed Job. */
 function complete(): JsonObject {
   const time = new Date().toISOString().replace(/\.\d+/, '');
   const condition = (type: string): JsonObject => ({
@@ -76,7 +76,7 @@ const MANAGED: readonly Behaviour[] = [
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [CREATED, 'SuccessfulDelete rotate'] },
   },
   {
-    does: 'trims the finished Jobs of a CronJob',
+    does: 'prunes the finished Jobs of a CronJob',
     needs: [...CREATE, STATUS, TELL, DELETE],
     plant: async (place) => {
       await plantCronJob(place, { successfulJobsHistoryLimit: 0 });
@@ -90,22 +90,22 @@ const MANAGED: readonly Behaviour[] = [
     },
   },
   {
-    does: 'finds the Job of a tick that ended before it could write the status',
+    does: 'finds the Job that a crashed tick did not record',
     needs: [...CREATE, STATUS, rightTo('get', JOB)],
     plant: (place) => plantCronJob(place),
     meanwhile: startedMeanwhile,
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [] },
   },
   {
-    does: 'records the slot of a CronJob that was edited meanwhile',
+    does: 'records the slot of a CronJob that was edited during the tick',
     needs: [...CREATE, STATUS, TELL, rightTo('get', CRON_JOB)],
     plant: (place) => plantCronJob(place),
     meanwhile: (place) => editedMeanwhile(place, 'apply', CRON_JOB),
-    // Nothing in its status tells that its active Job is not recorded yet: that waits for a sweep.
+    // The status does not show that the active Job is unrecorded, so that is left to a sweep.
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [CREATED] },
   },
   {
-    does: 'tells only once that a running Job of a CronJob is in the way',
+    does: 'reports only once that a running Job holds a CronJob',
     needs: [TELL, rightTo('list', EVENT)],
     plant: async (place) => {
       await plantCronJob(place, { concurrencyPolicy: 'Forbid' });
@@ -131,7 +131,7 @@ const MANAGED: readonly Behaviour[] = [
 
 export const CRON_JOB_BEHAVIOURS: readonly Behaviour[] = [
   {
-    does: 'foretells the Job of a CronJob that is left to its controller',
+    does: 'forecasts the Job of an observed CronJob',
     needs: [rightTo('list', CRON_JOB), rightTo('list', JOB)],
     plant: (place) => plantCronJob(place),
     wants: { runs: [], settled: ['rotate never'], told: [] },

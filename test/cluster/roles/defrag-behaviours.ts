@@ -28,7 +28,7 @@ function policy({ namespace }: Place, name: string, spec = {}): readonly [typeof
   return [POLICY, defragPolicy(`${namespace}/${name}`, { spec: { schedule: DAILY, ...spec } })];
 }
 
-/** The runs of these nights, each of them over half a minute after its slot. */
+/** Runs these slots. Each run ends 30 seconds after its slot. */
 async function runNights(place: Place, slots: readonly (typeof FIRST)[]): Promise<void> {
   for (const slot of slots) {
     await tickBefore(place, tickAfter(slot));
@@ -46,13 +46,13 @@ const SETTLED = [`nightly ${at(THIRD)}`];
 
 export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   {
-    does: 'stamps the run of an EtcdDefragPolicy',
+    does: 'creates the run of an EtcdDefragPolicy',
     needs: [...CREATE, STATUS, TELL, rightTo('list', POLICY), rightTo('list', DEFRAG)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     wants: { runs: [run(THIRD)], settled: SETTLED, told: ['StampedRun nightly'] },
   },
   {
-    does: 'trims the history of an EtcdDefragPolicy, and deletes runs that have outlived their time',
+    does: 'prunes the history of an EtcdDefragPolicy and deletes expired runs',
     needs: [...CREATE, STATUS, TELL, DELETE],
     plant: async (place) => {
       const limited = policy(place, 'limited', { historyLimit: 1 });
@@ -67,14 +67,14 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
     },
   },
   {
-    does: 'finds the EtcdDefrag of a tick that ended before it could write the status',
+    does: 'finds the EtcdDefrag that a crashed tick did not record',
     needs: [...CREATE, STATUS, rightTo('get', DEFRAG)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     meanwhile: startedMeanwhile,
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [] },
   },
   {
-    does: 'records the slot of an EtcdDefragPolicy that was edited meanwhile',
+    does: 'records the slot of an EtcdDefragPolicy that was edited during the tick',
     needs: [...CREATE, STATUS, TELL, rightTo('get', POLICY)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     meanwhile: (place) => editedMeanwhile(place, 'apply', POLICY),
@@ -82,7 +82,7 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
     leaves: [STATUS],
   },
   {
-    does: 'looks again at an EtcdDefrag that changed before it was deleted',
+    does: 're-reads an EtcdDefrag that changed before it was deleted',
     needs: [...CREATE, STATUS, TELL, DELETE, rightTo('get', DEFRAG)],
     plant: async (place) => {
       await createAll(place, [policy(place, 'nightly', { historyLimit: 0 })]);
@@ -92,7 +92,7 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
     wants: { runs: [run(THIRD)], settled: SETTLED, told: ['StampedRun nightly'] },
   },
   {
-    does: 'tells only once that the name of an EtcdDefrag is taken',
+    does: 'reports only once that the name of an EtcdDefrag is taken',
     needs: [STATUS, TELL, rightTo('list', EVENT)],
     plant: async (place) => {
       const { server, namespace } = place;

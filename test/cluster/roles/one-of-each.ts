@@ -6,7 +6,7 @@ import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from '#test/c
 import { DAILY } from '#test/cluster/world/times.ts';
 import { at, createAll, FOURTH, type Place, stamp, THIRD, tickBefore } from './place.ts';
 
-/** A schedule of each kind that owes the third night. */
+/** Creates one schedule of each kind, due on the third night. */
 export async function plantOneOfEach(place: Place): Promise<void> {
   const { namespace } = place;
   const spec = { schedule: DAILY };
@@ -14,7 +14,7 @@ export async function plantOneOfEach(place: Place): Promise<void> {
     [SNAPSHOT_POLICY, snapshotPolicy(`${namespace}/pg`)],
     [SCHEDULE, snapshotSchedule(`${namespace}/nightly`, { cron: DAILY })],
   ]);
-  // Its next slot is pinned first, which takes a tick.
+  // The SnapshotSchedule needs an earlier tick to pin its next slot.
   await tickBefore(place, instant(THIRD - 3600));
   await createAll(place, [
     [DEFRAG_POLICY, defragPolicy(`${namespace}/defrag`, { spec })],
@@ -22,7 +22,7 @@ export async function plantOneOfEach(place: Place): Promise<void> {
   ]);
 }
 
-/** What the tick of that night makes of them where CronJobs are left to their controller. */
+/** The expected state after that night's tick if CronJobs are only observed. */
 export const ONE_OF_EACH = {
   runs: [`EtcdDefrag defrag-${THIRD} of defrag`, `Snapshot nightly-${stamp(THIRD)}`],
   settled: [`defrag ${at(THIRD)}`, `nightly ${at(THIRD)} > ${at(FOURTH)}`, 'rotate never'],

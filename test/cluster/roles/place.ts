@@ -6,20 +6,20 @@ import { type BeforeWrite, runHere, type Write } from '#test/cluster/world/comma
 import { daysAfter, SLOT } from '#test/cluster/world/times.ts';
 import type { Account } from './accounts.ts';
 
-/** A namespace in which one behaviour is tried. */
+/** A namespace in which one behaviour is tested. */
 export interface Place {
   readonly server: ApiServer;
   readonly namespace: string;
   readonly administrator: Account;
 }
 
-/** Two nights that are over, and the one that the account ticks in. */
+/** The first two nights are history. The account under test ticks on the third. */
 export const FIRST = SLOT;
 export const SECOND = daysAfter(SLOT, 1);
 export const THIRD = daysAfter(SLOT, 2);
 export const FOURTH = daysAfter(SLOT, 3);
 
-/** The tick of the minute after a slot. */
+/** The time of the tick that starts a slot. */
 export function tickAfter(slot: Instant): Instant {
   return instant(slot + 10);
 }
@@ -33,18 +33,18 @@ export async function createAll(
   for (const [type, object] of objects) await create(server, type, object);
 }
 
-/** The flags of an account's command about this place. */
+/** The flags to run a command as this account in this namespace. */
 export function flagsOf({ namespace }: Place, { kubeconfig, config }: Account, now = NOW): readonly string[] {
   return ['--kubeconfig', kubeconfig, '--config', config, '--now', formatInstant(now), '-n', namespace];
 }
 
-/** A tick of the administrator over this place. */
+/** Runs a tick in the namespace as the administrator. */
 export async function tickBefore(place: Place, now: Instant): Promise<void> {
   const { code, stdout, stderr } = await runHere(['reconcile', ...flagsOf(place, place.administrator, now)]);
   if (code !== 0) throw new Error(`the run-up: exit code ${code}\n${stdout}${stderr}`);
 }
 
-/** A tick of the administrator that starts what is due and ends before it writes any status. */
+/** Runs an administrator's tick that starts due runs and dies before it writes any status. */
 async function dyingTick(place: Place): Promise<void> {
   const died = new Error('died');
   const dies: BeforeWrite = ({ verb }) => {
@@ -55,7 +55,7 @@ async function dyingTick(place: Place): Promise<void> {
   });
 }
 
-/** All runs of a type here end as their operator tells it. */
+/** Writes a final status to every run of a type, as its operator would. */
 export async function endRuns(
   { server, namespace }: Place,
   type: ResourceType,
@@ -85,7 +85,7 @@ export function startedMeanwhile(place: Place): BeforeWrite {
   );
 }
 
-/** Somebody puts a label on an object of this type just before it is written to. */
+/** Adds a label to an object of this type just before the tick writes to it. */
 export function editedMeanwhile(
   { server, namespace }: Place,
   verb: Write['verb'],
@@ -103,7 +103,7 @@ export function at(slot: Instant): string {
   return formatInstant(slot);
 }
 
-/** As names of Snapshots have it. */
+/** The timestamp suffix in the name of a slot's Snapshot. */
 export function stamp(slot: Instant): string {
   return formatInstant(slot).replace(/\D/g, '');
 }

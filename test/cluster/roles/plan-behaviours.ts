@@ -21,7 +21,7 @@ import { rightTo } from './rights.ts';
 const CREATE = [rightTo('create', BACKUP_JOB), rightTo('update', PLAN, 'finalizers')];
 const STATUS = rightTo('patch', PLAN, 'status');
 const TELL = rightTo('create', EVENT);
-/** What a driver that only foretells looks at. */
+/** The lists that the Job driver needs even when it only observes. */
 const ORDERS = [BACKUP_CLASS, BACKUP, RESTORE_JOB, JOB_BACKUP_STRATEGY].map((type) => rightTo('list', type));
 
 function plan({ namespace }: Place, annotations = {}): readonly [typeof PLAN, CreateBody] {
@@ -46,7 +46,7 @@ const SETTLED = [`sessions ${at(THIRD)}`];
 
 export const PLAN_BEHAVIOURS: readonly Behaviour[] = [
   {
-    does: 'makes the BackupJob of a Plan',
+    does: 'creates the BackupJob of a Plan',
     needs: [...CREATE, STATUS, TELL, rightTo('list', PLAN), rightTo('list', BACKUP_JOB), ...ORDERS],
     plant: (place) => createAll(place, [plan(place)]),
     wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },
@@ -62,14 +62,14 @@ export const PLAN_BEHAVIOURS: readonly Behaviour[] = [
     wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },
   },
   {
-    does: 'finds the BackupJob of a tick that ended before it could write the status',
+    does: 'finds the BackupJob that a crashed tick did not record',
     needs: [...CREATE, STATUS, rightTo('get', BACKUP_JOB)],
     plant: (place) => createAll(place, [plan(place)]),
     meanwhile: startedMeanwhile,
     wants: { runs: MADE, settled: SETTLED, told: [] },
   },
   {
-    does: 'records the slot of a Plan that was edited meanwhile',
+    does: 'records the slot of a Plan that was edited during the tick',
     needs: [...CREATE, STATUS, TELL, rightTo('get', PLAN)],
     plant: (place) => createAll(place, [plan(place)]),
     meanwhile: (place) => editedMeanwhile(place, 'apply', PLAN),

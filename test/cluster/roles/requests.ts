@@ -3,14 +3,14 @@ import { isWrite, type SentRequests } from '#test/cluster/world/sent.ts';
 import type { Account } from './accounts.ts';
 import { rightTaken } from './rights.ts';
 
-/** The rights that requests of an account took, each once. */
+/** The distinct permissions that an account's requests used. */
 export interface Requests {
   readonly all: readonly string[];
   readonly writes: readonly string[];
   /** Writes, and reads of single objects. */
   readonly beyondLists: readonly string[];
   readonly forbidden: readonly string[];
-  /** Writes that were not refused. */
+  /** Writes that the server accepted. */
   readonly written: readonly string[];
 }
 
@@ -18,7 +18,7 @@ function rights(entries: readonly AuditEntry[]): readonly string[] {
   return [...new Set(entries.map(rightTaken))].sort();
 }
 
-/** Since somebody looked last. */
+/** Summarizes the account's requests since the last call. */
 export async function requestsOf(sent: SentRequests, { user }: Account): Promise<Requests> {
   const own = (await sent.next()).filter((entry) => entry.user.username === user);
   const codeOf = ({ responseStatus }: AuditEntry): number => responseStatus?.code ?? 0;

@@ -15,18 +15,18 @@ export type Role =
   | 'minutehand-coverage'
   | 'minutehand-reconcile';
 
-/** One verb on one resource. */
+/** An RBAC permission: one verb on one resource. */
 export interface Right {
   readonly verb: string;
   readonly group: string;
-  /** With the subresource behind a slash. */
+  /** `resource` or `resource/subresource`. */
   readonly resource: string;
 }
 
 const ROLES = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
 const REVIEWS = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
 
-/** `verb resource.group/subresource`, which is what tells one from another. */
+/** Formats a permission as `verb resource.group/subresource`. */
 export function rightText({ verb, group, resource }: Right): string {
   const [plural, ...subresource] = resource.split('/');
   return `${verb} ${[group === '' ? plural : `${plural}.${group}`, ...subresource].join('/')}`;
@@ -40,7 +40,7 @@ export function rightTo(verb: string, { group, plural }: ResourceType, subresour
   });
 }
 
-/** The right that a request took. */
+/** The permission that a request used. */
 export function rightTaken({ verb, objectRef = {} }: AuditEntry): string {
   const { apiGroup: group = '', resource = '', subresource } = objectRef;
   return rightText({
@@ -57,7 +57,7 @@ function rulesOf(role: Role): readonly JsonObject[] {
   return objects(document['rules']);
 }
 
-/** As `policies/rbac` has them. */
+/** The permissions of a role in `policies/rbac`. */
 export function rightsOf(role: Role): readonly Right[] {
   return rulesOf(role).flatMap(({ apiGroups, resources, verbs }) =>
     texts(apiGroups).flatMap((group) =>
@@ -66,7 +66,7 @@ export function rightsOf(role: Role): readonly Right[] {
   );
 }
 
-/** Somebody, and where; everywhere if no namespace is named. */
+/** A user and a namespace. Without a namespace, access is checked cluster-wide. */
 export interface Subject {
   readonly user: string;
   readonly namespace?: string;
@@ -83,7 +83,7 @@ async function isAllowed(
   return (status as { readonly allowed: boolean }).allowed;
 }
 
-/** Rights are looked up in a cache, which may be a moment behind. */
+/** Waits for a permission change, because the authorizer reads from a cache. */
 export async function untilAllowed(
   server: ApiServer,
   subject: Subject,
@@ -98,7 +98,7 @@ export async function untilAllowed(
 interface Lack {
   readonly role: Role;
   readonly right: Right;
-  /** Who has the role. */
+  /** A user who is bound to the role. */
   readonly subject: Subject;
 }
 
@@ -106,7 +106,7 @@ function ruleOf({ verb, group, resource }: Right): object {
   return { apiGroups: [group], resources: [resource], verbs: [verb] };
 }
 
-/** Takes one right out of a role that is in use, and gives it back whatever happens. */
+/** Removes one permission from a role while `act` runs, and always restores it. */
 export async function without<T>(
   server: ApiServer,
   { role, right, subject }: Lack,

@@ -64,7 +64,7 @@ function schedule({ namespace }: Place, timetable: JsonObject = {}, spec: JsonOb
   return [SCHEDULE, snapshotSchedule(`${namespace}/nightly`, { cron: DAILY, ...timetable }, { spec })];
 }
 
-/** Its next slot is pinned, which takes a tick, and the nights before that one are over. */
+/** Creates the objects, runs a tick to pin the first slot, and then runs the earlier nights. */
 async function plantUntil(
   place: Place,
   objects: readonly Planted[],
@@ -93,7 +93,7 @@ function nightly(slot: Instant, policy = '', source = ''): string {
 
 const SETTLED = [`nightly ${at(THIRD)} > ${at(FOURTH)}`];
 
-/** A Snapshot at work, with the Job that carries it out. */
+/** Creates a running Snapshot and its Job. */
 async function plantRunning(place: Place): Promise<void> {
   const { server, namespace } = place;
   await plantUntil(place, [policy(place, 'pg'), schedule(place, { concurrencyPolicy: 'Replace' })], [SECOND]);
@@ -106,7 +106,7 @@ async function plantRunning(place: Place): Promise<void> {
   }
 }
 
-/** One gets its zone from a Repository and one from a ClusterRepository. */
+/** Creates two schedules that inherit their time zone, from a Repository and from a ClusterRepository. */
 async function plantZones(place: Place): Promise<void> {
   const { namespace } = place;
   const zone = { spec: { scheduleDefaults: { timezone: 'Asia/Tokyo' } } };
@@ -127,7 +127,7 @@ async function plantZones(place: Place): Promise<void> {
   ]);
 }
 
-/** Three o'clock there, nine hours before it is here. */
+/** The same local time in Tokyo, nine hours before the UTC slot. */
 const IN_TOKYO = at(instant(FOURTH - 9 * 3600));
 
 function claim({ namespace }: Place, name: string): Planted {
@@ -169,26 +169,26 @@ export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
     },
   },
   {
-    does: 'pins the first slot in the zone that repositories give',
+    does: 'pins the first slot in the time zone of a repository',
     needs: [STATUS, rightTo('list', REPOSITORY), rightTo('list', CLUSTER_REPOSITORY)],
     plant: plantZones,
     wants: { runs: [], settled: [`far never > ${IN_TOKYO}`, `near never > ${IN_TOKYO}`], told: [] },
   },
   {
-    does: 'replaces a Snapshot at work, and stops its Job',
+    does: 'replaces a running Snapshot and deletes its Job',
     needs: [...REPLACE, rightTo('list', JOB)],
     plant: plantRunning,
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: ['ReplacedActiveRun nightly'] },
   },
   {
-    does: 'looks again at the Job of a Snapshot that changed before it was deleted',
+    does: 're-reads the Job of a Snapshot that changed before it was deleted',
     needs: [...REPLACE, rightTo('get', JOB)],
     plant: plantRunning,
     meanwhile: (place) => editedMeanwhile(place, 'delete', JOB),
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: ['ReplacedActiveRun nightly'] },
   },
   {
-    does: 'trims the failed Snapshots of a SnapshotSchedule',
+    does: 'prunes the failed Snapshots of a SnapshotSchedule',
     needs: [CREATE, STATUS, ...PRUNE],
     plant: async (place) => {
       await plantUntil(
@@ -215,21 +215,21 @@ export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
     wants: { runs: [nightly(SECOND), nightly(THIRD)], settled: SETTLED, told: [] },
   },
   {
-    does: 'finds the Snapshot of a tick that ended before it could write the status',
+    does: 'finds the Snapshot that a crashed tick did not record',
     needs: [CREATE, STATUS, GET],
     plant: (place) => plantUntil(place, [policy(place, 'pg'), schedule(place)], []),
     meanwhile: startedMeanwhile,
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: [] },
   },
   {
-    does: 'records the slot of a SnapshotSchedule that was edited meanwhile',
+    does: 'records the slot of a SnapshotSchedule that was edited during the tick',
     needs: [CREATE, STATUS, rightTo('get', SCHEDULE)],
     plant: (place) => plantUntil(place, [policy(place, 'pg'), schedule(place)], []),
     meanwhile: (place) => editedMeanwhile(place, 'apply', SCHEDULE),
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: [] },
   },
   {
-    does: 'takes the reason for a deletion off a Snapshot that lives on',
+    does: 'removes the deletion reason from a Snapshot that was kept',
     needs: [CREATE, STATUS, ANNOTATE],
     plant: async (place) => {
       const { server, namespace } = place;

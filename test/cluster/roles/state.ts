@@ -11,17 +11,17 @@ import type { ApiBody } from '#test/cluster/support/request.ts';
 import { listAll } from '#test/cluster/world/api.ts';
 import { NOW, type Place } from './place.ts';
 
-/** What a tick leaves behind, one line for each object, sorted. */
+/** The state after a tick, as one sorted line per object. */
 export interface State {
-  /** `Kind name`, of whom, if it keeps its owner from being deleted first, and the reason for a deletion on it. */
+  /** `Kind name`, followed by the owner if the reference blocks its deletion, and by any deletion reason. */
   readonly runs: readonly string[];
   /** `name last`, or `name last > next` where the next slot is recorded. */
   readonly settled: readonly string[];
-  /** `Reason name`, of the events of this instant. */
+  /** `Reason name` for each event of this tick. */
   readonly told: readonly string[];
 }
 
-/** Of a PersistentVolumeClaim and where it is. */
+/** Matches the hash of a PersistentVolumeClaim's namespace and name. */
 const HASH = /(-pvc-.+)-[0-9a-f]{8}$/;
 const RUNS = [DEFRAG, SNAPSHOT, JOB, BACKUP_JOB];
 const SCHEDULES = [POLICY, SCHEDULE, CRON_JOB, PLAN];

@@ -11,18 +11,18 @@ import { type State, stateOf } from './state.ts';
 interface Outcome {
   readonly code: number;
   readonly state: State;
-  /** What the tick after it writes. */
+  /** The writes of the second tick. */
   readonly again: readonly string[];
 }
 
-/** What came of a behaviour that was tried. */
+/** The result of testing one behaviour. */
 export interface Trial {
   readonly outcome: Outcome;
-  /** Of the first tick. */
+  /** The requests of the first tick. */
   readonly requests: Requests;
 }
 
-/** A tick, and another one that finds little to do. */
+/** Runs the tick under test, and a second one that should have little to do. */
 export async function twoTicks(
   { meanwhile }: Behaviour,
   place: Place,
@@ -50,12 +50,15 @@ function isFinalizers(right: string): boolean {
   return right.endsWith('/finalizers');
 }
 
-/** The rights beside lists that requests are seen to take: that to finalizers is looked up by the server itself. */
+/**
+ * The permissions, other than lists, that appear in the audit log. The server checks the one for finalizers
+ * internally.
+ */
 export function visibleNeeds({ needs }: Behaviour): readonly string[] {
   return needs.filter((right) => !right.startsWith('list ') && !isFinalizers(right)).sort();
 }
 
-/** What is refused to whoever lacks a right that this behaviour takes. */
+/** The requests that are forbidden if `right` is missing. */
 export function refusedWithout(right: string, { needs }: Behaviour): readonly string[] {
   if (!isFinalizers(right)) return [right];
   return needs.filter((one) => one.startsWith('create ') && one !== rightTo('create', EVENT));

@@ -7,7 +7,7 @@ import type { Dice } from './dice.ts';
 import { disturb } from './disturbance.ts';
 import { count, type Minute, type Tally } from './report.ts';
 
-/** Where ticks are started and disturbed. */
+/** Everything needed to start ticks and inject faults. */
 export interface Stage {
   readonly ticker: Ticker;
   readonly proxy: FaultProxy;
@@ -15,9 +15,9 @@ export interface Stage {
   readonly tally: Tally;
 }
 
-/** Undisturbed ticks of one minute until it has to be done. */
+/** The maximum number of fault-free ticks needed to complete one minute. */
 const MOST_REPEATS = 5;
-/** How long a tick takes, until one was measured. */
+/** The assumed duration of a tick until one has been measured. */
 const FIRST_GUESS_MS = 1500;
 const FIRST_GUESS_WRITES = 20;
 
@@ -25,7 +25,7 @@ const NUMBERS = { none: 1, one: 5, two: 4, three: 2 } as const;
 const COUNTS = { none: 0, one: 1, two: 2, three: 3 } as const;
 const WAYS = { killed: 8, faulty: 4, 'two at once': 2 } as const;
 
-/** When a process is killed: so many milliseconds after its start, or when so many writes are on their way. */
+/** When to kill a process: after some milliseconds, or at its nth write. */
 type Death = { readonly after: number } | { readonly atWrite: number };
 
 function lately({ tally }: Stage, of: (minute: Minute) => number, guess: number): number {
@@ -33,20 +33,20 @@ function lately({ tally }: Stage, of: (minute: Minute) => number, guess: number)
   return some.length === 0 ? guess : median(some);
 }
 
-/** At any moment of a tick, a little behind its end included. */
+/** Picks a random moment during a tick or shortly after its end. */
 function someTime(stage: Stage): Death {
   const typical = lately(stage, ({ milliseconds }) => milliseconds, FIRST_GUESS_MS);
   return { after: stage.chances.below(Math.ceil(typical * 1.1)) };
 }
 
-/** Most of a short tick is its start: half of the deaths are between two writes. */
+/** Half of the kills happen at a write, because start-up takes most of a short tick's time. */
 function someDeath(stage: Stage): Death {
   if (stage.chances.chance(0.5)) return someTime(stage);
   const typical = lately(stage, ({ writes }) => writes, FIRST_GUESS_WRITES);
   return { atWrite: 1 + stage.chances.below(Math.ceil(typical)) };
 }
 
-/** Never spoils a request: it is there to see it go by. */
+/** A rule that injects no fault, but calls `act` at the nth write. */
 function atWrite(write: number, act: () => void): FaultRule {
   const when = (request: ProxiedRequest): boolean => {
     if (request.write === write) act();
@@ -57,11 +57,11 @@ function atWrite(write: number, act: () => void): FaultRule {
 
 interface SlotOutcome {
   readonly death?: Death | undefined;
-  /** Of all requests from now on; those that are in force already, where none are given. */
+  /** The fault rules from now on. Default: keep the current ones. */
   readonly rules?: readonly FaultRule[];
 }
 
-/** One process from its start to its end. */
+/** Runs one tick process to its end. */
 async function runTick(stage: Stage, now: Instant, { death, rules }: SlotOutcome): Promise<TickEnd> {
   const { tally, proxy } = stage;
   const tick = startTick(stage.ticker, now);
@@ -104,13 +104,13 @@ async function disturbedTick(stage: Stage, now: Instant): Promise<void> {
   await (way === 'two at once' ? twoTicks(stage, now) : oneTick(stage, now, way === 'killed'));
 }
 
-/** Ticks of one minute that go wrong. */
+/** Runs ticks for one minute with kills and faults. */
 export async function disturbMinute(stage: Stage, now: Instant): Promise<void> {
   const number = COUNTS[stage.chances.weighed(NUMBERS)];
   for (let tick = 0; tick < number; tick++) await disturbedTick(stage, now);
 }
 
-/** Undisturbed ticks of the same minute until one says that all is done. */
+/** Repeats fault-free ticks for the same minute until one reports that all is done. */
 export async function settleMinute(
   stage: Stage,
   now: Instant,

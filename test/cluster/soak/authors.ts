@@ -4,7 +4,7 @@ import type { PlanTimetable } from './books/plan.ts';
 import type { Cell } from './books/snapshots.ts';
 import type { Dice } from './dice.ts';
 
-/** What the authors of a cluster mean; one entry of each list is one book. */
+/** The generated schedules. Each list entry becomes one `Book`. */
 export interface Authors {
   readonly minutely: readonly { readonly timetable: Timetable; readonly isValid: boolean }[];
   readonly plans: readonly PlanTimetable[];
@@ -12,9 +12,9 @@ export interface Authors {
 }
 
 export interface Wish {
-  /** Of all four kinds together. */
+  /** The total over all four kinds. */
   readonly schedules: number;
-  /** How many of a hundred schedules are due in every minute. */
+  /** The percentage of schedules that are due every minute. */
   readonly minutely: number;
 }
 
@@ -31,7 +31,7 @@ const SPREAD = Array.from({ length: 12 }, (_, index) => index * 5);
 
 export const namespaces: readonly string[] = NAMESPACES;
 
-/** Five fields, without anything that only one kind can read. */
+/** Five-field expressions that every kind accepts. */
 export const EXPRESSIONS: readonly string[] = [
   '*/5 * * * *',
   '3-59/7 * * * *',
@@ -43,7 +43,7 @@ export const EXPRESSIONS: readonly string[] = [
   '30 1 * * *',
   '0 0 * * 1-5',
 ];
-/** The same with what a SnapshotSchedule reads beside it. */
+/** Adds the syntax that only a SnapshotSchedule accepts. */
 export const CRONS: readonly string[] = [
   ...EXPRESSIONS,
   'H * * * *',
@@ -52,7 +52,7 @@ export const CRONS: readonly string[] = [
   '0 2 * * 7',
 ];
 
-/** Five fields, as definitions ask for, and no date all the same. */
+/** Expressions with the five fields that the CRDs require, but no valid date. */
 const BAD = ['0 0 30 2 *', '61 * * * *', '0 25 * * *'] as const;
 
 function numbered(prefix: string, index: number): string {
@@ -74,7 +74,7 @@ function timetableOf(
   wish: Wish,
 ): Authors['minutely'][number] {
   const isJob = kind === 'CronJob';
-  // The API itself refuses a CronJob that cannot be read.
+  // The API server rejects a CronJob with an unparseable schedule.
   const isValid = isJob || !dice.chance(0.03);
   const timetable: Timetable = {
     kind,
@@ -126,14 +126,14 @@ function snapshotTimetable(name: string, dice: Dice, wish: Wish): Omit<SnapshotT
 }
 
 /**
- * What one schedule replaces makes room for another that shares its policy, and whether that happens in the same minute
- * depends on how many ticks died in it: schedules that share a policy replace nothing.
+ * Schedules that share a policy must not use Replace. A replaced run unblocks the other schedule, and whether that
+ * happens in the same minute depends on how many ticks were killed.
  */
 function neverReplaces(timetable: SnapshotTimetable): SnapshotTimetable {
   return timetable.concurrency === 'Replace' ? { ...timetable, concurrency: 'Forbid' } : timetable;
 }
 
-/** One schedule with a policy, two that share one, or one that selects two; some with two repositories. */
+/** Generates one schedule with a policy, two that share one, or one that selects two. Some have two repositories. */
 function cellOf({ index, schedules }: CellWish, dice: Dice, wish: Wish): Cell {
   const selects = schedules === 1 && dice.chance(0.3);
   const tier = numbered('tier', index);

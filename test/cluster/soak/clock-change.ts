@@ -9,7 +9,7 @@ function offsetAt(at: number): number {
 }
 
 /**
- * Some hours before clocks change next in Europe, and at least some hours ahead: whatever a server creates now is
+ * Returns a time a few hours before the next European clock change. It is always in the future, so every object is
  * older than every tick.
  */
 export function beforeClockChange(now: number): Instant {

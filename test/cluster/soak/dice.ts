@@ -1,10 +1,10 @@
-/** Chances that come again with their seed. */
+/** A seeded random number generator. */
 export interface Dice {
-  /** Whole, from 0 on. */
+  /** An integer from 0 to `limit - 1`. */
   below(limit: number): number;
   chance(probability: number): boolean;
   pick<T>(values: readonly T[]): T;
-  /** One of the names, each as often as its weight says. */
+  /** Picks a key with a probability proportional to its weight. */
   weighed<T extends string>(weights: Readonly<Record<T, number>>): T;
 }
 

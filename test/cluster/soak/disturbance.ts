@@ -7,7 +7,7 @@ import {
 } from '#test/support/fault-proxy.ts';
 import type { Dice } from './dice.ts';
 
-/** What may befall a request, and how often beside the others. */
+/** The possible faults and their relative weights. */
 const WRITES = {
   'cut before': 4,
   'answer lost': 6,
@@ -60,19 +60,16 @@ function choose(request: ProxiedRequest, dice: Dice, canHang: boolean): FaultNam
 
 export interface Disturbance {
   readonly rules: readonly FaultRule[];
-  /** How often each was met. */
+  /** How often each fault was injected. */
   readonly met: ReadonlyMap<FaultName, number>;
 }
 
-/**
- * Every request meets a fault with this probability.
- * @param canHang somebody ends a process that waits for ever
- */
+/** Injects a fault into each request with this probability. Set `canHang` only if the process will be killed. */
 export function disturb(dice: Dice, probability: number, canHang: boolean): Disturbance {
   const met = new Map<FaultName, number>();
   let asked = 0;
   let chosen: FaultName | undefined;
-  // Each rule is asked about a request in turn; the dice are thrown once for all of them.
+  // The proxy asks each rule in turn, but the fault is drawn only once per request.
   const isMet = (request: ProxiedRequest, name: FaultName): boolean => {
     if (request.nth !== asked) {
       asked = request.nth;

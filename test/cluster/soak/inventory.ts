@@ -23,7 +23,7 @@ function idOf(type: ResourceType, { metadata = {} }: ApiBody): string {
   return runId(type, namespace, name);
 }
 
-/** By the id of each run: the slot that it carries. */
+/** Maps the id of each run in the cluster to its slot. */
 async function runsThere(server: Endpoint, books: readonly Book[]): Promise<ReadonlyMap<string, string>> {
   const types = typesOf(books, ({ runType }) => [runType]);
   const lists = await Promise.all(
@@ -74,7 +74,7 @@ async function wrongAnchors(server: Endpoint, books: readonly Book[]): Promise<r
   );
 }
 
-/** Where the cluster is not what the books say, in words: runs, the slots that they carry, and statuses. */
+/** Describes how the cluster's runs, slots and statuses differ from the models. */
 export async function compareAll(server: Endpoint, books: readonly Book[]): Promise<readonly string[]> {
   const expected = runsExpected(books);
   const there = await runsThere(server, books);

@@ -8,7 +8,7 @@ import { type Book, runId, runNamespace } from './books/book.ts';
 
 const RUN_TYPES = [JOB, DEFRAG, SNAPSHOT, BACKUP_JOB];
 
-/** What the requests of one minute came to, by what the server answered and whoever heard the answer. */
+/** The effects of one minute's requests according to the audit log, even if the client lost the response. */
 export interface Deeds {
   readonly created: readonly string[];
   readonly deleted: readonly string[];
@@ -34,18 +34,18 @@ export function deedsOf(entries: readonly AuditEntry[]): Deeds {
     created: done('create'),
     deleted: done('delete'),
     requests: ours.length,
-    // A tick says that it was there, whatever it did.
+    // Every tick writes its Lease, so those writes do not count.
     writes: ours.filter((entry) => isWrite(entry) && isDone(entry) && entry.objectRef?.resource !== 'leases')
       .length,
   };
 }
 
-/** Everything that was ever created, held against what the books expect. */
+/** Checks every create against the models. */
 export interface Ledger {
   readonly created: () => number;
-  /** @returns what is wrong with a minute, in words; nothing is right */
+  /** @returns the problems found in this minute, if any */
   settle(now: number, deeds: Deeds): readonly string[];
-  /** Ids of runs that history, time to live or retention should have taken. */
+  /** The ids of runs that a history limit, time to live or retention should have deleted. */
   overdue(now: number): readonly string[];
 }
 

@@ -6,22 +6,22 @@ import { type Book, runId, runNamespace } from './books/book.ts';
 import { unwantedBackupJobs } from './books/plan.ts';
 import type { Dice } from './dice.ts';
 
-/** How a run will fare. */
+/** The predetermined outcome of a run. */
 interface Life {
   readonly ends: number;
   readonly succeeds: boolean;
   hasBegun: boolean;
 }
 
-/** What people and operators do between two ticks. */
+/** Simulates users and operators between ticks. */
 export interface Operator {
-  /** Runs begin and end, users clear away what ended, authors edit some schedules; returns how many did. */
+  /** Starts and ends runs, deletes finished ones and edits schedules. Returns the number of edits. */
   passTime(last: number, now: number, edits: number): Promise<number>;
-  /** Every run that is left ends. */
+  /** Ends every unfinished run. */
   endAll(last: number): Promise<void>;
 }
 
-/** More ends at once would not have a second each. */
+/** The limit that lets each run end in a different second. */
 const MOST_ENDS = 45;
 const MINUTE = 60;
 
@@ -48,7 +48,7 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
     return life;
   }
 
-  /** Ends have a second each, so that everybody agrees which one is older. */
+  /** Each run ends in a different second, so that their order is unambiguous. */
   function writesFor(book: Book, last: number, isOver: (life: Life) => boolean): readonly Write[] {
     const writes: Write[] = [];
     let ends = 0;
@@ -90,7 +90,7 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
     const edits = Array.from({ length: count }, () => dice.pick(editable).edit?.(dice)).filter(
       (edit) => edit !== undefined,
     );
-    // One after the other: two may be of one schedule.
+    // Sequential, because two edits may target the same schedule.
     for (const { member, spec } of edits)
       await must(server, 'PATCH', `${pathOf(member)}?fieldManager=somebody`, { spec }, MERGE);
     return edits.length;

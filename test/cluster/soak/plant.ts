@@ -90,7 +90,7 @@ async function plantCell(server: Endpoint, cell: Cell): Promise<Book> {
   return snapshotBook(cell, born, CRONS);
 }
 
-/** All of it on the server, and a book for each that belongs together. */
+/** Creates all objects on the server, and returns one model per group of related schedules. */
 export async function plant(server: Endpoint, authors: Authors): Promise<readonly Book[]> {
   for (const namespace of [...namespaces, NAMESPACE]) await createNamespace(server, namespace);
   return [

@@ -1,14 +1,14 @@
 import { median } from '#tools/bench/section.ts';
 import type { FaultName } from './disturbance.ts';
 
-/** One minute that was settled, as far as figures go. */
+/** The measurements of one completed minute. */
 export interface Minute {
-  /** Of the tick that came through. */
+  /** The peak memory of the tick that succeeded. */
   readonly peak: number;
   readonly cpu: number;
   readonly milliseconds: number;
   readonly reads: number;
-  /** Of all ticks of the minute. */
+  /** The total over all ticks of the minute. */
   readonly writes: number;
   readonly created: number;
 }
@@ -16,10 +16,10 @@ export interface Minute {
 export interface Tally {
   ticks: number;
   kills: number;
-  /** Processes that were not alone. */
+  /** The number of times that ticks ran concurrently. */
   doubles: number;
   edits: number;
-  /** Ticks that nothing disturbed and that had to be repeated all the same. */
+  /** Fault-free ticks that still had to be repeated. */
   repeated: number;
   readonly faults: Map<FaultName, number>;
   readonly codes: Map<string, number>;
@@ -43,7 +43,7 @@ export function count<K>(counts: Map<K, number>, key: K, by = 1): void {
   counts.set(key, (counts.get(key) ?? 0) + by);
 }
 
-/** The figures of a quarter of the soak. */
+/** The measurements of one quarter of the soak test. */
 export interface Quarter {
   readonly peak: number;
   readonly cpu: number;

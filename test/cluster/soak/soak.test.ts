@@ -8,17 +8,17 @@ const SEED = Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610);
 const SIZE = IS_LONG
   ? { schedules: 2000, minutely: 1, seconds: 600, minutes: 0, edits: 12, outages: 0.02 }
   : { schedules: 60, minutely: 10, seconds: 0, minutes: 32, edits: 2, outages: 0.05 };
-/** So much more may the last quarter take than the first: what grows with time would grow by far more. */
+/** The allowed growth from the first quarter to the last. A leak would exceed it by far. */
 const FLAT = 1.25;
 
-/** Simulated hours pass in minutes: what is an hour's worth of events elsewhere is a minute's here. */
+/** Simulated hours pass in minutes, so events must expire after a minute instead of an hour. */
 const NEEDS = { eventLifetime: 60 };
 
 describeOnServer(
-  'a soak',
+  'soak test',
   () => {
     test(
-      `starts exactly the runs that are expected, whatever kills and disturbs its ticks, and grows in nothing`,
+      'ticks start exactly the expected runs despite kills and faults, without growth in memory or requests',
       async () => {
         const options: SoakOptions = { ...SIZE, seed: SEED };
         console.log(`soak with MINUTEHAND_SEED=${SEED}: ${JSON.stringify(SIZE)}`);
@@ -33,7 +33,7 @@ describeOnServer(
         const reads = tally.minutes.map((minute) => minute.reads);
         const later = reads.splice(reads.length / 2);
         expect(Math.min(...later)).toBeLessThan(Math.min(...reads) * FLAT);
-        // Of a few runs nothing can be said.
+        // A short test has too few runs for this ratio.
         if (IS_LONG) expect(last?.writesPerRun).toBeLessThan((first?.writesPerRun ?? 0) * FLAT);
       },
       (SIZE.seconds + 3000) * 1000,

@@ -21,19 +21,19 @@ import { newTally, type Tally } from './report.ts';
 
 export interface SoakOptions extends Wish {
   readonly seed: number;
-  /** How long it goes on at least, in seconds of the clock and in minutes that are played. */
+  /** The minimum duration, in real seconds and in simulated minutes. */
   readonly seconds: number;
   readonly minutes: number;
-  /** Edits of schedules in a minute, at most. */
+  /** The maximum number of schedule edits per minute. */
   readonly edits: number;
-  /** The chance that there was no tick for hours. */
+  /** The probability of a long gap between ticks. */
   readonly outages: number;
 }
 
 const MINUTE = 60;
-/** Minutes until the history of the busy schedules is full: what is measured begins behind them. */
+/** Minutes until the busy schedules reach their history limits. Measuring starts afterwards. */
 const WARM_UP = 6;
-/** Between two looks at everything. */
+/** The interval between full comparisons of the cluster with the models. */
 const MINUTES_BETWEEN_LOOKS = 20;
 /** A sweep over all history takes an hour at most. */
 const MOST_SETTLING = 61;
@@ -61,7 +61,7 @@ interface Soak {
   readonly audit: ReturnType<ApiServer['auditTail']>;
 }
 
-/** So many seconds into a minute that no slot, deadline or life ends there. */
+/** Picks the next tick time, at a second on which no slot, deadline or time to live falls. */
 function nextMinute(last: Instant, { chances, options }: Soak): Instant {
   const minute = Math.floor(last / MINUTE) * MINUTE;
   const minutes = chances.chance(options.outages) ? 45 + chances.below(60) : 1 + chances.below(3);
@@ -79,7 +79,7 @@ interface MinuteOptions {
   readonly isMeasured: boolean;
 }
 
-/** All attempts of one minute, and what came of them. */
+/** Runs all ticks of one minute and checks the result. */
 async function playMinute(
   soak: Soak,
   now: Instant,
@@ -125,7 +125,7 @@ async function soakOn(soak: Soak, start: Instant, say: (line: string) => void): 
   return last;
 }
 
-/** Everything that runs ends, and all that is too old goes. */
+/** Ends all runs, and ticks until every outdated run is pruned. */
 async function settleAll(soak: Soak, from: Instant): Promise<void> {
   let last = from;
   for (let minute = 0; ; minute++) {
@@ -143,7 +143,7 @@ async function settleAll(soak: Soak, from: Instant): Promise<void> {
   demandNothing(idle.writes === 0 ? [] : [`${idle.writes} writes`], last, 'a tick behind the end');
 }
 
-/** @throws what differs from what the books expect */
+/** @throws if the cluster differs from the models */
 export async function runSoak(
   server: ApiServer,
   options: SoakOptions,

@@ -19,33 +19,33 @@ import type { Start, StartedProcess } from './started-process.ts';
 import { startProcess } from './started-process.ts';
 
 export interface ApiServerOptions {
-  /** Who sets `blockOwnerDeletion` needs the right to update the owner's finalizers. */
+  /** If true, setting `blockOwnerDeletion` requires permission to update the owner's finalizers. */
   readonly ownerReferencesPermissionEnforcement?: boolean;
-  /** False: every read goes to etcd, so that what is compacted there is gone at once. */
+  /** If false, every read goes to etcd, so that compaction takes effect immediately. */
   readonly watchCache?: boolean;
-  /** Seconds that an event is kept, instead of an hour. */
+  /** How long events are kept, in seconds. Default: one hour. */
   readonly eventLifetime?: number;
 }
 
-/** etcd and kube-apiserver on loopback, with everything that belongs to them in one temporary folder. */
+/** etcd and kube-apiserver on loopback, with all their files in one temporary directory. */
 export interface ApiServer extends Endpoint {
   readonly folder: string;
-  /** The administrator's, as a file. */
+  /** The path of the administrator's kubeconfig. */
   readonly kubeconfig: string;
   readonly processes: readonly StartedProcess[];
   kubectl(args: readonly string[], input?: string): Promise<KubectlResult>;
-  /** One more program, in the folder of the server. It is stopped with the server, if not before. */
+  /** Starts another program in the server's directory. It is stopped with the server. */
   readonly start: Start;
-  /** With these controllers and no other, at work. It is stopped with the server, if not before. */
+  /** Starts kube-controller-manager with only these controllers. It is stopped with the server. */
   controllerManager(controllers: readonly string[], flags?: readonly string[]): Promise<StartedProcess>;
-  /** Every request answered so far, except the server's own and the question whether it is ready. */
+  /** Every completed request, except for the server's own and readiness checks. */
   auditLog(): Promise<readonly AuditEntry[]>;
-  /** The same, for whoever asks again and again. */
+  /** Reads the audit log incrementally. */
   auditTail(): AuditTail;
-  /** For a ServiceAccount that is there. */
+  /** Issues a token for an existing ServiceAccount. */
   tokenFor(namespace: string, serviceAccount: string): Promise<string>;
   kubeconfigFor(token: string): Promise<string>;
-  /** Older revisions are gone, as they are after five minutes. */
+  /** Compacts etcd, which normally happens every five minutes. */
   compact(): Promise<void>;
   stop(): Promise<void>;
 }
@@ -78,14 +78,14 @@ async function startIn(folder: string, assets: Assets, options: ApiServerOptions
   const guard = guardProcesses(folder);
   const processes: StartedProcess[] = [];
   const start: Start = async (program, args) => {
-    // With its number: the same program may be started again.
+    // Numbered, because the same program may be started again.
     const logName = `${processes.length + 1}-${basename(program)}`;
     const started = await startProcess(guard, folder, logName, program, args);
     processes.push(started);
     return started;
   };
   const stop = async () => {
-    // The last one first: nobody then misses whom it depends on. Nothing is worth saving, so it is quick.
+    // Stop in reverse order, so that no process loses a dependency. SIGKILL is fine because no data is kept.
     for (const started of [...processes].reverse()) await started.stop('SIGKILL');
     await rm(folder, { recursive: true, force: true });
     guard.release();
@@ -125,7 +125,7 @@ async function startIn(folder: string, assets: Assets, options: ApiServerOptions
       stop,
     };
   } catch (error) {
-    // What was started before the step that failed.
+    // Stop the processes that started before the failure.
     await stop();
     throw error;
   }

@@ -12,7 +12,7 @@ export const BINARIES = [
 ] as const;
 export type Binary = (typeof BINARIES)[number];
 
-/** KUBEBUILDER_ASSETS of other projects hold these three; the others are extras. */
+/** A standard KUBEBUILDER_ASSETS directory has these three. The other binaries are optional. */
 export const REQUIRED: readonly Binary[] = ['etcd', 'kube-apiserver', 'kubectl'];
 
 export const OF_KUBERNETES: readonly Binary[] = ['kube-apiserver', 'kubectl', 'kube-controller-manager'];
@@ -21,7 +21,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface AssetFolder {
   readonly folder: string;
-  /** A folder given by hand is never written to, and its version is whatever lies there. */
+  /** True if the user chose the directory. It is then never written to, and its version is not checked. */
   readonly given: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface Assets extends AssetFolder {
   path(binary: Binary): string;
 }
 
-/** The release that the set-up builds, as its go.mod says it: `1.36.3`. */
+/** The Kubernetes version that the set-up script builds, read from its go.mod, such as `1.36.3`. */
 export function kubernetesVersion(): string {
   const file = new URL('../../../tools/cluster/setup/kubernetes/go.mod', import.meta.url);
   const version = /^\s*k8s\.io\/kubernetes v(\S+)/m.exec(readFileSync(file, 'utf8'))?.[1];
@@ -64,7 +64,7 @@ export function readAssets(environment: Environment = process.env): Assets {
   return { ...folder, version, has: new Set(BINARIES.filter((binary) => isExecutable(path(binary)))), path };
 }
 
-/** Why no server can be started; undefined where all that is needed is there. */
+/** Explains why no server can be started. Returns undefined if all needed binaries exist. */
 export function missingReason(assets: Assets, needed: readonly Binary[] = REQUIRED): string | undefined {
   const missing = needed.filter((binary) => !assets.has.has(binary));
   if (missing.length === 0) return undefined;

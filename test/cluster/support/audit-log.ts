@@ -4,7 +4,7 @@ import type { Endpoint } from './request.ts';
 import { request } from './request.ts';
 import { until } from './until.ts';
 
-/** One finished request, as `audit.k8s.io/v1` has it at the level Metadata. */
+/** One `audit.k8s.io/v1` event at the Metadata level. */
 export interface AuditEntry {
   readonly auditID: string;
   readonly stage: 'ResponseStarted' | 'ResponseComplete' | 'Panic';
@@ -22,11 +22,11 @@ export interface AuditEntry {
   };
   readonly responseStatus?: { readonly code?: number; readonly reason?: string };
   readonly requestReceivedTimestamp: string;
-  /** When it was answered, where that is its stage. */
+  /** When the request reached `stage`. */
   readonly stageTimestamp: string;
 }
 
-/** What the server asks of itself is no request of anybody. */
+/** Excludes the server's requests to itself. */
 export const AUDIT_POLICY = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -38,7 +38,7 @@ rules:
   - level: Metadata
 `;
 
-/** Its requests are no entries of the log. */
+/** Marker requests are removed from the returned entries. */
 const MARKER = 'audit-log-marker';
 
 function parse(lines: string): AuditEntry[] {
@@ -48,7 +48,7 @@ function parse(lines: string): AuditEntry[] {
     .map((line) => JSON.parse(line) as AuditEntry);
 }
 
-/** What stands behind a place in the file, up to its last whole line. */
+/** Reads the complete lines after `offset`. */
 async function linesFrom(file: string, offset: number): Promise<Buffer> {
   const handle = await open(file);
   try {
@@ -61,15 +61,15 @@ async function linesFrom(file: string, offset: number): Promise<Buffer> {
   }
 }
 
-/** The log piece by piece: of a long one nobody reads what was read before. */
+/** Reads the audit log incrementally. */
 export interface AuditTail {
-  /** The requests that were answered before this call, and were not given yet; the first call begins with the server. */
+  /** Returns the requests completed since the previous call, or since the server started. */
   next(): Promise<readonly AuditEntry[]>;
 }
 
 /**
- * An entry is written after its answer was sent, so that a request of our own, known by its id, marks the place up to
- * which the file has to be there.
+ * The server logs a request after responding. Each read therefore sends a marker request, and waits until that
+ * appears in the file.
  */
 export function tailAuditLog(server: Endpoint, file: string): AuditTail {
   let offset = 0;

@@ -6,11 +6,11 @@ import { until } from './until.ts';
 export interface ControllerManagerRequest {
   readonly kubeconfig: string;
   readonly controllers: readonly string[];
-  /** Beside those that it cannot do without here. */
+  /** Extra command-line flags. */
   readonly flags?: readonly string[] | undefined;
 }
 
-/** The built-in controllers of Kubernetes, those of these names; returns when the first of them is at work. */
+/** Starts kube-controller-manager with the named controllers, and waits until the first one is running. */
 export async function startControllerManager(
   start: Start,
   assets: Assets,
@@ -22,7 +22,7 @@ export async function startControllerManager(
     `--kubeconfig=${kubeconfig}`,
     `--controllers=${controllers.join(',')}`,
     '--leader-elect=false',
-    // It serves nothing: no port, no certificate.
+    // Disable serving, so that it needs no port or certificate.
     '--secure-port=0',
     ...flags,
   ]);

@@ -6,7 +6,7 @@ import { until } from './until.ts';
 
 export interface Etcd extends StartedProcess {
   readonly endpoint: string;
-  /** Forgets every older revision, as etcd does after five minutes: lists that are half read are gone. */
+  /** Discards older revisions, which expires the continue tokens of unfinished lists. */
   compact(): Promise<void>;
 }
 
@@ -29,7 +29,7 @@ export function call(socketPath: string, method: string, path: string, body?: un
   });
 }
 
-/** etcd on a socket inside the folder: no port to collide on, and nobody else can reach it. */
+/** Starts etcd on a Unix socket in the directory, which avoids port collisions and outside access. */
 export async function startEtcd(start: Start, folder: string, program: string): Promise<Etcd> {
   const socket = join(folder, 'etcd.sock');
   const started = await start(program, [
@@ -39,7 +39,7 @@ export async function startEtcd(start: Start, folder: string, program: string): 
     '--initial-advertise-peer-urls=http://127.0.0.1:2380',
     '--listen-peer-urls=http://127.0.0.1:0',
     `--listen-client-urls=unix://${socket}`,
-    // Has to be an address of host and port; nobody asks it.
+    // etcd requires a host and port here, but nothing connects to it.
     '--advertise-client-urls=http://127.0.0.1:2379',
     '--unsafe-no-fsync',
     '--log-level=warn',

@@ -18,7 +18,7 @@ import { until } from './until.ts';
 export const POLICIES = resolve(import.meta.dirname, '..', '..', '..', 'policies');
 const ACCOUNTS: readonly Account[] = ['minutehand-plan', 'minutehand-reconcile'];
 
-/** @returns what it printed */
+/** @returns kubectl's stdout */
 export async function mustKubectl(
   server: ApiServer,
   args: readonly string[],
@@ -40,7 +40,7 @@ export function isWarned({ status, headers }: Answer, { says }: RuleCase): boole
   return status < 300 && String(headers['warning'] ?? '').includes(says);
 }
 
-/** A rule takes effect some time after it was stored: until then its known-bad object is let through. */
+/** Waits until the policy rejects its known-bad object, because policies take effect with a delay. */
 export async function takesEffect(server: ApiServer, file: string): Promise<void> {
   const known = RULE_CASES.find((one) => one.file === file);
   if (known === undefined) throw new Error(`no case for ${file}`);
@@ -60,7 +60,7 @@ function binding(account: Account, role: string): JsonObject {
   };
 }
 
-/** A server that knows a definition still puts off its first lists for a while (429). */
+/** Waits until lists succeed. The server answers 429 for a while after a CRD is established. */
 export async function areServed(server: ApiServer): Promise<void> {
   for (const { resource } of CUSTOM_RESOURCES) {
     await until(`${resource.plural} are served`, async () => {
@@ -70,7 +70,10 @@ export async function areServed(server: ApiServer): Promise<void> {
   }
 }
 
-/** All of `policies/` by real kubectl, and everything in effect; a namespace with the accounts of the cases as well. */
+/**
+ * Applies `policies/` with kubectl and waits until it takes effect. Also creates the test cases' namespace and
+ * accounts.
+ */
 export async function installPolicies(server: ApiServer): Promise<void> {
   await mustKubectl(server, ['create', 'namespace', NAMESPACE]);
   await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
@@ -83,7 +86,7 @@ export async function installPolicies(server: ApiServer): Promise<void> {
     }
   }
   await mustKubectl(server, ['create', '-f', '-'], binding(PLAIN_ACCOUNT, 'minutehand-reconcile'));
-  // Its own role ends before the rules that look after it: drivers of others may have any rights.
+  // Grant full access, so that the cases reach the admission policies instead of failing RBAC.
   await mustKubectl(server, ['create', '-f', '-'], binding('minutehand-job-driver', 'cluster-admin'));
   const files = new Set(RULE_CASES.map(({ file }) => file).filter((file) => file.startsWith('admission/')));
   for (const file of files) await takesEffect(server, file);

@@ -19,7 +19,7 @@ export interface KubeApiserverRequest {
 
 const PORT_ATTEMPTS = 5;
 const START_TIMEOUT = 60_000;
-/** Whoever else took the port may accept the connection and never say a word. */
+/** Another process on the port may accept the connection and never respond. */
 const READY_TIMEOUT = 2_000;
 
 async function writeFiles(folder: string, adminToken: string): Promise<void> {
@@ -53,7 +53,7 @@ function flags({ folder, etcd, extraFlags }: KubeApiserverRequest, port: number)
     `--service-account-key-file=${join(folder, 'service-account.pub')}`,
     '--disable-admission-plugins=ServiceAccount',
     `--audit-log-path=${join(folder, 'audit.log')}`,
-    // Megabytes: all of it in one file.
+    // In megabytes, large enough to prevent log rotation.
     '--audit-log-maxsize=100000',
     `--audit-policy-file=${join(folder, 'audit-policy.yaml')}`,
     '--profiling=false',
@@ -61,7 +61,7 @@ function flags({ folder, etcd, extraFlags }: KubeApiserverRequest, port: number)
   ];
 }
 
-/** Ready means all its own start-up work, and the namespace `default`, which it makes a little later. */
+/** Checks /readyz, and also the namespace `default`, which the server creates slightly later. */
 async function isReady(endpoint: Endpoint): Promise<boolean> {
   const ready = await request(endpoint, 'GET', '/readyz', { timeout: READY_TIMEOUT });
   if (ready.status !== 200) return false;
@@ -69,7 +69,7 @@ async function isReady(endpoint: Endpoint): Promise<boolean> {
   return namespace.status === 200;
 }
 
-/** @returns `portTaken` where somebody else took the port in the meantime */
+/** @returns `portTaken` if another process took the port in the meantime */
 function startOn(asked: KubeApiserverRequest, started: StartedProcess, port: number) {
   return until<Endpoint | 'portTaken'>(
     'kube-apiserver is ready',
@@ -79,7 +79,7 @@ function startOn(asked: KubeApiserverRequest, started: StartedProcess, port: num
         if (log.includes('address already in use')) return 'portTaken';
         throw new Error(`kube-apiserver ended:\n${log.slice(-4000)}`);
       }
-      // It makes the pair itself. The file ends with the authority that signed it, so that it vouches for itself.
+      // The server generates its own certificate. The file also contains the CA that signed it.
       const ca = await readFile(join(asked.folder, 'certificates', 'apiserver.crt'), 'utf8').catch(() => '');
       if (ca === '') return undefined;
       const endpoint = { url: `https://127.0.0.1:${port}`, ca, adminToken: asked.adminToken };

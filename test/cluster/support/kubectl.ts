@@ -7,7 +7,7 @@ export interface KubectlResult {
   readonly stderr: string;
 }
 
-/** Real kubectl with this configuration; what it learns about the server it keeps in the folder, not at home. */
+/** Runs kubectl with this kubeconfig. Its discovery cache goes to `folder` instead of the home directory. */
 export function runKubectl(
   program: string,
   kubeconfig: string,
@@ -25,7 +25,7 @@ export function runKubectl(
   child.stderr.setEncoding('utf8').on('data', (part: string) => {
     text.stderr += part;
   });
-  // It may end without reading its input, which is no failure of ours.
+  // kubectl may exit without reading its input, which is not an error.
   child.stdin.on('error', () => {});
   child.stdin.end(input);
   return new Promise((resolve, reject) => {

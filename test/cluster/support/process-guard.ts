@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { Socket } from 'node:net';
 
 /**
- * Reads one line at a time, the processes that live now; at the end of its input it kills them and removes the folder.
- * The end comes however the owner dies, by SIGKILL too, where no exit handler runs.
+ * Each input line lists the live process ids. At the end of input, the script kills them and removes the
+ * directory. The input ends however the parent dies, even by SIGKILL.
  */
 const SCRIPT = `
 pids=
@@ -14,14 +14,14 @@ rm -rf "$1" || { sleep 1; rm -rf "$1"; }
 `;
 
 export interface ProcessGuard {
-  /** The child is killed when this process ends, unless it ended by itself before. */
+  /** Kills the child when this process ends, unless it has already exited. */
   watch(child: ChildProcess): void;
-  /** Everything has been stopped and cleared by its owner. */
+  /** Stops the guard after the caller has cleaned up. */
   release(): void;
 }
 
 export function guardProcesses(folder: string): ProcessGuard {
-  // In a session of its own: an interrupt from the terminal must not end the guard before it has done its work.
+  // Detached, so that Ctrl-C does not kill the guard before it has cleaned up.
   const guard = spawn('/bin/sh', ['-c', SCRIPT, 'guard', folder], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -37,7 +37,7 @@ export function guardProcesses(folder: string): ProcessGuard {
       if (pid === undefined) return;
       living.add(pid);
       tell();
-      // A number may be used again by a stranger, so that it must not be killed later.
+      // The pid may be reused by an unrelated process, so it must not be killed later.
       child.once('exit', () => {
         living.delete(pid);
         tell();

@@ -7,8 +7,8 @@ interface Cause {
 }
 
 /**
- * A whole object as the value is printed in the words of another language: that is left out. A label that is made of
- * the name is told as the name, and the uid of a Job that is not made is nobody's.
+ * Normalizes a cause for comparison. Drops values printed as whole objects, reports a label derived from the name
+ * as the name, and masks uids.
  */
 function wordOf({ field = '', message = '' }: Cause): string {
   const text = message
@@ -19,7 +19,7 @@ function wordOf({ field = '', message = '' }: Cause): string {
   return `${text.endsWith('no more than 63 bytes') ? 'metadata.name' : field}: ${text}`;
 }
 
-/** What a server says of an object that it does not take, each reason in one line. */
+/** The server's validation errors, one line per cause. */
 export function refusalWords({ status, body }: Answer): readonly string[] {
   return status === 422 ? (body.details?.causes ?? []).map(wordOf) : [];
 }

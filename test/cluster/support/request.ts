@@ -9,13 +9,13 @@ export interface Endpoint {
 }
 
 export interface RequestOptions {
-  /** Text goes as it is, anything else as JSON. */
+  /** A string is sent unchanged, and anything else as JSON. */
   readonly body?: unknown;
   readonly contentType?: string;
-  /** The administrator's, where none is given. */
+  /** Default: the administrator's token. */
   readonly token?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** How long to wait, where it is not for ever. */
+  /** In milliseconds. Default: no timeout. */
   readonly timeout?: number;
 }
 
@@ -60,7 +60,7 @@ export interface Answer {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
-  /** Empty where the answer is no JSON. */
+  /** Empty if the response is not JSON. */
   readonly body: ApiBody;
 }
 
@@ -71,7 +71,7 @@ async function readAnswer(reply: IncomingMessage): Promise<Answer> {
   return { status: statusCode, headers, text: body, body: isJson ? (JSON.parse(body) as ApiBody) : {} };
 }
 
-/** One plain request, without retries and without any meaning put into the answer. */
+/** Sends one request, without retries and without interpreting the response. */
 export function request(
   server: Endpoint,
   method: string,

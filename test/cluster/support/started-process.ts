@@ -8,16 +8,16 @@ import type { ProcessGuard } from './process-guard.ts';
 export interface StartedProcess {
   readonly pid: number;
   isRunning(): boolean;
-  /** All that it has written so far. */
+  /** The process's output so far. */
   log(): Promise<string>;
-  /** Returns when it has ended. */
+  /** Resolves when the process has exited. */
   stop(signal?: NodeJS.Signals): Promise<void>;
 }
 
-/** Starts a program with these arguments; whoever hands it out also sees to its end. */
+/** Starts a program. The provider of this function is responsible for stopping it. */
 export type Start = (program: string, args: readonly string[]) => Promise<StartedProcess>;
 
-/** Starts a server program in this folder; what it writes goes to a log there. */
+/** Starts a server program in `folder`, and writes its output to a log file there. */
 export async function startProcess(
   guard: ProcessGuard,
   folder: string,

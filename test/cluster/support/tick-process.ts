@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { preload, WITH_PEAK } from '#test/support/preload.ts';
 
-/** Where ticks come from: the bundle, and how it finds the cluster. */
+/** The bundle and the settings with which ticks are started. */
 export interface Ticker {
   readonly bundle: string;
   readonly kubeconfig: string;
@@ -14,17 +14,17 @@ export interface Ticker {
 }
 
 export interface Usage {
-  /** Megabytes at most. */
+  /** Peak memory in megabytes. */
   readonly peak: number;
-  /** Milliseconds of processor time, which others on the machine hardly touch. */
+  /** CPU time in milliseconds, which depends little on other load. */
   readonly cpu: number;
 }
 
 export interface TickEnd {
-  /** Undefined where a signal ended it. */
+  /** Undefined if a signal ended the process. */
   readonly code: number | undefined;
   readonly milliseconds: number;
-  /** Undefined where it was killed. */
+  /** Undefined if the process was killed. */
   readonly usage: Usage | undefined;
   readonly stdout: string;
   readonly stderr: string;
@@ -32,11 +32,11 @@ export interface TickEnd {
 
 export interface TickProcess {
   readonly ended: Promise<TickEnd>;
-  /** As an eviction or a machine that fails does it. */
+  /** Kills the process abruptly, as an eviction or node failure would. */
   kill(): void;
 }
 
-/** A process that ends by itself says what it took; one that is killed says nothing. */
+/** Makes the process report its resource usage on a normal exit. */
 const TELL_USAGE = preload(`${WITH_PEAK}
   process.on('exit', () => {
     const { userCPUTime, systemCPUTime } = process.resourceUsage();
@@ -66,7 +66,7 @@ async function endOf(child: ChildProcess, start: number): Promise<TickEnd> {
   };
 }
 
-/** One tick as a process of its own. */
+/** Starts one tick as a child process. */
 export function startTick(
   { bundle, kubeconfig, config, command = 'reconcile' }: Ticker,
   now: Instant,

@@ -51,7 +51,7 @@ async function prepare(server: ApiServer, given: JsonObject): Promise<void> {
   await mustDo(request(server, 'PATCH', path, { contentType, body: { status } }), 'the status before');
 }
 
-/** What the update changes, and nothing that the server has filled in since. */
+/** A patch with only the attempt's changes, which keeps the server's defaults. */
 function patchOf(given: JsonObject, object: JsonObject): readonly JsonObject[] {
   const before = metadataOf(given);
   const after = metadataOf(object);
@@ -95,7 +95,7 @@ function send(server: ApiServer, attempt: Attempt): Promise<Answer> {
   }
 }
 
-/** Makes the request with all that has to be there before, and leaves nothing behind. */
+/** Creates the attempt's prerequisites, sends its request and cleans up. */
 export async function tryAttempt(server: ApiServer, attempt: Attempt): Promise<Answer> {
   const object = attempt.verb === 'create' ? attempt.object : attempt.given;
   if (attempt.verb !== 'create') await prepare(server, attempt.given);

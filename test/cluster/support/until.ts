@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 
 const INTERVAL = 20;
 
-/** Asks again and again until there is an answer; the name says in the failure what was waited for. */
+/** Polls `ask` until it returns a value. `what` describes the condition in the timeout error. */
 export async function until<T>(
   what: string,
   ask: () => Promise<T | undefined> | T | undefined,

@@ -9,7 +9,7 @@ const START_TIMEOUT = 120_000;
 
 let shared: Promise<ApiServer> | undefined;
 
-/** The one server of this test file, started by the first who asks. */
+/** Returns the test file's server, and starts it on first use. */
 export function sharedServer(options: ApiServerOptions = {}): Promise<ApiServer> {
   shared ??= startApiServer(options);
   return shared;
@@ -18,21 +18,21 @@ export function sharedServer(options: ApiServerOptions = {}): Promise<ApiServer>
 async function stopSharedServer(): Promise<void> {
   const stopping = shared;
   shared = undefined;
-  // One that did not start has already failed the group.
+  // A failed start has already failed the suite.
   const server = await stopping?.catch(() => undefined);
   await server?.stop();
 }
 
 export interface ServerNeeds extends ApiServerOptions {
-  /** Beside etcd, kube-apiserver and kubectl. */
+  /** The binaries needed in addition to etcd, kube-apiserver and kubectl. */
   readonly also?: readonly Binary[];
   /** The oldest minor version of Kubernetes on which the tests run. */
   readonly since?: number;
 }
 
 /**
- * Tests that need a real API server; inside them `await sharedServer()` is that server. Where it cannot be started
- * they become one skipped test whose name says what to do.
+ * Defines tests that use a real API server through `await sharedServer()`. If a binary is missing, defines one
+ * skipped test whose title explains the set-up.
  */
 export function describeOnServer(name: string, define: () => void, needs: ServerNeeds = {}): void {
   const { also = [], since, ...options } = needs;
@@ -49,7 +49,7 @@ export function describeOnServer(name: string, define: () => void, needs: Server
     describe.skip(`${name} (needs Kubernetes 1.${since})`, define);
     return;
   }
-  // Outside the group: a file with several groups has one server.
+  // Registered outside the suite, because all suites in a file share one server.
   afterAll(stopSharedServer);
   describe(name, () => {
     beforeAll(async () => {

@@ -8,10 +8,10 @@ import { request } from '#test/cluster/support/request.ts';
 export const MERGE = 'application/merge-patch+json';
 export const APPLY = 'application/apply-patch+yaml';
 
-/** How many requests of the administrator are under way at once. */
+/** The number of concurrent set-up requests. */
 export const LANES = 16;
 
-/** One request of the administrator that has to succeed. */
+/** Sends a request as the administrator, and throws if it fails. */
 export async function must(
   server: Endpoint,
   method: string,
@@ -31,7 +31,7 @@ export async function createNamespace(server: Endpoint, name: string): Promise<v
   await must(server, 'POST', '/api/v1/namespaces', { metadata: { name } });
 }
 
-/** Where one object is. */
+/** Identifies one object. */
 export interface Whereabouts {
   readonly type: ResourceType;
   readonly namespace: string;
@@ -59,7 +59,7 @@ export function namesOf(objects: readonly ApiBody[]): readonly string[] {
   return objects.map(({ metadata }) => metadata?.name ?? '').sort();
 }
 
-/** As another controller writes it. */
+/** Writes a status with another controller's field manager. */
 export function patchStatus(
   server: Endpoint,
   where: Whereabouts,
@@ -77,13 +77,12 @@ export async function remove(server: Endpoint, where: Whereabouts): Promise<void
   await must(server, 'DELETE', pathOf(where), { propagationPolicy: 'Background' });
 }
 
-/** An object of a type, created. */
 export function create(server: Endpoint, type: ResourceType, object: CreateBody): Promise<ApiBody> {
   const { namespace = '' } = object.metadata;
   return must(server, 'POST', resourcePath(type, { namespace }, { fieldManager: 'somebody' }), object);
 }
 
-/** Many objects of a type, created some at a time. */
+/** Creates objects with limited concurrency. */
 export async function createAll(
   server: Endpoint,
   type: ResourceType,

@@ -10,7 +10,7 @@ import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 
 const MAIN = join(import.meta.dirname, '..', '..', '..', 'src', 'main.ts');
 
-/** The command line as a process of its own. */
+/** Runs the CLI as a child process. */
 export function runProcess(argv: readonly string[], program = MAIN): Promise<CliResult> {
   const child = spawn(process.execPath, [program, ...argv], { env: { ...process.env, NO_COLOR: '1' } });
   const text = { stdout: '', stderr: '' };
@@ -68,7 +68,7 @@ function watched(store: OpenedStore, before: BeforeWrite): OpenedStore {
   };
 }
 
-/** The command line in this process, on a real connection; `before` can do something between two writes. */
+/** Runs the CLI in this process against a real server. `before` is called ahead of each write. */
 export function runHere(argv: readonly string[], before: BeforeWrite = () => {}): Promise<CliResult> {
   const openWatched: Io['openCluster'] = async (request) => {
     const opened = await openCluster(request, { env: {}, clock: Date.now });
@@ -77,7 +77,7 @@ export function runHere(argv: readonly string[], before: BeforeWrite = () => {})
   return runMinutehand(argv, { openCluster: openWatched });
 }
 
-/** The flags of a tick at a time. */
+/** The arguments for a tick at the given time. */
 export function tickAt(kubeconfig: string, now: Instant, ...more: readonly string[]): readonly string[] {
   return ['reconcile', '--kubeconfig', kubeconfig, '--now', formatInstant(now), ...more];
 }

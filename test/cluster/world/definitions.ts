@@ -7,7 +7,7 @@ import { until } from '#test/cluster/support/until.ts';
 import { must } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
-/** Our own, for clusters that lack the operators' ones. */
+/** The bundled CRDs, for clusters without the operators' own. */
 export const OUR_DEFINITIONS = join(ROOT, 'policies', 'crd');
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
@@ -39,7 +39,7 @@ export async function readDefinitions(folder: string): Promise<readonly Definiti
     .filter(({ kind }) => kind === 'CustomResourceDefinition');
 }
 
-/** Creates them and waits until each of them is served. */
+/** Creates the CRDs and waits until each is served. */
 export async function install(server: Endpoint, definitions: readonly Definition[]): Promise<void> {
   for (const definition of definitions) await must(server, 'POST', DEFINITIONS, definition);
   for (const { spec } of definitions) {
@@ -65,7 +65,7 @@ function without(schema: Schema, path: readonly string[]): Schema {
   };
 }
 
-/** Without these fields of the status. */
+/** Removes these status fields from a CRD. */
 export function withoutStatusFields(definition: Definition, paths: readonly string[]): Definition {
   const versions = definition.spec.versions.map((version) => {
     const { openAPIV3Schema } = version.schema;
@@ -78,7 +78,7 @@ export function withoutStatusFields(definition: Definition, paths: readonly stri
   return { ...definition, spec: { ...definition.spec, versions } };
 }
 
-/** With conditions as a plain list, which has one owner, instead of one whose entries have each their own. */
+/** Makes `conditions` an atomic list with a single owner, instead of a map list. */
 export function withPlainConditions(definition: Definition): Definition {
   const versions = definition.spec.versions.map((version) => {
     const { openAPIV3Schema: schema } = version.schema;

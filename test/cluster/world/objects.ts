@@ -21,7 +21,7 @@ function object(type: ResourceType, where: string, spec: JsonObject, parts: Part
   };
 }
 
-/** @param where namespace and name, with a slash between them */
+/** @param where `namespace/name` */
 export function defragPolicy(where: string, parts: Parts = {}): CreateBody {
   return object(DEFRAG_POLICY, where, { clusterRef: { name: 'kv' }, schedule: '* * * * *' }, parts);
 }

@@ -5,13 +5,13 @@ import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { MERGE, must } from './api.ts';
 
-/** Something that keeps the server from doing what is asked. */
+/** Something that makes the server reject a request. */
 export interface Obstacle {
-  /** Returns when the server has forgotten it. */
+  /** Resolves when the server accepts the request again. */
   remove(): Promise<void>;
 }
 
-/** A request that the obstacle refuses; it is sent as a dry run. */
+/** A dry-run request that the obstacle rejects. */
 export interface Probe {
   readonly method: 'POST' | 'DELETE' | 'PATCH';
   readonly path: string;
@@ -26,7 +26,7 @@ function send(server: Endpoint, { method, path, body }: Probe): Promise<Answer> 
   });
 }
 
-/** Admission looks at caches that are a moment behind. */
+/** Waits for the rejection, because admission reads from caches. */
 export function untilRefused(server: Endpoint, probe: Probe, words: string): Promise<Answer> {
   return until(`${probe.method} ${probe.path} is refused: ${words}`, async () => {
     const answer = await send(server, probe);
@@ -41,7 +41,7 @@ export function untilAccepted(server: Endpoint, probe: Probe): Promise<Answer> {
   });
 }
 
-/** A create that nobody could object to but the obstacle. */
+/** A valid create that only the obstacle would reject. */
 export function createProbe(type: ResourceType, namespace: string, name: string, spec: object): Probe {
   const body = { apiVersion: apiVersionOf(type), kind: type.kind, metadata: { name, namespace }, spec };
   return { method: 'POST', path: resourcePath(type, { namespace }), body };
@@ -55,13 +55,13 @@ export interface Refusal {
   readonly type: ResourceType;
   readonly subresource?: 'status';
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE';
-  /** In CEL, which requests it is about; all of them if left out. */
+  /** A CEL expression that selects the requests. Default: all. */
   readonly when?: string;
   readonly message: string;
   readonly probe: Probe;
 }
 
-/** Refuses what the rule says, in one namespace. */
+/** Installs an admission policy that denies the matching requests in one namespace. */
 export async function refuse(server: Endpoint, refusal: Refusal): Promise<Obstacle> {
   const { namespace, type, subresource, operation, when = 'true', message, probe } = refusal;
   const metadata = { name: `${namespace}.minutehand.test` };
@@ -93,7 +93,7 @@ export async function refuse(server: Endpoint, refusal: Refusal): Promise<Obstac
   };
 }
 
-/** A quota that is used up; its status is written by hand, since no controller counts. */
+/** Creates an exhausted quota. No quota controller runs, so this writes its status. */
 export async function exhaust(
   server: Endpoint,
   {
@@ -116,7 +116,7 @@ export async function exhaust(
   };
 }
 
-/** Deleted, and kept by what is in it: nobody empties it. */
+/** Deletes a namespace, which stays terminating because no controller empties it. */
 export async function terminate(server: Endpoint, namespace: string, probe: Probe): Promise<Obstacle> {
   const path = `/api/v1/namespaces/${namespace}`;
   await must(server, 'DELETE', path);

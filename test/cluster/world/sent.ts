@@ -1,7 +1,7 @@
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 
-/** What the client of a tick calls itself. */
+/** The user agent of a tick. */
 const USER_AGENT = 'minutehand';
 
 export function isOurs({ userAgent, stage }: AuditEntry): boolean {
@@ -12,7 +12,7 @@ export function isWrite({ verb }: AuditEntry): boolean {
   return !['get', 'list', 'watch'].includes(verb);
 }
 
-/** The requests of ticks that were answered since the last look; the first look begins with the server. */
+/** Returns the requests that ticks completed since the previous call, or since the server started. */
 export interface SentRequests {
   next(): Promise<readonly AuditEntry[]>;
 }
@@ -22,7 +22,7 @@ export function sentTo(server: ApiServer): SentRequests {
   return { next: async () => (await tail.next()).filter(isOurs) };
 }
 
-/** `verb resource namespace/name`, with the subresource, and the answer where it was a no. */
+/** Formats a request as `verb resource/subresource namespace/name`, plus the status code if it failed. */
 export function lineOf({ verb, objectRef = {}, responseStatus = {} }: AuditEntry): string {
   const { resource = '', subresource, namespace, name = '' } = objectRef;
   const kind = subresource === undefined ? resource : `${resource}/${subresource}`;

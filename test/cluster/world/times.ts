@@ -4,11 +4,11 @@ import { type Instant, instant } from '#core/time/instant.ts';
 const HOUR = 3600;
 const DAY = 24 * HOUR;
 
-/** At least eleven hours ahead, so that no test runs into it: whatever a test creates owes it first. */
+/** At least eleven hours ahead, so that it is the first slot of every schedule that a test creates. */
 export const SLOT: Instant = instant((Math.floor(Date.now() / 1000 / HOUR) + 12) * HOUR);
-/** The tick of that minute. */
+/** The time of the tick that starts `SLOT`. */
 export const NOW: Instant = instant(SLOT + 10);
-/** Daily, at the hour of that slot. */
+/** A daily schedule at the hour of `SLOT`. */
 export const DAILY = `0 ${(SLOT % DAY) / HOUR} * * *`;
 
 /**
@@ -19,7 +19,6 @@ export function unswept(name: string, now: Instant = NOW): string {
   return isSwept(name, now) ? unswept(`${name}x`, now) : name;
 }
 
-/** As many days later. */
 export function daysAfter(time: Instant, days: number): Instant {
   return instant(time + days * DAY);
 }

@@ -20,10 +20,10 @@ interface Review {
   readonly request: { readonly uid: string };
 }
 
-/** A webhook that refuses creates with 422 and a message alone, as many do: no reason, no causes. */
+/** Serves a webhook that denies creates with 422 and only a message, as many real ones do. */
 async function serve(server: ApiServer, message: string) {
   const folder = join(server.folder, 'certificates');
-  // The server trusts what it made for itself, and so may be asked to trust us.
+  // Reuse the server's own certificate, whose CA it can be configured to trust.
   const key = await readFile(join(folder, 'apiserver.key'));
   const cert = await readFile(join(folder, 'apiserver.crt'));
   const webhook = createServer({ key, cert }, (asked, reply) => {

@@ -165,7 +165,7 @@ export const BROKEN_CRON_JOBS = live([
     cause: ['persistentvolumeclaim "data" not found'],
   },
   {
-    title: 'a volume cannot be mounted, which only an event says',
+    title: 'a volume cannot be mounted, and only an event reports it',
     source: 'hmcts/cnp-flux-config#12662',
     plant: async (site) => {
       const { pod } = await unfinished(site, { work: waiting('ContainerCreating') });
@@ -261,7 +261,7 @@ export const BROKEN_CRON_JOBS = live([
     cause: ['server version mismatch'],
   },
   {
-    title: 'the work fails, and its native sidecar is then killed',
+    title: 'the main container fails, and its native sidecar is then killed',
     source: 'model-written',
     plant: (site) =>
       finished(
@@ -284,7 +284,7 @@ export const BROKEN_CRON_JOBS = live([
     cause: ['ephemeral-storage'],
   },
   {
-    title: 'a sidecar keeps running after the work has finished',
+    title: 'a sidecar keeps running after the main container has finished',
     source: 'istio/istio#11659',
     plant: (site) => unfinished(site, { work: DONE, 'istio-proxy': RUNNING }, { pod: WITH_PROXY }),
     after: 3 * HOUR,

@@ -23,11 +23,11 @@ const TYPES = {
 const NONE: ReadonlySet<string> = new Set();
 
 export interface MinutelyOptions {
-  /** Seconds since the epoch, as the server says it. */
+  /** The creation time from the server, in seconds since the epoch. */
   readonly created: number;
-  /** False: of its expression nothing can be made. */
+  /** False if the expression is invalid. */
   readonly isValid: boolean;
-  /** What an author may write instead of the expression. */
+  /** The expressions that an edit may switch to. */
   readonly expressions: readonly string[];
 }
 
@@ -49,7 +49,7 @@ function isFailed(run: KubeObject): boolean {
   return JSON.stringify(run.status).includes('"Failed"');
 }
 
-/** The oldest of those beyond a limit; nobody's limit is undefined. */
+/** The oldest runs beyond a limit. An undefined limit keeps all. */
 function beyond(runs: readonly KubeObject[], limit: number | undefined, age: (run: KubeObject) => number) {
   if (limit === undefined) return [];
   return runs.toSorted((a, b) => age(a) - age(b)).slice(0, Math.max(0, runs.length - limit));
@@ -67,7 +67,7 @@ function surplus(timetable: Timetable, runs: readonly KubeObject[]): readonly Ku
   ];
 }
 
-/** As the Job controller leaves it; a Job begins with its slot here, so that each has its own age. */
+/** The status of a finished Job. Its start time is its slot, so that every Job has a distinct age. */
 function endedJob(run: KubeObject, at: number, succeeded: boolean): Json {
   const lastTransitionTime = timeText(at);
   const condition = (type: string): Json => ({
@@ -118,7 +118,7 @@ function editOf(who: Member, timetable: Timetable): Edit {
   };
 }
 
-/** A CronJob or an EtcdDefragPolicy, by the model of the random histories. */
+/** Models a CronJob or EtcdDefragPolicy with the reference model of the property tests. */
 export function minutelyBook(first: Timetable, { created, isValid, expressions }: MinutelyOptions): Book {
   let timetable = first;
   let anchor: number | undefined;

@@ -12,14 +12,14 @@ export interface PlanTimetable {
   readonly isValid: boolean;
 }
 
-/** Nobody but its user deletes a BackupJob: of each Plan so many that ended are left. */
+/** The number of finished BackupJobs that the simulated user keeps per Plan. Ticks do not delete them here. */
 const KEPT_BACKUP_JOBS = 2;
 
 function isEnded(run: KubeObject): boolean {
   return JSON.stringify(run.status ?? {}).includes('"completedAt"');
 }
 
-/** Every slot gets its BackupJob, however late and beside whatever runs. */
+/** Models a Plan: every slot gets a BackupJob, even if it is late or another one is running. */
 export function planBook({ namespace, name, when, isValid }: PlanTimetable, created: number): Book {
   let anchor: number | undefined;
   const runs = new Map<string, KubeObject>();
@@ -61,7 +61,7 @@ export function planBook({ namespace, name, when, isValid }: PlanTimetable, crea
   };
 }
 
-/** Of a book of a Plan: what its user clears away. */
+/** The BackupJobs that the simulated user deletes. */
 export function unwantedBackupJobs({ runs, runType }: Book): readonly string[] {
   if (runType !== BACKUP_JOB) return [];
   const ended = [...runs.values()].filter(isEnded).map(({ metadata }) => metadata.name);

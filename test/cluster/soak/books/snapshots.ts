@@ -24,7 +24,7 @@ import {
 import { failedRuns, outdated } from '#test/system/properties/support/snapshot/trim.ts';
 import type { Book, Edit, Member, SlotOutcome } from './book.ts';
 
-/** Schedules with the policies and repositories that only they point to. */
+/** Schedules with the policies and repositories that only they refer to. */
 export interface Cell {
   readonly timetables: readonly Timetable[];
   readonly recipes: ReadonlyMap<string, Recipe>;
@@ -32,7 +32,7 @@ export interface Cell {
   readonly isValid: boolean;
 }
 
-/** A schedule as the server knows it. */
+/** The metadata that the server assigned to a schedule. */
 export interface Born {
   readonly uid: string;
   readonly created: number;
@@ -65,7 +65,7 @@ function recordOf(timetable: Timetable, born: Born): Kept {
   return record;
 }
 
-/** A window is not recorded, which counts as unchanged: nobody edits one here. */
+/** The pin omits the jitter window, which then counts as unchanged. The soak test never edits it. */
 function statusText({ pin, last, pauseIsRecorded }: Kept): Json {
   return {
     ...(pin === undefined ? {} : { nextSchedule: { ...pin, at: timeText(pin.at) } }),
@@ -93,7 +93,7 @@ function editOf({ member, timetable }: Kept): Edit {
   return { member, spec: { schedule: { ...cleared, ...schedule } } };
 }
 
-/** By the model of the random histories, with the uids that the server gave. */
+/** Models SnapshotSchedules with the reference model of the property tests, using the server's uids. */
 export function snapshotBook(cell: Cell, born: readonly Born[], crons: readonly string[]): Book {
   const records = cell.timetables
     .map((timetable, index) => recordOf(timetable, born[index] ?? { uid: '', created: Number.NaN }))
