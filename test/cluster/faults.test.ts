@@ -12,17 +12,17 @@ import { isWrite, sentTo } from './world/sent.ts';
 
 /** Scenario ticks that work on a real server regardless of its clock, with the number of writes in each. */
 const CHOSEN: Readonly<Record<string, number>> = {
-  'cron-job/history-limits-of-zero-keep-only-what-runs': 4,
+  'cron-job/history-limits-of-zero-keep-only-running-jobs': 4,
   'cron-job/outage-of-a-week-starts-one-job-and-warns': 4,
   'cron-job/replace-deletes-every-running-job': 7,
-  'etcd-defrag-policy/budget-defers-the-younger-slot': 4,
+  'etcd-defrag-policy/create-budget-defers-the-newer-slot': 4,
   'etcd-defrag-policy/history-limit-of-zero-keeps-none': 4,
   'etcd-defrag-policy/owner-of-another-uid-does-not-count': 3,
   'snapshot-schedule/empty-selector-matches-every-policy': 4,
   'snapshot-schedule/failed-member-of-an-unfinished-slot-is-not-pruned, tick 2': 4,
-  'snapshot-schedule/replace-cancels-several-runs-each-behind-its-job': 9,
+  'snapshot-schedule/replace-cancels-several-runs-each-after-its-job': 9,
   'snapshot-schedule/replace-leaves-jobs-that-something-else-controls': 9,
-  'snapshot-schedule/retention-takes-only-successes-that-nobody-pinned': 4,
+  'snapshot-schedule/retention-deletes-only-unpinned-successes': 4,
   'snapshot-schedule/unknown-phase-blocks-only-its-own-schedule, tick 1': 4,
 };
 

@@ -9,8 +9,8 @@ const VICTIMS = [
   'cron-job/forbid-holds-the-slot-until-the-job-ends',
   'cron-job/history-defaults-keep-three-and-one',
   'cron-job/time-to-live-removes-a-finished-job',
-  'etcd-defrag-policy/forbid-is-the-default-and-skips-for-good',
-  'etcd-defrag-policy/rule-with-a-gap-of-the-default-passes',
+  'etcd-defrag-policy/forbid-is-the-default-and-skips-permanently',
+  'etcd-defrag-policy/rule-min-reclaim-is-not-compared-with-the-default',
   'etcd-defrag-policy/history-ties-go-by-name',
 ];
 
@@ -28,7 +28,7 @@ const NOW = '2026-06-10T03:00:10Z';
 
 const WHOLE: readonly KubeObject[] = [
   'cron-job/due-slot-starts-a-job',
-  'etcd-defrag-policy/due-slot-stamps-a-run',
+  'etcd-defrag-policy/due-slot-creates-a-run',
 ]
   .flatMap((name) => loadScenario(name).objects)
   .map((object) => ({
