@@ -20,7 +20,7 @@ import { startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
 
-/** As the platform ships them; data that stand beside the project, and are read where they are. */
+/** Cozystack's own CRDs. They are not part of this repository, so their tests are skipped without them. */
 const SHARED = '../shared/upstream-crds';
 const UPSTREAM = join(import.meta.dirname, '..', '..', SHARED);
 const MINUTES = 300_000;
@@ -31,14 +31,14 @@ async function onlyName(list: Promise<readonly { readonly name: string }[]>): Pr
   return objects[0]?.name ?? '';
 }
 
-/** The whole way of a backup and back, which is the same whoever made the definitions. */
+/** Defines the tests from backup to restore, which run with both the bundled and the upstream CRDs. */
 function describeChain(serverOf: () => ApiServer): void {
   let tenant: Tenant;
   beforeAll(async () => {
     tenant = await moveIn(serverOf(), 'tenant-shop', 'succeeded');
   });
 
-  test('a Plan becomes a Backup in three ticks', { timeout: MINUTES }, async () => {
+  test('a due Plan produces a Ready Backup in three ticks', { timeout: MINUTES }, async () => {
     expect(await backUp(tenant)).toEqual([
       { did: 'the Plan fires', code: 0, phases: '-', jobs: 0 },
       { did: 'the Job is created', code: 0, phases: 'Running', jobs: 1 },
@@ -58,7 +58,7 @@ function describeChain(serverOf: () => ApiServer): void {
     });
   });
 
-  test('the template saw the application and the parameters', async () => {
+  test("the Job is rendered with the application's fields and the class's parameters", async () => {
     const [job] = await jobs(tenant);
     expect(job?.spec).toMatchObject({
       backoffLimit: 0,
@@ -66,7 +66,7 @@ function describeChain(serverOf: () => ApiServer): void {
     });
   });
 
-  test('the Backup is listed and explained', async () => {
+  test('get backups lists the Backup, and explain shows its BackupJob', async () => {
     const name = await onlyName(backups(tenant));
     for (const filter of [
       ['--application', 'Redis/sessions'],
@@ -84,7 +84,7 @@ function describeChain(serverOf: () => ApiServer): void {
     expect(plan.stdout).toContain(`BackupJob tenant-shop/${name}`);
   });
 
-  test('a RestoreJob made by the command line ends in two ticks', { timeout: MINUTES }, async () => {
+  test('a RestoreJob created with the CLI succeeds in two ticks', { timeout: MINUTES }, async () => {
     const name = await onlyName(backups(tenant));
     expect(await restore(tenant, name)).toEqual([
       { did: 'the Job is created', code: 0, phases: 'Succeeded Running', jobs: 2 },
@@ -96,7 +96,7 @@ function describeChain(serverOf: () => ApiServer): void {
     });
   });
 
-  test('a slot is never acted on twice, though its BackupJob is deleted', async () => {
+  test('the Plan records its last slot in its status or an annotation', async () => {
     const plan = await readPlan(tenant);
     const status = (plan.status ?? {}) as Readonly<Record<string, unknown>>;
     const anchor =
@@ -111,7 +111,9 @@ function describeChain(serverOf: () => ApiServer): void {
     expect(await backupJobs(tenant)).toEqual([]);
   });
 
-  test('pods that fail end the BackupJob with the reason of its Job', { timeout: MINUTES }, async () => {
+  test("a failed Job fails the BackupJob with the Job's reason, and creates no Backup", {
+    timeout: MINUTES,
+  }, async () => {
     const failing = await moveIn(serverOf(), 'tenant-failing', 'failed');
     const steps = await backUp(failing);
     expect(steps.map(({ phases }) => phases)).toEqual(['-', 'Running', 'Failed', 'Failed']);
@@ -120,7 +122,9 @@ function describeChain(serverOf: () => ApiServer): void {
     expect(await backups(failing)).toEqual([]);
   });
 
-  test('killed behind every single write it comes to the same end', { timeout: MINUTES }, async () => {
+  test('ticks that are killed after every write still produce one Job and a Ready Backup', {
+    timeout: MINUTES,
+  }, async () => {
     const crept = await moveIn(serverOf(), 'tenant-crept', 'succeeded');
     const written = await creep(crept);
     const made = written.filter((line) => line.startsWith('create ') && !line.endsWith(' Event'));
@@ -132,7 +136,9 @@ function describeChain(serverOf: () => ApiServer): void {
     expect(await jobs(crept)).toHaveLength(1);
   });
 
-  test('a class that is edited in the middle changes nothing that runs', { timeout: MINUTES }, async () => {
+  test('editing the BackupClass during a backup does not change the recorded strategy or parameters', {
+    timeout: MINUTES,
+  }, async () => {
     const edited = await moveIn(serverOf(), 'tenant-edited', 'succeeded');
     await tick(edited);
     await tick(edited);
@@ -167,7 +173,7 @@ describeOnServer(
 
 if (existsSync(UPSTREAM)) {
   describeOnServer(
-    "backups on the platform's own definitions",
+    "backups with Cozystack's upstream CRDs",
     () => {
       let server: ApiServer;
       beforeAll(async () => {
@@ -183,7 +189,7 @@ if (existsSync(UPSTREAM)) {
       });
       describeChain(() => server);
 
-      test('the anchor of a Plan is an annotation, and an idle tick writes nothing', async () => {
+      test("a Plan's last slot is stored in an annotation instead of the status", async () => {
         const tenant = await moveIn(server, 'tenant-anchor', 'succeeded');
         await tick(tenant);
         const { metadata, status } = await readPlan(tenant);
@@ -191,7 +197,7 @@ if (existsSync(UPSTREAM)) {
         expect(status ?? {}).not.toHaveProperty('lastScheduleTime');
       });
 
-      test("a Plan's results are annotations", { timeout: MINUTES }, async () => {
+      test("a Plan's failure count is stored in an annotation", { timeout: MINUTES }, async () => {
         const tenant = await moveIn(server, 'tenant-results', 'failed');
         await backUp(tenant);
         expect((await minutehand(tenant, 'reconcile', '--full')).code).toBe(0);
@@ -204,7 +210,7 @@ if (existsSync(UPSTREAM)) {
     { also: ['kube-controller-manager'] },
   );
 } else {
-  const skipped = `backups on the platform's own definitions: ${SHARED} is not there`;
+  const skipped = `backups with Cozystack's upstream CRDs: needs the directory ${SHARED}`;
   console.warn(`SKIPPED ${skipped}`);
   describe(skipped, () => {
     test.skip(skipped);

@@ -7,7 +7,7 @@ import { buildBundle } from '#test/support/build-bundle.ts';
 import { single, stagesOf } from '#test/support/dockerfile.ts';
 import { CAN_SIMULATE, type Ended, makeReadOnly, makeStage, runInside } from '#test/support/image-root.ts';
 
-/* The stages of the Dockerfile, carried out on folders; what runs sees such a folder as the root of all files. */
+/* Runs the Dockerfile's stages on directories. Each command sees its stage's directory as the file system root. */
 
 if (!CAN_SIMULATE) console.log('skipped: only root on Linux can run a program in the files of the image');
 

@@ -80,7 +80,7 @@ async function readerWithoutPods(): Promise<string> {
 }
 
 function defineBackups() {
-  test('a backup names a missing Secret, also after its deadline has deleted the pod', async () => {
+  test('a BackupJob reports a missing Secret, even after its deadline has deleted the pod', async () => {
     await startBackup('nosecret');
     await setPod('nosecret-backup', waiting(NO_SECRET));
     expect(await tick()).toEqual({ writes: ['patch backupjobs/status shop/nosecret'], lists: ['pods?'] });
@@ -108,7 +108,7 @@ function defineBackups() {
     expect((await ready(BACKUP_JOB, 'badpass')).message).toBe('Job badpass-backup was created');
   });
 
-  test('a failed backup gives its message and the command for its log', async () => {
+  test("explain shows a failed backup's message and the command for its log", async () => {
     const terminated = { exitCode: 1, message: 'password authentication failed' };
     await site.kubectl('patch job badpass-backup -p {"spec":{"backoffLimit":0}}');
     const pod = await setPod('badpass-backup', { terminated }, 'Failed');
@@ -150,7 +150,7 @@ async function createBackup(name: string, takenAt: string): Promise<void> {
 function defineJobsOfBackups() {
   beforeAll(() => createBackup('old', '2026-01-01T00:00:00Z'));
 
-  test('a restore names a full quota, still blocks others, and is not created again', async () => {
+  test('a restore reports a full quota, blocks other restores, and its deleted Job is not recreated', async () => {
     await site.kubectl('create quota full --hard=pods=0');
     await site.kubectl(
       'patch quota full --subresource=status -p {"status":{"hard":{"pods":"0"},"used":{"pods":"0"}}}',
@@ -182,7 +182,7 @@ function defineJobsOfBackups() {
     expect((await ready(RESTORE_JOB, 'undo')).message).toMatch(/will not be recreated.*exceeded quota/);
   });
 
-  test('a restore test keeps its cause on the Backup until it has a result', async () => {
+  test('a restore test that cannot start records the cause on the Backup, and then in its result', async () => {
     await site.minutehand('verify old');
     await tick();
     const job = await jobName('-verify');
@@ -196,7 +196,7 @@ function defineJobsOfBackups() {
     expect(object.metadata.annotations).not.toHaveProperty(['minutehand.dev/job-cause']);
   });
 
-  test('a deletion names its cause before and after its deadline', async () => {
+  test('explain shows why a deletion Job cannot start, before and after its deadline', async () => {
     // A Backup is deleted only if a later one replaces it.
     await createBackup('new', '2026-01-02T00:00:00Z');
     await site.kubectl('annotate backup old minutehand.dev/deleting=2026-01-02T00:00:00Z');
@@ -210,7 +210,7 @@ function defineJobsOfBackups() {
 }
 
 function defineManagedJobs() {
-  test('a managed Job names a volume that does not mount, also after its deadline', async (context) => {
+  test('a managed Job reports a volume that does not mount, even after its deadline', async (context) => {
     needsKubernetes(context, SINCE.managedBy);
     await writeFile(join(site.server.folder, 'config.yaml'), 'managedJobs: manage\n');
     await site.kubectl(

@@ -5,7 +5,7 @@ import { MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
 import type { Write } from '#test/cluster/world/command-line.ts';
 import { backupJobs, jobs, minutehand, PLAN_NAME, restoreJobs, type Tenant, tick } from './world.ts';
 
-/** Plays scheduler and kubelet for every Job of the tenant. */
+/** Simulates the scheduler and kubelet for every Job of the tenant. */
 export function endPods({ server, namespace }: Tenant): Promise<void> {
   return endJobs(server, namespace, () => true);
 }
@@ -18,7 +18,7 @@ async function phases(tenant: Tenant): Promise<string> {
 export interface Step {
   readonly did: string;
   readonly code: number;
-  /** Of BackupJobs, then RestoreJobs. */
+  /** The phases of the BackupJobs, followed by those of the RestoreJobs. */
   readonly phases: string;
   readonly jobs: number;
 }
@@ -29,7 +29,7 @@ async function step(tenant: Tenant, did: string): Promise<Step> {
   return { did, code, phases: await phases(tenant), jobs: (await jobs(tenant)).length };
 }
 
-/** From the slot of the Plan to the end of the backup, a tick a step. */
+/** Runs a backup from the Plan's slot to its end, with one tick per step. */
 export async function backUp(tenant: Tenant): Promise<readonly Step[]> {
   const fired = await step(tenant, 'the Plan fires');
   const started = await step(tenant, 'the Job is created');
@@ -46,7 +46,7 @@ export async function restore(tenant: Tenant, backup: string): Promise<readonly 
   return [started, await step(tenant, 'the end is recorded')];
 }
 
-/** What a class says of every strategy it names, from now on. */
+/** Replaces the strategies of a class with this entry. */
 export async function editClass({ server }: Tenant, name: string, strategy: object): Promise<void> {
   const where = { type: BACKUP_CLASS, namespace: '', name };
   await must(server, 'PATCH', pathOf(where), { spec: { strategies: [strategy] } }, MERGE);
@@ -64,7 +64,7 @@ export async function deletePlan(tenant: Tenant): Promise<void> {
 
 class Killed extends Error {}
 
-/** One tick that is killed behind so many writes; what it wrote. */
+/** Runs a tick that is killed after `most` writes, and returns them. */
 async function killedTick(tenant: Tenant, most: number): Promise<readonly Write[]> {
   const written: Write[] = [];
   try {
@@ -81,8 +81,8 @@ async function killedTick(tenant: Tenant, most: number): Promise<readonly Write[
 const MOST_TICKS = 40;
 
 /**
- * Ticks that each get no further than one write, until there is none left to do; what they wrote, in order. One that
- * only found what the tick before had written gets one write further.
+ * Runs ticks that are each killed after one write until nothing is left, and returns the writes. A tick that only
+ * repeats the previous write is allowed one more.
  */
 export async function creep(tenant: Tenant): Promise<readonly string[]> {
   const lines: string[] = [];

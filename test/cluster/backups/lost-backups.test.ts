@@ -85,7 +85,7 @@ function defineLosses() {
     await site.minutehand(STATUS);
   });
 
-  test('a replaced passphrase makes the next backup warn and older Backups Undecryptable, until PASSPHRASE_OLD has it', async () => {
+  test('after a passphrase change, older Backups are Undecryptable until PASSPHRASE_OLD is set', async () => {
     secrets['backup-encryption'] = { PASSPHRASE: 'first' };
     onTestFinished(() => void delete secrets['backup-encryption']);
     const [oldest] = [await backUp(), await backUp()];

@@ -139,7 +139,7 @@ else
       });
       afterAll(() => services?.stop());
       test.each([...FURTHER_SCHEMAS, ['a shop', SHOP]])(
-        `%s, backed up from a standby of ${OLD}, is verified and restored exactly on ${NEW} by its owner and a superuser`,
+        `%s from a ${OLD} standby is verified and restored exactly on ${NEW} as owner and superuser`,
         { timeout: 600_000 },
         backUpAndUpgrade,
       );

@@ -56,7 +56,7 @@ async function restore(name: string) {
 
 function defineRestoreTests() {
   test.each(SCHEMAS)(
-    '%s is verified, and restored exactly in place and on a new server',
+    'the schema "%s" is verified, and restored exactly in place and on a new server',
     SLOW,
     async (_name, sql) => {
       await newServer();
@@ -80,18 +80,22 @@ function defineRestoreTests() {
     },
   );
 
-  test('the commands show the result, and no test Job names a database Secret', SLOW, async () => {
-    for (const line of [
-      'get backups',
-      'status',
-      'explain plan/orders',
-      `explain backup/${(await newest()).key.name}`,
-    ])
-      expect(await site.minutehand(line), line).toMatch(/passed .* ago, restored in \d+ s/);
-    const jobs = (await site.list(JOB)).filter(({ metadata }) => metadata.name.endsWith('-verify'));
-    expect(jobs).toHaveLength(SCHEMAS.length);
-    expect(JSON.stringify(jobs)).not.toMatch(/orders-(backup|restore)/);
-  });
+  test(
+    'get, status and explain show the test result, and no test Job uses a database Secret',
+    SLOW,
+    async () => {
+      for (const line of [
+        'get backups',
+        'status',
+        'explain plan/orders',
+        `explain backup/${(await newest()).key.name}`,
+      ])
+        expect(await site.minutehand(line), line).toMatch(/passed .* ago, restored in \d+ s/);
+      const jobs = (await site.list(JOB)).filter(({ metadata }) => metadata.name.endsWith('-verify'));
+      expect(jobs).toHaveLength(SCHEMAS.length);
+      expect(JSON.stringify(jobs)).not.toMatch(/orders-(backup|restore)/);
+    },
+  );
 
   const breakDump = `CREATE FUNCTION ok(int) RETURNS bool AS 'SELECT true' LANGUAGE sql;
     CREATE TABLE odd (n int CHECK (ok(n))); INSERT INTO odd VALUES (1);
@@ -115,18 +119,22 @@ function defineRestoreTests() {
       cause: /violates check constraint/,
       reason: 'VerificationFailed',
     },
-  ])('$name fails its test with the cause', SLOW, async ({ sql = '', after, cause, reason }) => {
-    await postgres.sql(sql, 'shop');
-    expect(await site.nextSlot()).toEqual([]);
-    await postgres.sql('DROP TABLE IF EXISTS odd', 'shop');
-    await after?.(fileOf(await newest()));
-    await runTests();
-    expect(await health()).toMatchObject({
-      reason,
-      message: expect.stringMatching(cause),
-    });
-    expect((await site.run('status --fail-on unhealthy')).code).toBe(3);
-  });
+  ])(
+    '$name fails the restore test, and status reports the cause',
+    SLOW,
+    async ({ sql = '', after, cause, reason }) => {
+      await postgres.sql(sql, 'shop');
+      expect(await site.nextSlot()).toEqual([]);
+      await postgres.sql('DROP TABLE IF EXISTS odd', 'shop');
+      await after?.(fileOf(await newest()));
+      await runTests();
+      expect(await health()).toMatchObject({
+        reason,
+        message: expect.stringMatching(cause),
+      });
+      expect((await site.run('status --fail-on unhealthy')).code).toBe(3);
+    },
+  );
 
   test("verify --wait exits with the result of the Plan's check", SLOW, async () => {
     expect([...(await site.nextSlot()), ...(await runTests())]).toEqual([]);
@@ -147,7 +155,7 @@ function defineRestoreTests() {
 }
 
 function defineMistakes() {
-  test('the backup of an emptied database expires no good one, and is not recommended', SLOW, async () => {
+  test('the backup of an emptied database gets a warning and expires no older Backup', SLOW, async () => {
     const { name } = (await newest()).key;
     await postgres.sql('TRUNCATE item', 'shop');
     await annotate('accept-size-');
@@ -162,7 +170,7 @@ function defineMistakes() {
     await site.kubectl('delete jobs --all');
   });
 
-  test('a mistyped check or parameter is not ignored', SLOW, async () => {
+  test('a misspelled check annotation or class parameter is reported', SLOW, async () => {
     await annotate('verify_check=SELECT false');
     expect(await site.run(`verify ${(await newest()).key.name}`)).toMatchObject({
       code: 1,
@@ -182,7 +190,7 @@ function defineMistakes() {
     await rename('restoremode', 'restoreMode');
   });
 
-  test('a restore Secret whose role cannot restore is reported with the backup', SLOW, async () => {
+  test('a backup warns if the role in the restore Secret cannot restore', SLOW, async () => {
     await postgres.sql('CREATE ROLE reader LOGIN');
     await annotate('verify-');
     expect(await site.nextSlot({ ...services.secrets, 'orders-restore': { PGUSER: 'reader' } })).toEqual([]);
@@ -233,7 +241,7 @@ function defineRecovery() {
     await secret({ RCLONE_EXCLUDE: '*' });
   });
 
-  test('a dry run reports every file and stores nothing', SLOW, async () => {
+  test('an import dry run reports every file and stores nothing', SLOW, async () => {
     const withoutRecord = join(services.bucket, 'shop/orders-29000000.pgdump');
     await copyFile(fileOf(lost), withoutRecord);
     await copyFile(`${fileOf(lost)}.sha256`, `${withoutRecord}.sha256`);
@@ -245,7 +253,7 @@ function defineRecovery() {
     expect(await site.list(BACKUP)).toEqual([]);
   });
 
-  test('two commands bring the data back, and a RestoreJob from Git waits', SLOW, async () => {
+  test('import and restore recover the data, while a RestoreJob from Git stays Pending', SLOW, async () => {
     await annotate('suspend=true');
     await site.kubectl('apply -f -', {
       apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -264,7 +272,7 @@ function defineRecovery() {
     expect(await site.minutehand(`explain restorejob/${metadata.name}`)).toContain('undo_shop');
   });
 
-  test('an artifact without a record restores too', SLOW, async () => {
+  test('an imported artifact without a record file can be restored', SLOW, async () => {
     await postgres.sql('DROP TABLE item', 'shop');
     await restore('orders-29000000');
     expect(await state()).toEqual(before);

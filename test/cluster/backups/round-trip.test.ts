@@ -138,7 +138,7 @@ function defineRecoveryDrill(): void {
     await site.phases(BACKUP_JOB),
   ];
 
-  test('the cluster is exported and lost', SLOW, async () => {
+  test('export.sh exports the Backups for recovery in a new cluster', SLOW, async () => {
     await restoreAll();
     before = await results();
     const env = {
@@ -153,7 +153,7 @@ function defineRecoveryDrill(): void {
   });
 
   test.each(['without', 'with'])(
-    'an import %s status replays nothing, and the data can be restored',
+    'applying the export %s status reruns no backup or restore, and the data can be restored',
     SLOW,
     async (mode) => {
       await site.kubectl('delete --all --wait=false plans,backups,backupjobs,restorejobs,jobs,pods');

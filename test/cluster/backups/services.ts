@@ -20,7 +20,7 @@ export const MISSING = ['initdb', 'redis-server', 'rclone', 'busybox', 'jq'].fil
 
 const HOST = '127.0.0.1';
 const PASSWORD = 'open $esame';
-/** PostgreSQL does not run as root, and needs a user that has a name. */
+/** PostgreSQL does not run as root, and needs a user with a passwd entry. */
 export const UNPRIVILEGED =
   process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
 

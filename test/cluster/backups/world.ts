@@ -18,14 +18,14 @@ const REDIS: ResourceType = {
   group: 'apps.cozystack.io',
   version: 'v1alpha1',
   kind: 'Redis',
-  // Nobody could guess it.
+  // An irregular plural, which cannot be derived from the kind.
   plural: 'redises',
   singular: 'redis',
   shortNames: [],
   namespaced: true,
 };
 
-/** The application of a platform: any kind of any group. */
+/** The CRD of a sample application, which can be of any kind and group. */
 const REDIS_DEFINITION = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
@@ -47,12 +47,12 @@ const REDIS_DEFINITION = {
   },
 } as unknown as Definition;
 
-/** On a cluster a driver acts only where the configuration says so. */
+/** The path of the configuration that enables the Job driver, which only observes by default. */
 function configOf({ folder }: ApiServer): string {
   return join(folder, 'drivers.yaml');
 }
 
-/** Definitions, a class with a strategy for pods that succeed and one for pods that fail. */
+/** Installs the CRDs, and one class and strategy each for pods that succeed and pods that fail. */
 export async function furnish(server: ApiServer, definitions: readonly Definition[]): Promise<void> {
   await writeFile(configOf(server), 'jobDriver: manage\n');
   await install(server, [...definitions, REDIS_DEFINITION]);
@@ -97,11 +97,11 @@ export async function furnish(server: ApiServer, definitions: readonly Definitio
   }
 }
 
-/** One tenant with an application and a Plan for every minute. */
+/** A namespace with an application and a Plan that fires every minute. */
 export interface Tenant {
   readonly server: ApiServer;
   readonly namespace: string;
-  /** Of every tick: in the minute after the one in which the Plan was made, so that one slot is owed. */
+  /** The time of every tick: the minute after the Plan's creation, so that one slot is due. */
   readonly now: Instant;
 }
 
@@ -127,7 +127,7 @@ export async function moveIn(server: ApiServer, namespace: string, ends: string)
   return { server, namespace, now: instant((Math.floor(created / 60) + 1) * 60 + 20) };
 }
 
-/** One tick that looks at this tenant alone. */
+/** Runs one tick in the tenant's namespace. */
 export function tick({ server, namespace, now }: Tenant, before?: BeforeWrite) {
   return runHere(tickAt(server.kubeconfig, now, '-n', namespace, '--config', configOf(server)), before);
 }

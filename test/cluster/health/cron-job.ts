@@ -59,7 +59,7 @@ async function storeJob(site: Site, slot: number, status: object): Promise<Job> 
   return job;
 }
 
-/** Creates a CronJob with a history. Unless told otherwise, it is daily and the site's slot is due. */
+/** Creates a CronJob with a history. By default it is daily and the site's slot is due. */
 export async function cronJob(site: Site, options: CronJobOptions = {}): Promise<void> {
   const { successes = [-2 * DAY, -DAY], takes = 2 * MINUTE, created = -30 * DAY } = options;
   const pod = { restartPolicy: 'Never', containers: [container('work')], ...options.pod };

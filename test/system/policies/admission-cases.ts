@@ -324,7 +324,6 @@ const POD_CASES: readonly RuleCase[] = [
   },
 ];
 
-/** What the policies of `policies/admission` refuse. */
 const HANDED_OVER = suspendedCronJob({ 'minutehand.dev/scheduler': 'minutehand' });
 const ANCHOR = { lastScheduleTime: '2026-01-01T03:00:00Z' };
 
@@ -365,6 +364,7 @@ const HANDOVER_CASES: readonly RuleCase[] = [
   },
 ];
 
+/** Cases for the policies in `policies/admission`. */
 export const ADMISSION_CASES: readonly RuleCase[] = [
   ...SPEC_CASES,
   ...MARK_CASES,

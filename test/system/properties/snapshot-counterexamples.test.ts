@@ -20,7 +20,7 @@ import { baseAt } from './support/snapshot/owing.ts';
 import { policyOf, slotOf } from './support/snapshot/scene.ts';
 import { foresee, runTick } from './support/tick.ts';
 
-/* What the random histories found, each as small as it gets. */
+/* Minimal regression tests for the failures that random histories found. */
 
 const SLOT = 1_781_060_400; // 2026-06-10T03:00:00Z
 const NOW = instant(SLOT + 10);

@@ -82,7 +82,7 @@ function expected(): string {
   return readFileSync(join(EXAMPLE, 'expected', 'comment.md'), 'utf8');
 }
 
-/** The fragments of output that docs/pull-requests.md shows. */
+/** The fragments of output that docs/guides/pull-requests.md shows. */
 function readmeParts(): readonly string[] {
   const [, section = ''] = readFileSync('docs/guides/pull-requests.md', 'utf8').split('\n## Example\n');
   const [, block = ''] = /```text\n([\s\S]*?)```/.exec(section) ?? [];

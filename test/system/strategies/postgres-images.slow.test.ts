@@ -7,51 +7,54 @@ import { hasImages } from './postgres-images.ts';
 import { findPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
 
-describe.skipIf(!findPostgres(17) || !hasImages)('as user 999 on a read-only root', () => {
-  const server = useServer(17);
+describe.skipIf(!findPostgres(17) || !hasImages)(
+  'the PostgreSQL scripts as user 999 on a read-only root',
+  () => {
+    const server = useServer(17);
 
-  test.each(['debian', 'alpine', 'cloudnativepg'] as const)(
-    'the programs of the %s image back up, test, swap, restore in place and merge',
-    async (image) => {
-      const db = await backUp(server, RICH + LOOKALIKES.replace(SMALL, ''), APP, "LOCALE 'C.utf8'");
-      const env = { PGDATABASE: db.name, RESTORE_MODE: 'exact' };
-      const dump = await server.script('dump', { ...env, ...APP }, undefined, image);
-      expect(succeeded(dump)).not.toContain('warning');
-      succeeded(await server.script('verify', {}, dump.directory, image));
-      for (const more of [{}, APP, { RESTORE_MODE: 'merge' }]) {
-        await db.sql(WRITES);
-        succeeded(await server.script('restore', { ...env, ...more }, dump.directory, image));
-        expect(await db.state()).toEqual(db.original);
-      }
-    },
-    120_000,
-  );
+    test.each(['debian', 'alpine', 'cloudnativepg'] as const)(
+      'the programs of the %s image back up, test, swap, restore in place and merge',
+      async (image) => {
+        const db = await backUp(server, RICH + LOOKALIKES.replace(SMALL, ''), APP, "LOCALE 'C.utf8'");
+        const env = { PGDATABASE: db.name, RESTORE_MODE: 'exact' };
+        const dump = await server.script('dump', { ...env, ...APP }, undefined, image);
+        expect(succeeded(dump)).not.toContain('warning');
+        succeeded(await server.script('verify', {}, dump.directory, image));
+        for (const more of [{}, APP, { RESTORE_MODE: 'merge' }]) {
+          await db.sql(WRITES);
+          succeeded(await server.script('restore', { ...env, ...more }, dump.directory, image));
+          expect(await db.state()).toEqual(db.original);
+        }
+      },
+      120_000,
+    );
 
-  test('without an entry in /etc/passwd, a restore test uses nss_wrapper or names the cause', async () => {
-    const { directory } = await backUp(server, SMALL);
-    succeeded(await server.script('verify', {}, directory, 'alpine without the mount'));
-    const result = await server.script('verify', {}, directory, 'cloudnativepg without the mount');
-    expect(failed(result)).toMatch(/User 999 is not in \/etc\/passwd/);
-  });
-});
+    test('without an entry in /etc/passwd, a restore test uses nss_wrapper or names the cause', async () => {
+      const { directory } = await backUp(server, SMALL);
+      succeeded(await server.script('verify', {}, directory, 'alpine without the mount'));
+      const result = await server.script('verify', {}, directory, 'cloudnativepg without the mount');
+      expect(failed(result)).toMatch(/User 999 is not in \/etc\/passwd/);
+    });
+  },
+);
 
 describe.skipIf(!findPostgres(17))('preloaded libraries', () => {
   const server = useServer(17, { settings: ["shared_preload_libraries = 'auto_explain, pg_prewarm'"] });
   const preloads = (list: string) => `SELECT current_setting('shared_preload_libraries') = '${list}'`;
 
-  test("a restore test preloads the server's, or those of the parameter", async () => {
+  test("a restore test preloads the server's libraries, or those in PRELOAD_LIBRARIES", async () => {
     const db = await backUp(server, SMALL);
     succeeded(await db.verify({ CHECK: preloads('auto_explain,pg_prewarm') }));
     succeeded(await db.verify({ CHECK: preloads('auth_delay'), PRELOAD_LIBRARIES: 'auth_delay' }));
     expect(failed(await db.verify({ PRELOAD_LIBRARIES: 'absent' }))).toMatch(/"absent".*preloadLibraries/);
   });
 
-  test('a role that cannot read the setting records those of its extensions', async () => {
+  test("a role that cannot read shared_preload_libraries records its extensions' libraries instead", async () => {
     const db = await backUp(server, `${SMALL} CREATE EXTENSION pg_prewarm`, APP);
     succeeded(await db.verify({ CHECK: "SELECT current_setting('pg_prewarm.autoprewarm', true) = 'on'" }));
   });
 
-  test('one that the image lacks is skipped, and named if the test fails', async () => {
+  test('a library that the image lacks is skipped, and named if the restore test fails', async () => {
     const db = await backUp(server, SMALL);
     const record = await readFile(db.file('roles'), 'utf8');
     await writeFile(db.file('roles'), record.replace('auto_explain', 'rdsutils'));
@@ -81,7 +84,7 @@ describe.skipIf(!findPostgres(15) || !findPostgres(17))('after an upgrade from P
   test.each([
     ['a superuser', {}],
     ['the owner', APP],
-  ])('%s passes the restore test and restores exactly', async (_, env) => {
+  ])('a backup by %s passes the restore test and restores exactly', async (_, env) => {
     const db = await backUp(old, text, env);
     succeeded(await server.script('verify', {}, db.directory));
     // Both states come from the newer pg_dump, because each version prints a schema in its own way.

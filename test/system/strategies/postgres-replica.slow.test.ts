@@ -39,7 +39,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
     };
   }
 
-  test('a swap ends the sessions on the replica, and keeps the previous database as it was', async () => {
+  test("a swap restore ends the replica's sessions, and keeps the previous database unchanged", async () => {
     const db = await backUp(primary, RICH);
     await db.sql(MIGRATION);
     const previous = await db.state();
@@ -53,7 +53,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
     expect(await primary.sql('\\l minutehand_new*')).toBe('');
   });
 
-  test('an owner with CREATEDB ends them if the capacity is stated, and otherwise names the replica', async () => {
+  test('a restore as an owner with CREATEDB ends replica sessions only if the capacity is given', async () => {
     const db = await backUp(primary, SMALL, { PGUSER: 'maker' });
     expect(await db.restoresExactly()).toMatch(/replicas still read.*DROP DATABASE undo_.*replica1/);
     await replayed();
@@ -115,7 +115,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
       },
     ],
   ])(
-    'a backup as a plain role, and its restore, warn with the age: the standby %s',
+    'a backup and its restore warn with the data\'s age for the standby problem "%s"',
     async (problem, cause) => {
       const db = await backUp(primary, SMALL);
       await replayed();
@@ -130,7 +130,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
     },
   );
 
-  test('a backup of the standby, and its restore, name the unlogged tables', async () => {
+  test('a backup of the standby and its restore warn about unlogged tables', async () => {
     const db = await backUp(
       primary,
       `${SMALL} SET ROLE app; CREATE UNLOGGED TABLE cart(id serial PRIMARY KEY);

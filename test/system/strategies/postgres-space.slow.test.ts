@@ -20,7 +20,7 @@ async function serverWith(options: ServerOptions) {
 }
 
 describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', { timeout: 180_000 }, () => {
-  test('is refused in every mode if the data and its log do not fit', async () => {
+  test('is rejected in every mode if the data and its WAL do not fit', async () => {
     const db = await backUp(await serverWith({ volume: '256m' }), LARGE);
     expect(db.notes).toMatch(
       /A restore needs about \d+ MB of free space \(9\d MB of data, \d+ MB of write-ahead log\)/,
@@ -38,7 +38,7 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     expect(await db.changesNothing()).toMatch(refusal);
   });
 
-  test('succeeds if the log is recycled, and is refused if something keeps the log', async () => {
+  test('succeeds if the WAL is recycled, and is rejected if a slot, setting or archiver retains it', async () => {
     const settings = [...SMALL_LOG, 'archive_mode = on', "archive_command = 'test ! -e ../../full'"];
     const server = await serverWith({ volume: '300m', settings });
     const db = await backUp(server, LARGE, MERGE);
@@ -76,14 +76,14 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     );
   });
 
-  test('counts the log against its own volume', async () => {
+  test('checks the WAL against the free space of its own volume', async () => {
     const roomy = await backUp(await serverWith({ volume: '230m', logVolume: '256m' }), LARGE);
     await roomy.restoresExactly();
     const tight = await serverWith({ volume: '1g', logVolume: '80m' });
     expect(failed(await roomy.restore({}, tight))).toMatch(/free on the volume of pg_wal/);
   });
 
-  test('is not refused because of bloat', async () => {
+  test('is not rejected because of bloat in the source', async () => {
     const db = await backUp(
       await serverWith({ volume: '256m', settings: SMALL_LOG }),
       `${LARGE} CREATE INDEX ON item(id); DELETE FROM item WHERE id > 100; CHECKPOINT`,
@@ -94,7 +94,7 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     expect(size.tablespaces.pg_default / restored).toBeCloseTo(1, 0);
   });
 
-  test('prints the amount first if the free space is unknown', async () => {
+  test('prints the space that it needs if the free space is unknown', async () => {
     const db = await backUp(await serverWith({ volume: '256m' }), SMALL, APP);
     const result = await db.restore();
     succeeded(result);
@@ -104,21 +104,24 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
   test.each([
     ['a swap', {}, /DROP DATABASE IF EXISTS minutehand_new_\w+; DROP ROLE IF EXISTS gone;/],
     ['a merge', MERGE, /run: DROP ROLE IF EXISTS gone;/],
-  ])('a stated capacity wins, and %s that crashes the server says what is left', async (_, env, left) => {
-    const server = await serverWith({
-      volume: '1g',
-      logVolume: '80m',
-      settings: ['restart_after_crash = off'],
-    });
-    const db = await backUp(server, `${LARGE} CREATE ROLE gone; GRANT ALL ON item TO gone`, env);
-    await db.sql('DROP OWNED BY gone; DROP ROLE gone');
-    const message = failed(await db.restore({ REQUESTED_CAPACITY: '10Gi' }));
-    expect(message).toMatch(
-      /(full disk|disk is full).* needs about \d+ MB.*not committed, but the server may be down/,
-    );
-    expect(message).not.toContain('was not changed');
-    expect(message).toMatch(left);
-  });
+  ])(
+    'trusts a given capacity, and %s that then crashes the server reports what to clean up',
+    async (_, env, left) => {
+      const server = await serverWith({
+        volume: '1g',
+        logVolume: '80m',
+        settings: ['restart_after_crash = off'],
+      });
+      const db = await backUp(server, `${LARGE} CREATE ROLE gone; GRANT ALL ON item TO gone`, env);
+      await db.sql('DROP OWNED BY gone; DROP ROLE gone');
+      const message = failed(await db.restore({ REQUESTED_CAPACITY: '10Gi' }));
+      expect(message).toMatch(
+        /(full disk|disk is full).* needs about \d+ MB.*not committed, but the server may be down/,
+      );
+      expect(message).not.toContain('was not changed');
+      expect(message).toMatch(left);
+    },
+  );
 });
 
 describe.skipIf(!findPostgres(17))('a restore that loses its connection', () => {

@@ -9,23 +9,29 @@ import { findPostgres, startPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
 
 for (const version of [15, 17])
-  describe.skipIf(!findPostgres(version))(`restores on PostgreSQL ${version}`, () => {
+  describe.skipIf(!findPostgres(version))(`restoring on PostgreSQL ${version}`, () => {
     const server = useServer(version);
 
     test.each([
-      ['exact as a superuser', ADMINISTERED, MIGRATION, {}, /kept as undo_/],
-      ['exact with CREATEDB', RICH, MIGRATION, { PGUSER: 'maker' }, /kept as undo_/],
-      ['exact without CREATEDB', RICH, MIGRATION, APP, /in place.*create database/],
-      ["exact around an administrator's objects", ADMINISTERED, MIGRATION, APP, /in place/],
+      ['exact mode as a superuser', ADMINISTERED, MIGRATION, {}, /kept as undo_/],
+      ['exact mode with CREATEDB', RICH, MIGRATION, { PGUSER: 'maker' }, /kept as undo_/],
+      ['exact mode without CREATEDB', RICH, MIGRATION, APP, /in place.*create database/],
       [
-        'merge as a superuser',
+        "exact mode as the owner, with an administrator's objects present",
+        ADMINISTERED,
+        MIGRATION,
+        APP,
+        /in place/,
+      ],
+      [
+        'merge mode as a superuser',
         `${ADMINISTERED} ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO ro`,
         WRITES,
         MERGE,
         /^$/,
       ],
-      ['merge as the owner', ADMINISTERED, WRITES, { ...MERGE, ...APP }, /^$/],
-    ])('%s', async (_, text, change, env, message) => {
+      ['merge mode as the owner', ADMINISTERED, WRITES, { ...MERGE, ...APP }, /^$/],
+    ])('reproduces the original state in %s', async (_, text, change, env, message) => {
       const db = await backUp(server, text, env);
       await db.sql(change);
       expect(await db.state()).not.toEqual(db.original);
@@ -80,8 +86,13 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   const server = useServer(17);
 
   test.each([
-    ['the database postgres', SMALL, { PGDATABASE: 'postgres' }, ''],
-    ['a long, odd name', RICH, { PGDATABASE: `-É "a" 'b' $c\\ :d;`.padEnd(62, 'x') }, ''],
+    ['the database named postgres', SMALL, { PGDATABASE: 'postgres' }, ''],
+    [
+      'a database with a long name and special characters',
+      RICH,
+      { PGDATABASE: `-É "a" 'b' $c\\ :d;`.padEnd(62, 'x') },
+      '',
+    ],
     [
       "another role's database",
       `${SMALL} ALTER DATABASE :"DBNAME" OWNER TO postgres;
@@ -90,9 +101,9 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       '',
     ],
     ['LATIN1', RICH, { PGDATABASE: 'latin' }, "ENCODING 'LATIN1'"],
-    ['no schema public', 'DROP SCHEMA public', {}, "LOCALE 'C.utf8'"],
+    ['a database without the schema public', 'DROP SCHEMA public', {}, "LOCALE 'C.utf8'"],
     [
-      'a re-created schema public',
+      'a database with a re-created schema public',
       `SET ROLE app; DROP SCHEMA public; CREATE SCHEMA public; ${SMALL}`,
       APP,
       '',
@@ -106,16 +117,16 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
 
   test.each([
     ['a dump that cannot be loaded', UNLOADABLE, '', {}, /"item" does not exist/],
-    ['the same in place', UNLOADABLE, '', APP, /"item" does not exist/],
+    ['an in-place restore of a dump that cannot be loaded', UNLOADABLE, '', APP, /"item" does not exist/],
     [
-      'the same after creating a role',
+      'a dump that fails to load after a role was created',
       `CREATE ROLE temp; GRANT USAGE ON SCHEMA public TO temp; ${UNLOADABLE}`,
       'DROP OWNED BY temp; DROP ROLE temp',
       MERGE,
       /"item" does not exist/,
     ],
     [
-      'a later view in a merge',
+      'a merge with a newer dependent view',
       SMALL,
       'CREATE VIEW v AS TABLE item',
       MERGE,
@@ -151,7 +162,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       /owner of publication/,
     ],
     ['an unknown mode', SMALL, '', { RESTORE_MODE: 'Exact' }, /"Exact" is unknown/],
-  ])('changes nothing for %s', async (_, text, change, env, message) => {
+  ])('a restore fails and changes nothing for %s', async (_, text, change, env, message) => {
     const db = await backUp(server, text, env);
     await db.sql(WRITES + change);
     expect(await db.changesNothing()).toMatch(message);
@@ -180,7 +191,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     expect(failed(await db.verify())).toMatch(/end of file/);
   });
 
-  test('a merge keeps newer objects, and the Secret can select the exact mode', async () => {
+  test('a merge keeps newer objects, and the Secret can select exact mode instead', async () => {
     const db = await backUp(server, SMALL, MERGE);
     await rm(db.file('roles'));
     await db.sql('ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO ro; CREATE TABLE later AS SELECT 1');
@@ -197,7 +208,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     await db.restoresExactly({ REQUESTED_RESTORE_MODE: 'exact' });
   });
 
-  test("a merge into another owner's database gives it the objects, and a lock-out is reported", async () => {
+  test("a merge into another owner's database transfers the objects, and reports a role that loses access", async () => {
     const db = await backUp(server, SMALL, MERGE);
     await server.sql('CREATE DATABASE staging OWNER staging');
     expect(succeeded(await db.restore({ PGDATABASE: 'staging', PGUSER: 'staging' }))).toMatch(/now owns/);
@@ -224,7 +235,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   test.each([
     ['a swap', {}],
     ['a restore in place', APP],
-  ])('%s excludes a second one, and can be killed', async (_, env) => {
+  ])('%s blocks a second restore, and changes nothing if it is killed', async (_, env) => {
     const db = await backUp(server, GATED, env);
     await db.sql(`${WRITES} CREATE ROLE gate`);
     const before = await db.state();
@@ -243,7 +254,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     expect(await server.sql('\\l minutehand_new*')).toBe('');
   });
 
-  test('bounds the waits for locks and sessions', async () => {
+  test('backups and restores time out while waiting for locks and sessions', async () => {
     const env = { LOCK_TIMEOUT_SECONDS: '1' };
     const db = await backUp(server, SMALL, env);
     const end = await server.session('BEGIN; LOCK item IN ACCESS SHARE MODE', db.name);
@@ -290,7 +301,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   describe.skipIf(!findPostgres(15))('with PostgreSQL 15', () => {
     const old = useServer(15);
 
-    test('newer programs warn, restore, and prove nothing', async () => {
+    test('version 17 programs warn and restore, but fail the restore test', async () => {
       const { PATH } = server.env;
       const db = await backUp(old, RICH, { PATH });
       expect(db.warnings).toMatch(/^warning: .*postgres:15/);
@@ -301,7 +312,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       expect(failed(await db.verify({ PATH }))).toMatch(/postgres:15/);
     });
 
-    test('older programs fail the backup', async () => {
+    test('version 15 programs fail the backup of a version 17 server', async () => {
       expect(failed(await server.script('dump', { PATH: old.env.PATH }))).toMatch(/server is 17.*image/);
     });
   });

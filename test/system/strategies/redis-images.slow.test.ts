@@ -138,7 +138,7 @@ describeOn([REDIS_8], 'modules', async () => {
     );
   });
 
-  test('a target without the module takes plain keys, but rejects module data', async () => {
+  test('a target without the module accepts plain keys, but rejects module data', async () => {
     const target = await startRedis(STRAY, [], []);
     await expectRejection(
       (await backUp(await startRedis(SERIES))).file,
@@ -174,12 +174,12 @@ describeOn([REDIS_8], 'modules', async () => {
 describeOn([REDIS_7_ALPINE, VALKEY], 'an image of the other product', async () => {
   const [redis, valkey] = [await siteOf(REDIS_7_ALPINE), await siteOf(VALKEY)];
 
-  test("Redis's image gets advice for Valkey's hash field expiry", async () => {
+  test("a backup of Valkey's hash field expiry with Redis's image fails and suggests Valkey's image", async () => {
     const server = await valkey.startRedis(FIELD_EXPIRY);
     expect(await redis.backUp(server)).toMatchObject(failure(/server's log. Valkey 9 .* parameter image/));
   });
 
-  test("a restore with Redis's image names Valkey's version and the flag, and works with Valkey's image", async () => {
+  test("a restore into Valkey is rejected with Redis's image, and succeeds with Valkey's", async () => {
     const server = await valkey.startRedis(['set a 1']);
     const backup = await redis.backUp(server);
     expect(backup).toMatchObject(warning(/Valkey 9.* does not accept data from the image's Redis 7.4/));
@@ -187,7 +187,7 @@ describeOn([REDIS_7_ALPINE, VALKEY], 'an image of the other product', async () =
     expect(await valkey.restore(backup.file, server)).toMatchObject(SUCCESS);
   });
 
-  test("a restore test of Valkey's Backup with Redis's image names the flag", async () => {
+  test("a restore test of Valkey's Backup fails with Redis's image, and suggests --parameter image", async () => {
     const { file } = await valkey.backUp(await valkey.startRedis(FIELD_EXPIRY));
     expect(await redis.verify(file)).toMatchObject(failure(/cannot load the dump.*--parameter image=/));
   });

@@ -23,12 +23,16 @@ export function definePersistence({ startRedis, backUp, restore }: Site) {
 
   test.each<[string, string[], string[]?]>([
     ['snapshots', [], ['set old 1', 'save']],
-    ['snapshots and no CONFIG', without('CONFIG')],
+    ['snapshots enabled and CONFIG disabled', without('CONFIG')],
     ['an older snapshot in progress', without('FLUSHALL'), slowly('bgsave')],
     ['snapshots and a rewrite in progress', [], slowly('bgrewriteaof')],
     ['an append-only file', AOF],
     ['an append-only file and no CONFIG or BGSAVE', [...AOF, ...without('CONFIG', 'BGSAVE')]],
-    ['no fsync during its rewrite', [...AOF, '--no-appendfsync-on-rewrite', 'yes'], slowly('bgrewriteaof')],
+    [
+      'fsync suspended during an AOF rewrite',
+      [...AOF, '--no-appendfsync-on-rewrite', 'yes'],
+      slowly('bgrewriteaof'),
+    ],
   ])('a restore into a server with %s survives kill -9', async (_, options, commands = []) => {
     const target = await startRedis(commands, options);
     expect(await restore(dump, target)).toMatchObject(SUCCESS);

@@ -49,8 +49,8 @@ async function define(spec: ImageSpec) {
   });
 
   test.each<[string, string[], string[]?, object?]>([
-    ['no FLUSHALL, FLUSHDB or CONFIG', without('FLUSHALL', 'FLUSHDB', 'CONFIG')],
-    ['no EVAL or FLUSHALL', user('-eval -flushall')],
+    ['FLUSHALL, FLUSHDB and CONFIG disabled', without('FLUSHALL', 'FLUSHDB', 'CONFIG')],
+    ['EVAL and FLUSHALL denied', user('-eval -flushall')],
     [
       'other encodings',
       [
@@ -125,7 +125,7 @@ async function define(spec: ImageSpec) {
       },
       /is a replica/,
     ],
-  ])('a server with %s gets a warning from the backup, and no restore', async (_, make, cause) => {
+  ])('a server with %s is backed up with a warning, and rejects the restore', async (_, make, cause) => {
     const server = await make();
     const { exitCode, message, file } = await backUp(server);
     expect([exitCode, message]).toEqual([0, expect.stringMatching(`^warning: .*${cause.source}`)]);
@@ -146,7 +146,7 @@ async function define(spec: ImageSpec) {
     expect(await target.state()).toBe(await large.state());
   });
 
-  test('rejects a value that the target would not receive', async () => {
+  test("rejects a value above the target's proto-max-bulk-len", async () => {
     const { file } = await backUp(await startRedis([loop(40_000, "'SADD', 'big', redis.sha1hex(i)")]));
     await expectRejection(
       file,
@@ -157,7 +157,7 @@ async function define(spec: ImageSpec) {
 
   test.each<[string, string[], RegExp, string[]?]>([
     [
-      'a change of each type',
+      'a concurrent change to each data type',
       [
         'del key:1',
         'set key:2 x',
@@ -173,22 +173,25 @@ async function define(spec: ImageSpec) {
       ],
       /^10 of 1515 keys/,
     ],
-    ['a lost key without EVAL', ['del key:1'], /^1 of 1515 keys/, user('-eval')],
-    ['a new key', ['select 5', 'set new 1'], /1 keys that are not in the Backup/],
+    ['a key deleted concurrently, without EVAL', ['del key:1'], /^1 of 1515 keys/, user('-eval')],
+    ['a key added concurrently', ['select 5', 'set new 1'], /1 keys that are not in the Backup/],
     ['lost permissions', ['acl setuser default -scan'], /cannot be read/],
     ['rejected functions', ['acl setuser default -function'], /functions failed/],
-  ])('reports %s, and that the target was changed', async (_, commands, cause, options = []) => {
-    const target = await startRedis([], options);
-    const result = await restore(
-      dump,
-      target,
-      await beforeComparison(target, () => target.send(...commands)),
-    );
-    expect(result).toMatchObject(failure(cause));
-    expect(result?.message).toContain('The target was changed');
-  });
+  ])(
+    'a restore fails for %s, and reports that the target was changed',
+    async (_, commands, cause, options = []) => {
+      const target = await startRedis([], options);
+      const result = await restore(
+        dump,
+        target,
+        await beforeComparison(target, () => target.send(...commands)),
+      );
+      expect(result).toMatchObject(failure(cause));
+      expect(result?.message).toContain('The target was changed');
+    },
+  );
 
-  test('keys may expire at any point of a restore', async () => {
+  test('a restore succeeds while keys are expiring', async () => {
     const server = await startRedis(['set kept 1', loop(5000, "'SET', i, i, 'PX', i * 4")]);
     const { file } = await backUp(server);
     expect(await restore(file, server)).toMatchObject({ exitCode: 0 });

@@ -93,7 +93,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       provider: 'Ceph',
       port: await startOldCeph(port),
     },
-  ])('$server', ({ bucket, provider, port }) => {
+  ])('on $server', ({ bucket, provider, port }) => {
     const secret = {
       RCLONE_S3_PROVIDER: provider,
       RCLONE_S3_ENDPOINT: `http://${HOST}:${port}`,

@@ -160,7 +160,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   test.each([{ Namespace: 'stage' }, { Name: 'order' }])(
-    'a copy with %j restores, and cannot delete',
+    'a copy of a Backup with %j can restore the artifact, but not delete it',
     async (change) => {
       const backup = await stored();
       Object.assign(backup.record, change);
@@ -169,7 +169,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     },
   );
 
-  test('an artifact of 0.2.0 restores, also without a recorded URI, and is deleted alone', async () => {
+  test('an artifact from 0.2.0 restores without a recorded URI, and deleting it keeps similarly named files', async () => {
     const backup = await released();
     await writeFile(backup.file('.pgdump'), 'of the Backup orders.pgdump');
     for (const Artifact of [undefined, backup.artifact]) {
@@ -290,7 +290,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(message).toBe('{"artifacts":"PC"}');
   });
 
-  test('an artifact that was copied back, and one without a record, are present', async () => {
+  test('a check reports an artifact that was copied back, and one without a record, as present', async () => {
     const [backup, old] = [await stored(), await released()];
     await writeFile(backup.file(), await readFile(backup.file()));
     expect((await backup.check(`${backup.line()}\n${old.line()}`)).message).toBe('{"artifacts":"PP"}');
@@ -336,14 +336,17 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       { 'backup-encryption': { PASSPHRASE: 'second', PASSPHRASE_OLD: 'first' } },
     ],
     ['a new Secret', false, { encryptionSecret: 'key' }, { key: { PASSPHRASE: 'second' } }],
-  ])('the next backup with %s warns: %s', async (_, warns, parameters, secrets) => {
-    const first = await stored(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
-    const { Namespace } = first.job;
-    await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
-    const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
-    expect(message.includes('\nwarning: ')).toBe(warns);
-    expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
-  });
+  ])(
+    'whether the next backup with %s warns about older artifacts: %s',
+    async (_, warns, parameters, secrets) => {
+      const first = await stored(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
+      const { Namespace } = first.job;
+      await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
+      const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
+      expect(message.includes('\nwarning: ')).toBe(warns);
+      expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
+    },
+  );
 
   test.each<[string, Secrets]>([
     ['an older key of its Secret', { key: { PASSPHRASE: 'new', PASSPHRASE_2025: PHRASE } }],

@@ -1,8 +1,8 @@
 import { IANAZone } from 'luxon';
 
 /**
- * When a schedule fires, minute by minute: every instant on a whole minute whose civil time matches.
- * Slow and simple on purpose; it shares no line with `src/core/slot`.
+ * A reference model that finds slots by testing the local time of every minute. It is deliberately slow and
+ * simple, and shares no code with `src/core/slot`.
  */
 export interface When {
   readonly expression: string;

@@ -11,7 +11,7 @@ import {
   withComment,
 } from './board.ts';
 
-/* Stands in for curl, and for the notes of GitLab behind it. It refuses every flag and address that is not used. */
+/* A mock of curl and GitLab's notes API. It rejects every flag and URL that the examples do not use. */
 
 const BOT = 'project_7_bot';
 const { values, positionals } = parseArgs({

@@ -11,7 +11,7 @@ import {
   withComment,
 } from './board.ts';
 
-/* Stands in for `gh api` on a board of comments. It refuses every flag and address that is not used. */
+/* A mock of `gh api` for comments. It rejects every flag and URL that the examples do not use. */
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -12,7 +12,7 @@ import {
 } from './objects.ts';
 import { type Progress, statusOf } from './operator.ts';
 
-/* Schedules, policies and runs beside all others: in the same namespace, and with nothing in common. */
+/* Schedules, policies and runs that share a namespace with the other test objects, but nothing else. */
 
 const RECIPE: Recipe = {
   tier: undefined,

@@ -1,9 +1,9 @@
 import { IANAZone } from 'luxon';
 
 /*
- * Base slots, minute by minute: every whole minute whose civil time matches, with the safe rule of
- * The safe DST rule for expressions in which minute and hour are plain numbers. Slow and simple on purpose; it
- * shares no line with `src/core/slot`.
+ * A reference model that finds base slots by testing the local time of every minute. It applies the safe
+ * DST rule to expressions whose minute and hour are plain numbers. It is deliberately slow and simple, and
+ * shares no code with `src/core/slot`.
  */
 
 interface Field {

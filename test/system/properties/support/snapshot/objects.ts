@@ -1,7 +1,7 @@
 import type { Json, KubeObject, OwnerReference } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 
-/* What the authors of these tests' objects mean, and the objects as they write them. */
+/* The settings of the test objects, and the builders for their manifests. */
 
 export const NAMESPACE = 'billing';
 export const GROUP = 'kopiur.home-operations.com';

@@ -4,7 +4,7 @@ import { type Cluster, isSnapshot, objectNamed, removeNamed, setStatus } from '.
 import { jobObject, timeText } from './objects.ts';
 import { isTerminating, isUnfinished, phaseOf } from './scene.ts';
 
-/* The operator that carries Snapshots out, and whoever clears away what is old. */
+/* Simulates the operator that executes Snapshots, and the deletion of old objects. */
 
 export const FINALIZER = 'kopiur.home-operations.com/snapshot-cleanup';
 const HOUR = 3600;
