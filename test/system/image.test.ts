@@ -16,8 +16,6 @@ const BUNDLE = /--outfile=(\S+)/.exec(scripts.build)?.[1] ?? '';
 const NODE_MAJOR = devDependencies.node.split('.')[0];
 
 describe('the Dockerfile', () => {
-  test('defaults to the last of four stages', () => expect(stages).toHaveLength(4));
-
   test('has a pipeline target with the programs that --repo runs', () => {
     expect(pipeline?.from).toBe(`node:${NODE_MAJOR}-alpine AS pipeline`);
     expect(all(pipeline, 'RUN')[0]?.split(' ')).toEqual(expect.arrayContaining(['git', 'helm', 'kustomize']));

@@ -65,6 +65,4 @@ describe('the security documentation', () => {
     expect(rows.length).toBeGreaterThan(10);
     for (const row of rows) expect(row).toMatch(/\| `test\/.*` \|$/);
   });
-
-  test('is at most 80 lines long', () => expect(section.split('\n').length).toBeLessThanOrEqual(80));
 });

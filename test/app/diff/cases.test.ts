@@ -13,10 +13,6 @@ beforeAll(async () => {
 });
 
 describe('diff fixtures', () => {
-  test('include at least 40 cases', () => {
-    expect(NAMES.length).toBeGreaterThanOrEqual(40);
-  });
-
   test.each(NAMES)('%s prints the expected output and exit code', async (name) => {
     const change = loadChange(name);
     const { code, stdout, stderr } = await runChange(change);

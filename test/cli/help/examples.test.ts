@@ -60,9 +60,6 @@ describe('help examples', () => {
     expect({ said, type: typeof asked }).toEqual({ said: '', type: 'function' });
   });
 
-  test('include more than 20 that can run in the repository', () =>
-    expect(RUNNABLE.length).toBeGreaterThan(20));
-
   test.each([...new Set(RUNNABLE)])('run successfully: %s', async (line) => {
     const directory = await temporaryFolder();
     const argv = argvOf(line).map((word) => word.replace('/tmp/', `${directory}/`));

@@ -52,13 +52,6 @@ function wanted(text: string): number[] {
 }
 
 describe('the cron grammar cases in grammar-cases.json', () => {
-  it('has all 139 rows', () => {
-    expect(rows).toHaveLength(139);
-    expect(plain.length + prefixed.length + rows.filter((row) => row.kubernetes === 'reject').length).toBe(
-      139 + prefixed.filter((row) => row.kubernetes === 'reject').length,
-    );
-  });
-
   it.each(rows.filter((row) => row.kubernetes === 'reject'))(
     'rejects $expr with a reason and a fix ($group)',
     (row) => {

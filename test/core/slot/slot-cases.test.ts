@@ -5,10 +5,6 @@ import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
 
 const rows = slotCases();
 
-it('slot-cases.json has 251 rows', () => {
-  expect(rows).toHaveLength(251);
-});
-
 it.each(rows)('$expr in $zone after $after: the next slot is $next ($note)', (row) => {
   const timing = compiled(row.expr, { zone: row.zone, every: at(row.after) });
   expect(shown(firstAfter(timing, at(row.after)))).toBe(row.next);

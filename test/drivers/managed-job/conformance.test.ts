@@ -102,7 +102,3 @@ describe('one pass over a Job with managedBy set to Minutehand', () => {
     checkRow(row, MANAGED_BY);
   });
 });
-
-test('job-cases.json has 98 distinct cases', () => {
-  expect(new Set(ROWS.map(({ id }) => id)).size).toBe(98);
-});

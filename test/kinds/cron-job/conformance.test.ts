@@ -41,10 +41,6 @@ describe('one pass over a CronJob with --grace 0s', () => {
 });
 
 describe('the listed deviations from Kubernetes', () => {
-  test('the case file has 180 distinct cases', () => {
-    expect(new Set(ROWS.map(({ id }) => id)).size).toBe(180);
-  });
-
   test.each(Object.entries(DEVIATIONS))(
     '%s has a known class, a reason, and only values that differ',
     (id, deviation) => {

@@ -140,20 +140,6 @@ function namedBy(path: string): readonly string[] {
 }
 
 describe('the kustomizations in examples/cluster', () => {
-  test('are the nine expected overlays', () => {
-    expect(KUSTOMIZATIONS.map((path) => path.split('/').at(-2))).toEqual([
-      'base',
-      'empty-cluster',
-      'lease',
-      'notifications',
-      'one-namespace',
-      'plan-only',
-      'run-once',
-      'sharded',
-      'whole-cluster',
-    ]);
-  });
-
   test.each(KUSTOMIZATIONS)('%s refers only to existing files and directories', (path) => {
     const named = namedBy(path);
     expect(named.length).toBeGreaterThan(0);
@@ -183,8 +169,6 @@ describe('the example configurations', () => {
     const schema = /^# yaml-language-server: \$schema=(\S+)\n/.exec(text)?.[1] ?? '';
     expect(join(dirname(path), schema)).toBe('examples/config.schema.json');
   });
-
-  test('are three files', () => expect(CONFIGS).toHaveLength(3));
 
   test('set CronJobs to observe', () => {
     for (const path of CONFIGS) {

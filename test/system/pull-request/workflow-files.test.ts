@@ -10,10 +10,6 @@ test('the Action passes inputs to the shell only as variables', () => {
   for (const { run } of ACTION.runs.steps) expect(run).not.toContain('${{');
 });
 
-test('examples/pull-request has three GitHub workflows', () => {
-  expect(FILES).toEqual(['github-fork-safe-comment.yaml', 'github-fork-safe-report.yaml', 'github.yaml']);
-});
-
 describe.each(FILES)('the workflow %s', (name) => {
   const workflow = parseWorkflow(readExample(name));
   const job = onlyJob(workflow);

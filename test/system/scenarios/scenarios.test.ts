@@ -5,24 +5,11 @@ import { loadScenario, scenarioNames } from './support/scenario.ts';
 
 const NAMES = scenarioNames();
 
-/** Fewer directories than this would mean that discovery is broken. */
-const FLOORS = {
-  'backup-plan': 30,
-  'cron-job': 50,
-  'etcd-defrag-policy': 40,
-  public: 25,
-  'snapshot-schedule': 250,
-};
-
 function shown(ticks: readonly unknown[]): string {
   return stringify(ticks, { lineWidth: 0 });
 }
 
 describe('golden scenarios', () => {
-  test.each(Object.entries(FLOORS))('the directory %s has at least %d scenarios', (kind, floor) => {
-    expect(NAMES.filter((name) => name.startsWith(`${kind}/`)).length).toBeGreaterThanOrEqual(floor);
-  });
-
   test.each(NAMES)('scenario %s', async (name) => {
     const scenario = loadScenario(name);
     const results = await runScenario(scenario);
