@@ -26,19 +26,19 @@ export interface AdmissionContext {
 
 export interface Admission {
   /** Returns the CRD rules and admission policy rules that the object violates. */
-  readonly judge: (judged: AdmissionRequest) => readonly Violation[];
+  readonly judge: (request: AdmissionRequest) => readonly Violation[];
   readonly tally: Tally;
 }
 
 /** The API server exempts admission policies and their bindings from admission policies. */
 const EXEMPT = 'admissionregistration.k8s.io';
 
-interface Form {
+interface ResourceInfo {
   readonly plural: string | undefined;
   readonly namespaced: boolean | undefined;
 }
 
-interface Seen {
+interface RequestView {
   readonly facts: RequestFacts;
   readonly match: MatchFacts;
   readonly namespace: JsonObject | undefined;
@@ -56,13 +56,13 @@ function versionOf(object: JsonObject): string {
 }
 
 /** With a status subresource, a write to the main resource leaves the status unchanged. */
-function withOwnStatus(judged: AdmissionRequest, definition: Definition | undefined): AdmissionRequest {
-  const { object, old, subresource } = judged;
-  if (object === undefined || subresource === 'status') return judged;
-  if (definition?.statusApart.has(versionOf(object)) !== true) return judged;
+function withOwnStatus(request: AdmissionRequest, definition: Definition | undefined): AdmissionRequest {
+  const { object, old, subresource } = request;
+  if (object === undefined || subresource === 'status') return request;
+  if (definition?.statusVersions.has(versionOf(object)) !== true) return request;
   const { status: _, ...rest } = object;
   const kept = old?.['status'];
-  return { ...judged, object: kept === undefined ? rest : { ...rest, status: kept } };
+  return { ...request, object: kept === undefined ? rest : { ...rest, status: kept } };
 }
 
 /** Evaluates admission rules offline, as the API server would on apply. */
@@ -77,53 +77,58 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
       .map((object) => [textOf(metadataOf(object)['name']), object]),
   );
 
-  function formOf(group: string, kind: string, definition: Definition | undefined): Form {
+  function infoOf(group: string, kind: string, definition: Definition | undefined): ResourceInfo {
     const type = types.find((one) => one.group === group && one.kind === kind);
     const known = definition ?? type ?? builtInResource(group, kind);
     return { plural: known?.plural, namespaced: known?.namespaced };
   }
 
-  function factsOf(judged: AdmissionRequest, form: Form): RequestFacts {
-    const object = judged.object ?? judged.old ?? {};
+  function factsOf(request: AdmissionRequest, info: ResourceInfo): RequestFacts {
+    const object = request.object ?? request.old ?? {};
     const metadata = metadataOf(object);
     return {
       group: groupOf(textOf(object['apiVersion']) ?? ''),
       version: versionOf(object),
       kind: textOf(object['kind']) ?? '',
-      resource: form.plural,
-      subresource: judged.subresource ?? '',
+      resource: info.plural,
+      subresource: request.subresource ?? '',
       name: textOf(metadata['name']) ?? '',
-      namespace: form.namespaced === false ? '' : textOf(metadata['namespace']),
-      operation: judged.operation,
-      dryRun: judged.dryRun ?? false,
-      user: judged.user,
+      namespace: info.namespaced === false ? '' : textOf(metadata['namespace']),
+      operation: request.operation,
+      dryRun: request.dryRun ?? false,
+      user: request.user,
     };
   }
 
-  function seen(judged: AdmissionRequest, definition: Definition | undefined): Seen {
-    const main = judged.object ?? judged.old ?? {};
-    const form = formOf(groupOf(textOf(main['apiVersion']) ?? ''), textOf(main['kind']) ?? '', definition);
-    const facts = factsOf(judged, form);
+  function viewOf(request: AdmissionRequest, definition: Definition | undefined): RequestView {
+    const main = request.object ?? request.old ?? {};
+    const info = infoOf(groupOf(textOf(main['apiVersion']) ?? ''), textOf(main['kind']) ?? '', definition);
+    const facts = factsOf(request, info);
     const namespace = namespaces.get(facts.namespace);
     const schema = definition?.schemas.get(facts.version);
     const asAdmitted = (object: JsonObject | undefined): JsonObject | undefined =>
       object === undefined || schema === undefined ? object : admitted(object, schema);
-    const both = [judged.object, judged.old].filter((one) => one !== undefined);
+    const both = [request.object, request.old].filter((one) => one !== undefined);
     return {
       facts,
       namespace,
-      object: asAdmitted(judged.object),
-      old: asAdmitted(judged.old),
+      object: asAdmitted(request.object),
+      old: asAdmitted(request.old),
       match: {
         request: facts,
-        namespaced: form.namespaced,
+        namespaced: info.namespaced,
         labels: both.map(labelsOf),
         namespaceLabels: namespace === undefined ? undefined : labelsOf(namespace),
       },
     };
   }
 
-  function valuesOf({ facts, namespace, object, old }: Seen): [Map<string, unknown>, Map<string, string>] {
+  function valuesOf({
+    facts,
+    namespace,
+    object,
+    old,
+  }: RequestView): [Map<string, unknown>, Map<string, string>] {
     const of = (one: JsonObject | undefined): unknown => objectValue(plainValue(one), facts, evaluator);
     const values = new Map<string, unknown>([
       ['object', of(object)],
@@ -137,7 +142,7 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
     return [values, unknown];
   }
 
-  function evaluateBinding(binding: Binding, policy: Policy, one: Seen): readonly Violation[] {
+  function evaluateBinding(binding: Binding, policy: Policy, one: RequestView): readonly Violation[] {
     if (binding.action === undefined) return [];
     const matched: Matched[] = [
       matches(policy.match, one.match, 'no'),
@@ -166,21 +171,21 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
       if (group === EXEMPT) return [];
       evaluator.grant();
       const definition = rules.definitions.get(definitionId(group, textOf(object['kind']) ?? ''));
-      const judged = withOwnStatus(asked, definition);
-      const view = seen(judged, definition);
-      const ofDefinition =
+      const request = withOwnStatus(asked, definition);
+      const view = viewOf(request, definition);
+      const crdViolations =
         definition === undefined || view.object === undefined
           ? []
           : definitions.judge(definition, view.facts.version, {
               object: view.object,
               old: view.old,
-              isInvalid: judged.isInvalid ?? false,
+              isInvalid: request.isInvalid ?? false,
             });
-      const ofPolicies = rules.bindings.flatMap((binding) => {
+      const policyViolations = rules.bindings.flatMap((binding) => {
         const policy = rules.policies.get(binding.policy);
         return policy === undefined ? [] : evaluateBinding(binding, policy, view);
       });
-      return [...ofDefinition, ...ofPolicies];
+      return [...crdViolations, ...policyViolations];
     },
   };
 }

@@ -78,7 +78,7 @@ export function createCrdValidator(evaluator: Evaluator, tally: Tally): CrdValid
     });
   }
 
-  function askOne(rule: Rule, name: RuleName, level: TypedLevel): readonly Violation[] {
+  function checkRule(rule: Rule, name: RuleName, level: TypedLevel): readonly Violation[] {
     const result = run(rule, level);
     if (result.state === 'open') {
       tally.open(name, result.reason);
@@ -91,7 +91,7 @@ export function createCrdValidator(evaluator: Evaluator, tally: Tally): CrdValid
     return [{ rule: name, severity: 'error', path, what: messageOf(rule, level, problem) }];
   }
 
-  function ask(owner: string, level: Level): readonly Violation[] {
+  function checkLevel(owner: string, level: Level): readonly Violation[] {
     const { schema, value, old } = level;
     const rules = rulesOf(schema);
     if (rules.length === 0) return [];
@@ -101,15 +101,16 @@ export function createCrdValidator(evaluator: Evaluator, tally: Tally): CrdValid
     return rules.flatMap((rule, index): readonly Violation[] => {
       const name = { owner, part: `${place} ${index + 1}` };
       const silent = rule.transition && !rule.optionalOld && old === undefined;
-      return silent ? [] : askOne(rule, name, { ...level, self, before });
+      return silent ? [] : checkRule(rule, name, { ...level, self, before });
     });
   }
 
   function walk(owner: string, level: Level): readonly Violation[] {
     if (level.value === null) return [];
     // Validation ratcheting: unchanged values are not validated again.
-    const asked = level.old !== undefined && sameValue(level.value, level.old) ? [] : ask(owner, level);
-    return [...asked, ...inside(level).flatMap((one) => walk(owner, one))];
+    const violations =
+      level.old !== undefined && sameValue(level.value, level.old) ? [] : checkLevel(owner, level);
+    return [...violations, ...childLevels(level).flatMap((one) => walk(owner, one))];
   }
 
   return {
@@ -152,7 +153,7 @@ function itemsOf({ schema, value, old, path, place }: Level): readonly Level[] {
 }
 
 /** Returns the child values, each paired with its previous value. */
-function inside(level: Level): readonly Level[] {
+function childLevels(level: Level): readonly Level[] {
   const { schema, value, old, path, place } = level;
   if (Array.isArray(value)) return itemsOf(level);
   if (!isObject(value)) return [];

@@ -8,10 +8,10 @@ export interface Definition {
   readonly kind: string;
   readonly plural: string;
   readonly namespaced: boolean;
-  /** By version. */
+  /** The OpenAPI schemas, by API version. */
   readonly schemas: ReadonlyMap<string, Schema>;
   /** Versions with a status subresource. */
-  readonly statusApart: ReadonlySet<string>;
+  readonly statusVersions: ReadonlySet<string>;
 }
 
 /** The only metadata fields that a CRD rule can read. */
@@ -33,14 +33,14 @@ export function readDefinition(object: JsonObject): Definition | undefined {
   const [group, kind, plural] = [textOf(spec['group']), textOf(names['kind']), textOf(names['plural'])];
   if (group === undefined || kind === undefined || plural === undefined) return undefined;
   const schemas = new Map<string, Schema>();
-  const statusApart = new Set<string>();
+  const statusVersions = new Set<string>();
   for (const version of objectsOf(spec['versions'])) {
     const name = textOf(version['name']);
     const schema = schemaAt(version, 'schema')?.['openAPIV3Schema'];
     if (name === undefined || !isObject(schema)) continue;
     schemas.set(name, wholeObject(schema));
-    if (schemaAt(version, 'subresources')?.['status'] !== undefined) statusApart.add(name);
+    if (schemaAt(version, 'subresources')?.['status'] !== undefined) statusVersions.add(name);
   }
   const namespaced = spec['scope'] !== 'Cluster';
-  return { name: `${plural}.${group}`, group, kind, plural, namespaced, schemas, statusApart };
+  return { name: `${plural}.${group}`, group, kind, plural, namespaced, schemas, statusVersions };
 }

@@ -33,7 +33,7 @@ function isPlace(path: readonly string[]): boolean {
 export function fieldOf(term: Term, variables: ReadonlyMap<string, Term>, object: JsonObject): FieldPath {
   const found = new Map<string, readonly string[]>();
   const seen = new Set<string>();
-  function lookAt({ root, fields }: Chain): void {
+  function inspect({ root, fields }: Chain): void {
     const [name = ''] = fields;
     const variable = root === 'variables' ? variables.get(name) : undefined;
     if (variable !== undefined && !seen.has(name)) {
@@ -46,7 +46,7 @@ export function fieldOf(term: Term, variables: ReadonlyMap<string, Term>, object
   function look(at: Term): void {
     for (const one of allTerms(at)) {
       const chain = chainOf(one);
-      if (chain !== undefined) lookAt(chain);
+      if (chain !== undefined) inspect(chain);
     }
   }
   look(term);

@@ -12,7 +12,7 @@ interface MessageSource {
   readonly problem: string | undefined;
 }
 
-function made(result: Result): string | undefined {
+function usableMessage(result: Result): string | undefined {
   if (result.state !== 'value' || typeof result.value !== 'string') return undefined;
   const text = result.value.trim();
   return text === '' || /[\r\n]/.test(text) || text.length > MAX_MESSAGE ? undefined : text;
@@ -26,5 +26,5 @@ export function violationMessage(
   const expression = textOf(source['messageExpression']);
   const message = textOf(source['message'])?.trim() ?? otherwise.trim();
   if (problem !== undefined) return `${message} (${problem})`;
-  return (expression === undefined ? undefined : made(run(expression))) ?? message;
+  return (expression === undefined ? undefined : usableMessage(run(expression))) ?? message;
 }

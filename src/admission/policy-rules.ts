@@ -51,10 +51,10 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
       if (result.state === 'value') return result.value;
       if (result.state === 'error') throw new EvaluationError(result.message);
       const open = new Unknown(result.reason);
-      evaluator.tell(open);
+      evaluator.reportUnknown(open);
       throw open;
     });
-    const scope = withUnknown([...values, ['variables', variables]], unknown, evaluator.tell);
+    const scope = withUnknown([...values, ['variables', variables]], unknown, evaluator.reportUnknown);
     return scope;
   }
 
@@ -80,7 +80,7 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
     return fieldOf(compiled.program.term, new Map(terms), object);
   }
 
-  function onUnknown(source: JsonObject, scope: Scope, problem: string | undefined): string {
+  function failureMessage(source: JsonObject, scope: Scope, problem: string | undefined): string {
     const otherwise = `failed expression: ${textOf(source['expression']) ?? ''}`;
     return violationMessage({ source, otherwise, problem }, (text) => run(text, scope));
   }
@@ -96,14 +96,14 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
       return [];
     }
     const passes = result.state === 'value' ? result.value === true : one.policy.ignoresErrors;
-    // A passing rule counts as evaluated even when the match is unknown. A failing one does not.
+    // If it is unknown whether the policy applies, a failing rule is reported as not evaluated.
     if (!passes && condition.applies === 'unknown') {
       tally.open(rule, condition.reason);
       return [];
     }
     tally.evaluated(rule);
     if (passes) return [];
-    const what = onUnknown(source, scope, result.state === 'error' ? result.message : undefined);
+    const what = failureMessage(source, scope, result.state === 'error' ? result.message : undefined);
     return [{ rule, severity: one.severity, path: fieldFor(expression, one), what }];
   }
 

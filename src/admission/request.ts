@@ -18,11 +18,14 @@ export interface RequestFacts {
   readonly user: { readonly username: string; readonly groups: readonly string[] } | undefined;
 }
 
-const WHO = 'the requesting user is unknown offline';
-const WHERE = 'the namespace is unknown offline';
+const USER_UNKNOWN = 'the requesting user is unknown offline';
+const NAMESPACE_UNKNOWN = 'the namespace is unknown offline';
 
 /** Builds the CEL variable `request`. Fields that only the API server knows are marked unknown. */
-export function requestValue(facts: RequestFacts, { tell }: Evaluator): ReadonlyMap<string, unknown> {
+export function requestValue(
+  facts: RequestFacts,
+  { reportUnknown }: Evaluator,
+): ReadonlyMap<string, unknown> {
   const { group, version, kind, resource, subresource, name, namespace, operation, dryRun, user } = facts;
   const type = plainValue({ group, version, kind });
   const entries: [string, unknown][] = [
@@ -44,35 +47,35 @@ export function requestValue(facts: RequestFacts, { tell }: Evaluator): Readonly
   else
     for (const key of ['resource', 'requestResource'])
       entries.push([key, plainValue({ group, version, resource })]);
-  if (namespace === undefined) unknown.set('namespace', WHERE);
+  if (namespace === undefined) unknown.set('namespace', NAMESPACE_UNKNOWN);
   else entries.push(['namespace', namespace]);
-  if (user === undefined) unknown.set('userInfo', WHO);
+  if (user === undefined) unknown.set('userInfo', USER_UNKNOWN);
   else entries.push(['userInfo', plainValue({ username: user.username, groups: user.groups })]);
-  return withUnknown(entries, unknown, tell);
+  return withUnknown(entries, unknown, reportUnknown);
 }
 
 /** Metadata that the API server sets before admission. */
-const FILLED: ReadonlyMap<string, string> = new Map([
+const SERVER_SET_FIELDS: ReadonlyMap<string, string> = new Map([
   ['uid', 'the API server sets it'],
   ['creationTimestamp', 'the API server sets it'],
   ['generation', 'the API server sets it'],
   ['resourceVersion', 'the API server sets it'],
   ['managedFields', 'the API server sets it'],
-  ['namespace', WHERE],
+  ['namespace', NAMESPACE_UNKNOWN],
 ]);
 
-export function objectValue(object: unknown, facts: RequestFacts, { tell }: Evaluator): unknown {
+export function objectValue(object: unknown, facts: RequestFacts, { reportUnknown }: Evaluator): unknown {
   if (!(object instanceof Map)) return object;
   const metadata: unknown = object.get('metadata');
   if (!(metadata instanceof Map)) return object;
   const unknown = new Map(
-    [...FILLED].filter(
+    [...SERVER_SET_FIELDS].filter(
       ([key]) => !metadata.has(key) && (key !== 'namespace' || facts.namespace === undefined),
     ),
   );
   if (facts.namespace !== undefined && facts.namespace !== '') metadata.set('namespace', facts.namespace);
   const entries = [...metadata].filter((entry): entry is [string, unknown] => typeof entry[0] === 'string');
-  return new Map([...object, ['metadata', withUnknown(entries, unknown, tell)]]);
+  return new Map([...object, ['metadata', withUnknown(entries, unknown, reportUnknown)]]);
 }
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE';

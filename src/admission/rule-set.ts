@@ -3,7 +3,7 @@ import { type Definition, readDefinition } from './definition.ts';
 import { type Binding, type Policy, readBinding, readPolicy } from './policy.ts';
 
 export interface RuleSet {
-  /** By group and kind. */
+  /** The CRDs, by API group and kind. */
   readonly definitions: ReadonlyMap<string, Definition>;
   readonly policies: ReadonlyMap<string, Policy>;
   readonly bindings: readonly Binding[];

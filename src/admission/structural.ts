@@ -74,17 +74,17 @@ function exceeds(size: number, limit: Json | undefined): boolean {
   return typeof limit === 'number' && size > limit;
 }
 
-function misfitInside(value: Json, schema: Schema): FieldPath | undefined {
+function violationInside(value: Json, schema: Schema): FieldPath | undefined {
   if (Array.isArray(value)) {
     if (exceeds(value.length, schema['maxItems'])) return [];
     const items = schemaAt(schema, 'items') ?? {};
-    return firstMisfit(value.map((item: Json, index) => [index, item, items]));
+    return firstViolation(value.map((item: Json, index) => [index, item, items]));
   }
   if (!isObject(value)) return undefined;
   const missing = textsOf(schema['required']).find((name) => !Object.hasOwn(value, name));
   if (missing !== undefined) return [missing];
   if (exceeds(Object.keys(value).length, schema['maxProperties'])) return [];
-  return firstMisfit(
+  return firstViolation(
     Object.entries(value).flatMap(([name, member]): [string, Json, Schema][] => {
       const property = propertyOf(schema, name);
       return property === undefined ? [] : [[name, member, property]];
@@ -92,7 +92,9 @@ function misfitInside(value: Json, schema: Schema): FieldPath | undefined {
   );
 }
 
-function firstMisfit(members: readonly (readonly [string | number, Json, Schema])[]): FieldPath | undefined {
+function firstViolation(
+  members: readonly (readonly [string | number, Json, Schema])[],
+): FieldPath | undefined {
   for (const [key, member, schema] of members) {
     const inside = findSchemaViolation(member, schema);
     if (inside !== undefined) return [key, ...inside];
@@ -110,5 +112,5 @@ export function findSchemaViolation(value: Json, schema: Schema): FieldPath | un
   const allowed = schema['enum'];
   if (Array.isArray(allowed) && !allowed.includes(value)) return [];
   if (typeof value === 'string' && exceeds(Array.from(value).length, schema['maxLength'])) return [];
-  return misfitInside(value, schema);
+  return violationInside(value, schema);
 }

@@ -46,7 +46,7 @@ export function createTally(): Tally {
 export interface Violation {
   readonly rule: RuleName;
   readonly severity: Severity;
-  /** Empty for the whole object. */
+  /** The offending field. The path is empty if the violation is about the whole object. */
   readonly path: FieldPath;
   readonly what: string;
 }

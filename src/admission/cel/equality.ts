@@ -16,7 +16,7 @@ function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
   return value instanceof Map;
 }
 
-/** The library represents map literals as plain objects. */
+/** Accepts plain objects too, because the CEL library represents map literals that way. */
 export function asMap(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (isMap(value)) return value;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;

@@ -34,7 +34,7 @@ export interface Evaluator {
   /** @param names the variables that the expression may read */
   readonly compile: (expression: string, names: readonly string[]) => Compiled;
   /** Called when an expression reads a value that only the API server knows. */
-  readonly tell: (reason: Unknown) => void;
+  readonly reportUnknown: (reason: Unknown) => void;
   /** Adds one object's allowance to the cost budget. */
   readonly grant: () => void;
 }
@@ -83,7 +83,7 @@ function messageOf(error: unknown): string {
 const AUTHORIZER = 'authorizer';
 
 /** The library converts map keys to strings, so it cannot distinguish `1` from `'1'`. */
-function hasOddKeys({ op, args }: Term): boolean {
+function hasNonStringKeys({ op, args }: Term): boolean {
   if (op !== 'map') return false;
   return (args as readonly (readonly [Term, Term])[]).some(
     ([key]) => key.op === 'value' && typeof key.args !== 'string',
@@ -91,9 +91,10 @@ function hasOddKeys({ op, args }: Term): boolean {
 }
 
 /** Returns a reason if the library lacks a feature of the expression or differs from Kubernetes on it. */
-function unknownPart(term: Term, isKnown: Base['isKnown']): string | undefined {
+function unsupportedFeature(term: Term, isKnown: Base['isKnown']): string | undefined {
   if (namesOf(term).has(AUTHORIZER)) return 'authorization checks need an API server';
-  if ([...allTerms(term)].some(hasOddKeys)) return 'maps with non-string keys are not supported offline';
+  if ([...allTerms(term)].some(hasNonStringKeys))
+    return 'maps with non-string keys are not supported offline';
   // Kubernetes has no `bind`; the rewriter uses it internally.
   const call = callsOf(term).find((one) => !isKnown(one) || one.name === 'bind');
   return call === undefined ? undefined : `the function ${call.name} is not supported offline`;
@@ -109,7 +110,7 @@ export function createEvaluator(): Evaluator {
   const { environment, own, isKnown } = createBase(meter);
   const byNames = new Map<string, Environment>();
   const compiled = new Map<string, Compiled>();
-  let asked: Unknown | undefined;
+  let unknownRead: Unknown | undefined;
   let depth = 0;
 
   function environmentFor(names: readonly string[]): Environment {
@@ -126,7 +127,7 @@ export function createEvaluator(): Evaluator {
     if (error instanceof TooCostly) return { state: 'open', reason: error.message };
     if (error instanceof Unknown) return { state: 'open', reason: error.message };
     // An error after reading an unknown value might not occur on the API server.
-    if (asked !== undefined) return { state: 'open', reason: asked.message };
+    if (unknownRead !== undefined) return { state: 'open', reason: unknownRead.message };
     if (error instanceof EvaluationError) return { state: 'error', message: messageOf(error) };
     return { state: 'open', reason: messageOf(error) };
   }
@@ -144,7 +145,7 @@ export function createEvaluator(): Evaluator {
     const scope = environmentFor(names);
     try {
       const { ast } = scope.parse(expression);
-      const reason = unknownPart(ast, isKnown);
+      const reason = unsupportedFeature(ast, isKnown);
       if (reason !== undefined) return { ok: false, reason };
       const parsed = scope.parse(serialize(rewritten(ast, own.has)));
       const { valid, error } = parsed.check();
@@ -164,23 +165,23 @@ export function createEvaluator(): Evaluator {
   function run(parsed: ParseResult, variables: ReadonlyMap<string, unknown>): Result {
     // The cost of a variable is charged to the expression that reads it.
     if (depth++ === 0) meter.begin();
-    const before = asked;
-    asked = undefined;
+    const before = unknownRead;
+    unknownRead = undefined;
     try {
       return { state: 'value', value: parsed(variables) };
     } catch (error) {
       return failed(error);
     } finally {
       depth--;
-      asked = before;
+      unknownRead = before;
     }
   }
 
   return {
     compile,
     grant: meter.grant,
-    tell: (reason) => {
-      asked = reason;
+    reportUnknown: (reason) => {
+      unknownRead = reason;
     },
   };
 }

@@ -6,15 +6,15 @@ import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
 import { quoted } from './string-functions.ts';
 
-function inside(value: unknown, spend: Meter['spend']): string {
+function formatElement(value: unknown, spend: Meter['spend']): string {
   if (typeof value === 'string') return quoted(value);
   // Kubernetes versions format these differently, so the rule is left unevaluated.
   if (value instanceof Date || value instanceof Duration || value instanceof Uint8Array)
     throw new Error('format: timestamps and bytes in a list are not supported offline');
-  return shown(value, spend);
+  return formatValue(value, spend);
 }
 
-function shown(value: unknown, spend: Meter['spend']): string {
+function formatValue(value: unknown, spend: Meter['spend']): string {
   spend(1);
   if (typeof value === 'string') return value;
   if (typeof value === 'number') return textOfDouble(value);
@@ -22,11 +22,11 @@ function shown(value: unknown, spend: Meter['spend']): string {
   if (value instanceof Date) return textOfTimestamp(value);
   if (value instanceof Duration) return textOfDuration(value);
   if (value instanceof Uint8Array) return new TextDecoder().decode(value);
-  if (Array.isArray(value)) return `[${value.map((item) => inside(item, spend)).join(', ')}]`;
+  if (Array.isArray(value)) return `[${value.map((item) => formatElement(item, spend)).join(', ')}]`;
   if (typeof value !== 'object') return String(value);
   const map = asMap(value);
   if (map === undefined) return typeName(value);
-  const entries = [...map].map(([key, item]) => `${inside(key, spend)}:${inside(item, spend)}`);
+  const entries = [...map].map(([key, item]) => `${formatElement(key, spend)}:${formatElement(item, spend)}`);
   return `{${entries.sort().join(', ')}}`;
 }
 
@@ -61,7 +61,7 @@ function formatted(
   const digits = Math.min(100, Number(precision ?? 6));
   switch (verb) {
     case 's':
-      return shown(value, spend);
+      return formatValue(value, spend);
     case 'd':
       return String(integerOf(value, verb));
     case 'b':

@@ -36,18 +36,18 @@ function sum(list: readonly unknown[]): unknown {
 
 export function addListFunctions({ add }: FunctionSet, { spend }: Meter): void {
   const isSame = (a: unknown, b: unknown): boolean => equal(a, b, () => spend(1));
-  const paid = (list: readonly unknown[]): readonly unknown[] => {
+  const metered = (list: readonly unknown[]): readonly unknown[] => {
     spend(list.length);
     return list;
   };
   const contains = (list: readonly unknown[], part: readonly unknown[]): boolean =>
     part.every((one) => list.some((item) => isSame(item, one)));
   add('list.isSorted(): bool', (list: readonly unknown[]) =>
-    paid(list).every((item, index) => index === 0 || compare(list[index - 1], item) <= 0),
+    metered(list).every((item, index) => index === 0 || compare(list[index - 1], item) <= 0),
   );
-  add('list.sum(): dyn', (list: readonly unknown[]) => sum(paid(list)));
-  add('list.min(): dyn', (list: readonly unknown[]) => extreme(paid(list), 1));
-  add('list.max(): dyn', (list: readonly unknown[]) => extreme(paid(list), -1));
+  add('list.sum(): dyn', (list: readonly unknown[]) => sum(metered(list)));
+  add('list.min(): dyn', (list: readonly unknown[]) => extreme(metered(list), 1));
+  add('list.max(): dyn', (list: readonly unknown[]) => extreme(metered(list), -1));
   add('list.indexOf(dyn): int', (list: readonly unknown[], wanted: unknown) =>
     BigInt(list.findIndex((item) => isSame(item, wanted))),
   );

@@ -13,7 +13,7 @@ export interface Call {
   readonly count: number;
 }
 
-/** The prefix of our functions. The library does not allow overriding its own. */
+/** The prefix of the CEL functions that Minutehand registers, because the library's own cannot be overridden. */
 export const OWN = 'k8s_';
 
 /** Functions whose names have two parts, which look like a call on a value. */
@@ -64,7 +64,7 @@ export function callsOf(root: Term): readonly Call[] {
   });
 }
 
-/** `sets.contains` is a name, not a call on something called sets. */
+/** Recognizes a namespaced function such as `sets.contains`, which parses as a method call on `sets`. */
 function qualifiedName({ name, on }: { readonly name: string; readonly on: Term }): string | undefined {
   const holder = on.op === 'id' ? String(on.args) : '';
   const names = Object.hasOwn(QUALIFIED, holder) ? QUALIFIED[holder] : undefined;

@@ -48,7 +48,7 @@ function comparePart(a: string, b: string): number {
 }
 
 /** A pre-release sorts before its release, and fewer identifiers sort before more. */
-function compareBefore(a: readonly string[], b: readonly string[]): number {
+function comparePreRelease(a: readonly string[], b: readonly string[]): number {
   if (a.length === 0 || b.length === 0) return order(b.length, a.length);
   for (let index = 0; index < Math.min(a.length, b.length); index++) {
     const parts = comparePart(a[index] ?? '', b[index] ?? '');
@@ -62,7 +62,7 @@ function compare(a: SemverValue, b: SemverValue): number {
     const numbers = order(a.numbers[index] ?? 0n, b.numbers[index] ?? 0n);
     if (numbers !== 0) return numbers;
   }
-  return compareBefore(a.before, b.before);
+  return comparePreRelease(a.before, b.before);
 }
 
 /** Kubernetes' CEL library for semantic versions. */

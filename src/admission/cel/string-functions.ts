@@ -115,7 +115,7 @@ function split(text: string, separator: string, most: bigint): string[] {
 }
 
 /** Behaves like Go's strings.Replace with an empty search string. */
-function filled(text: string, filling: string, most: bigint, spend: Meter['spend']): string {
+function insertBetweenLetters(text: string, filling: string, most: bigint, spend: Meter['spend']): string {
   const letters = Array.from(text);
   const times = most < 0n ? letters.length + 1 : Math.min(Number(most), letters.length + 1);
   spend(letters.length + times * filling.length);
@@ -123,10 +123,10 @@ function filled(text: string, filling: string, most: bigint, spend: Meter['spend
   return `${made.join('')}${times > letters.length ? filling : ''}`;
 }
 
-function addPartFunctions({ add }: FunctionSet, { spend }: Meter): void {
+function addSplitFunctions({ add }: FunctionSet, { spend }: Meter): void {
   const replace = (text: string, from: string, to: string, most: bigint): string => {
     if (most === 0n) return text;
-    if (from === '') return filled(text, to, most, spend);
+    if (from === '') return insertBetweenLetters(text, to, most, spend);
     const parts = split(text, from, most < 0n ? -1n : most + 1n);
     spend(text.length + parts.length * to.length);
     return parts.join(to);
@@ -164,7 +164,7 @@ export function quoted(text: string): string {
 export function addStringFunctions(set: FunctionSet, meter: Meter): void {
   addRegexFunctions(set, meter);
   addIndexFunctions(set, meter);
-  addPartFunctions(set, meter);
+  addSplitFunctions(set, meter);
   const { add } = set;
   add('string.lowerAscii(): string', (text: string) =>
     text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase()),
