@@ -11,7 +11,7 @@ export interface Notice {
 /** Whether all, some or none of the reads and writes succeeded. */
 export type ResultStatus = 'complete' | 'partial' | 'failed';
 
-/** The part that the results of all use cases share. */
+/** The fields that the results of all use cases share. */
 export interface UseCaseResult<Document = unknown> {
   readonly status: ResultStatus;
   readonly diagnostics: readonly Diagnostic[];

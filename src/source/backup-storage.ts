@@ -16,7 +16,7 @@ const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--us
 /** rclone would compare each file with its ETag, which is not an MD5 sum in a bucket that KMS encrypts. */
 const RECORDS = ['--include=/*.{json,sha256}', '--max-size=64K', '--transfers=16', '--ignore-checksum'];
 
-/** A Secret may describe its S3 account. It may not run programs here, or use the caller's own credentials. */
+/** Allows only S3 account settings from a Secret, so that it cannot run programs or select the caller's credentials. */
 function isStorageSetting([key]: readonly [string, string]): boolean {
   return /^RCLONE_S3_(?!ENV_AUTH|PROFILE|SHARED_CREDENTIALS)/.test(key);
 }

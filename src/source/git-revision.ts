@@ -65,12 +65,12 @@ function listPath(
   { commit, tree }: OpenedCommit,
   { revision, recursive, cwd, exclude }: RevisionRequest,
 ): Listing {
-  if (given === standardInput) return refused(standardInput, 'is standard input, which has no revisions');
+  if (given === standardInput) return invalidPath(standardInput, 'is standard input, which has no revisions');
   if (excludedBy(exclude)(given)) return NO_FILES;
   const path = pathInCommit(given, commit, cwd);
   try {
     const resolved = path === undefined ? undefined : tree.resolve(path);
-    if (resolved === undefined) return refused(given, 'is outside the repository');
+    if (resolved === undefined) return invalidPath(given, 'is outside the repository');
     const shown = `${revision}:${resolved.slice(1)}`;
     if (!tree.isFolder(resolved)) return oneFile(shown, resolved);
     return { ...listDirectory({ tree, path: resolved, shown, recursive, exclude }), absent: [] };
@@ -80,7 +80,7 @@ function listPath(
   }
 }
 
-function refused(given: string, what: string): Listing {
+function invalidPath(given: string, what: string): Listing {
   const fault: Fault = {
     code: 'FileUnreadable',
     what: `${given} ${what}`,

@@ -33,30 +33,30 @@ const BUILDERS: readonly (readonly [program: string, ...args: string[]])[] = [
 ];
 
 const TIMEOUT_MS = 60_000;
-const MOST_SAID = 1000;
+const MAX_STDERR_LENGTH = 1000;
 
 /** Builds and reads a kustomization. Positions name the build command, because the output is not in a file. */
 export async function readKustomization(request: KustomizationRequest): Promise<Manifests> {
   const { dir, cwd, mayBeAbsent = false } = request;
   const path = cwd === undefined ? resolve(dir) : resolve(cwd, dir);
-  const found = lookAt(path);
+  const found = inspect(path);
   if (found === 'absent' && mayBeAbsent && !isRemote(dir)) return absentDirectory(dir);
-  if (found !== 'folder') return refusedBuild(notADirectory(dir));
+  if (found !== 'folder') return failedBuild(notADirectory(dir));
   for (const builder of BUILDERS) {
     const built = await build(builder, request);
     if (built === 'absent') continue;
-    if ('fault' in built) return refusedBuild(built.fault);
+    if ('fault' in built) return failedBuild(built.fault);
     const shown = [...builder, dir].join(' ');
     return collectManifests(oneFile(shown, path), () => built, request);
   }
-  return refusedBuild({
+  return failedBuild({
     code: 'BuildFailed',
     what: `${dir} cannot be built: neither kustomize nor kubectl is on the PATH`,
     fix: `install one of them, or pipe in what it builds: \`kustomize build DIR ${PIPED_IN}\``,
   });
 }
 
-function lookAt(path: string): 'folder' | 'absent' | 'other' {
+function inspect(path: string): 'folder' | 'absent' | 'other' {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'other';
   } catch (error) {
@@ -101,20 +101,20 @@ async function build(
     const what = `\`${command}\` did not finish within ${timeoutMs / 1000} seconds`;
     return { fault: { code: 'BuildFailed', what, fix } };
   }
-  return { fault: { code: 'BuildFailed', what: `\`${command}\` failed: ${said(end.stderr)}`, fix } };
+  return { fault: { code: 'BuildFailed', what: `\`${command}\` failed: ${stderrSummary(end.stderr)}`, fix } };
 }
 
 /** Joins the end of stderr into one line. */
-function said(stderr: Uint8Array): string {
+function stderrSummary(stderr: Uint8Array): string {
   const lines = new TextDecoder().decode(stderr).split('\n');
   const text = lines
     .map((line) => line.trim())
     .filter((line) => line !== '')
     .join('; ');
   if (text === '') return 'no error message';
-  return text.length > MOST_SAID ? `…${text.slice(-MOST_SAID)}` : text;
+  return text.length > MAX_STDERR_LENGTH ? `…${text.slice(-MAX_STDERR_LENGTH)}` : text;
 }
 
-function refusedBuild(fault: Fault): Manifests {
+function failedBuild(fault: Fault): Manifests {
   return noManifests({ ...fault, severity: 'error' });
 }

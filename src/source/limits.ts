@@ -12,7 +12,7 @@ export interface Limits {
   readonly aliasExpansion: number;
 }
 
-/** A bare node counts as this many characters, so that the default allows about a million of them. */
+/** The size of an empty YAML node in characters. The default alias limit then allows about a million nodes. */
 export const nodeWeight = 16;
 
 export const defaultLimits: Limits = {

@@ -44,11 +44,11 @@ export function parseDocuments(
 ): readonly DataDocument[] {
   const placeAt = placesIn(file, text);
   const context = { ...dataContext(file, placeAt), scalars };
-  return splitDocuments(text, defaultLimits.documents).flatMap((piece) =>
-    readPiece(piece, context).map(
+  return splitDocuments(text, defaultLimits.documents).flatMap((document) =>
+    readPiece(document, context).map(
       ({ built, findings }): DataDocument => ({
-        text: piece.text,
-        lines: [placeAt(piece.start).line, placeAt(piece.start + piece.text.length - 1).line],
+        text: document.text,
+        lines: [placeAt(document.start).line, placeAt(document.start + document.text.length - 1).line],
         value: findings.failed() ? undefined : built.value,
         placeOf: (path) => placeAt(findMark(built.marks, path)),
       }),
@@ -59,14 +59,14 @@ export function parseDocuments(
 /** Parses YAML 1.2 or JSON with the same limits as manifests. `off`, `no` and `y` are strings. Never throws. */
 export function parseData(file: string, text: string): ParsedData {
   const placeAt = placesIn(file, text);
-  const pieces = splitDocuments(text, 2);
-  const [first] = pieces;
+  const documents = splitDocuments(text, 2);
+  const [first] = documents;
   if (first === undefined) return { value: null, placeOf: () => placeAt(0), diagnostics: [] };
   const readings = readPiece(first, dataContext(file, placeAt));
   const diagnostics = readings.flatMap(({ findings }) =>
     findings.problems().map(({ at, ...finding }): Diagnostic => ({ ...finding, place: placeAt(at) })),
   );
-  const second = pieces[1];
+  const second = documents[1];
   if (second !== undefined || readings.length > 1) {
     const what = 'the file contains more than one document, but only one is allowed';
     diagnostics.push({

@@ -47,13 +47,13 @@ export function skipped(place: Place, reason: string): Diagnostic {
   return { code: 'FileSkipped', severity: 'note', place, what: reason };
 }
 
-const MOST = 'the limit prevents one file from stalling a tick';
+const LIMIT_REASON = 'the limit prevents one file from stalling a tick';
 
-function beyond(limit: string): Fault {
+function limitExceeded(limit: string): Fault {
   return {
     code: 'LimitExceeded',
     what: `the file contains more than ${limit}`,
-    why: MOST,
+    why: LIMIT_REASON,
     fix: 'split the file',
   };
 }
@@ -61,11 +61,13 @@ function beyond(limit: string): Fault {
 /** Returns a file's objects. Duplicates are detected later, across files. */
 export function parseFile(file: string, content: string, options: ParseOptions = {}): ParsedManifest {
   const limits = { ...defaultLimits, ...options.limits };
-  if (content.length > limits.fileBytes) return rejectedFile(file, beyond(`${limits.fileBytes} bytes`));
+  if (content.length > limits.fileBytes)
+    return rejectedFile(file, limitExceeded(`${limits.fileBytes} bytes`));
   if (isEnvelope(content)) return rejectedFile(file, envelope);
   const text = normalized(content);
-  const pieces = splitDocuments(text, limits.documents);
-  if (pieces.length > limits.documents) return rejectedFile(file, beyond(`${limits.documents} documents`));
+  const documents = splitDocuments(text, limits.documents);
+  if (documents.length > limits.documents)
+    return rejectedFile(file, limitExceeded(`${limits.documents} documents`));
   const context: FileContext = {
     file,
     limits,
@@ -78,14 +80,18 @@ export function parseFile(file: string, content: string, options: ParseOptions =
   };
   const { relevance } = options;
   let mayHideObjects = false;
-  const read = pieces.flatMap((piece) =>
-    readDocument(piece, context).map((document) => {
+  const read = documents.flatMap((source) =>
+    readDocument(source, context).map((document) => {
       if (relevance === undefined || document.objects.length > 0) return document;
-      const reason = skipReason(piece.text, document.diagnostics, context.scanned, relevance);
+      const reason = skipReason(source.text, document.diagnostics, context.scanned, relevance);
       if (reason === undefined) return document;
       // Garbled text may be the remains of a manifest, whose recorded state must not be pruned.
-      mayHideObjects ||= !isComplete(document.diagnostics) && statedKinds(piece.text).length === 0;
-      return { objects: [], unusable: [], diagnostics: [skipped(context.placeAt(piece.start), reason)] };
+      mayHideObjects ||= !isComplete(document.diagnostics) && statedKinds(source.text).length === 0;
+      return {
+        objects: [],
+        unusable: [],
+        diagnostics: [skipped(context.placeAt(source.start), reason)],
+      };
     }),
   );
   const diagnostics = read.flatMap((document) => document.diagnostics);

@@ -50,15 +50,15 @@ export interface DocumentObjects {
 }
 
 /** Reads one YAML document or a sequence of JSON values. A document with an error yields no objects. */
-export function readDocument(piece: DocumentText, file: FileContext): readonly DocumentObjects[] {
-  return readPiece(piece, file).map((reading) => finish(reading, file));
+export function readDocument(source: DocumentText, file: FileContext): readonly DocumentObjects[] {
+  return readPiece(source, file).map((reading) => finish(reading, file));
 }
 
-function contextFor(piece: DocumentText, file: FileContext, findings: Findings): BuildContext {
+function contextFor(source: DocumentText, file: FileContext, findings: Findings): BuildContext {
   const { limits, scalars, placeAt, expansion } = file;
   const anchors = new Map();
   return {
-    ...piece,
+    ...source,
     limits,
     scalars,
     placeAt,
@@ -70,34 +70,34 @@ function contextFor(piece: DocumentText, file: FileContext, findings: Findings):
   };
 }
 
-function refusedReading(problem: Problem, built: Built = builtScalar(null, problem.at)): Reading {
+function rejectedDocument(problem: Problem, built: Built = builtScalar(null, problem.at)): Reading {
   const findings = collectFindings();
   findings.report(problem);
   return { built, findings, brokenAt: problem.at };
 }
 
 /** Parses a rejected text as far as possible, only to identify its objects. */
-function recovered(piece: DocumentText, file: FileContext): Built {
-  const { contents } = composeDocument(piece.text, file.limits);
-  return buildDocument(contents, contextFor(piece, file, collectFindings()));
+function recovered(source: DocumentText, file: FileContext): Built {
+  const { contents } = composeDocument(source.text, file.limits);
+  return buildDocument(contents, contextFor(source, file, collectFindings()));
 }
 
-export function readPiece(piece: DocumentText, file: FileContext): readonly Reading[] {
-  const control = controlCharacter(piece);
-  if (control !== undefined) return [refusedReading(control, recovered(piece, file))];
-  const from = /^(?:---)?[ \t\r\n]*/.exec(piece.text)?.[0].length ?? 0;
-  if (piece.text.charAt(from) !== '{') return readYaml(piece, file);
-  const json = readJsonValues(piece, file, from);
+export function readPiece(source: DocumentText, file: FileContext): readonly Reading[] {
+  const control = controlCharacter(source);
+  if (control !== undefined) return [rejectedDocument(control, recovered(source, file))];
+  const from = /^(?:---)?[ \t\r\n]*/.exec(source.text)?.[0].length ?? 0;
+  if (source.text.charAt(from) !== '{') return readYaml(source, file);
+  const json = readJsonValues(source, file, from);
   if (json.fault === undefined) return json.readings;
-  const rest = { start: piece.start + json.next, text: piece.text.slice(json.next) };
-  const problem = jsonProblem(json.fault, piece, file.limits);
-  const refused = [...json.readings, refusedReading(problem, recovered(rest, file))];
+  const rest = { start: source.start + json.next, text: source.text.slice(json.next) };
+  const problem = jsonProblem(json.fault, source, file.limits);
+  const rejected = [...json.readings, rejectedDocument(problem, recovered(rest, file))];
   // kubectl reads text that starts with a brace as JSON. Outside .json files, retry it as a YAML flow
   // mapping.
-  if (json.fault.code === 'LimitExceeded' || file.file.endsWith('.json')) return refused;
-  const yaml = readYaml(piece, file);
+  if (json.fault.code === 'LimitExceeded' || file.file.endsWith('.json')) return rejected;
+  const yaml = readYaml(source, file);
   const failed = yaml.some(({ findings }) => findings.failed());
-  return failed && json.readings.length > 0 ? refused : yaml;
+  return failed && json.readings.length > 0 ? rejected : yaml;
 }
 
 /** go-yaml and encoding/json both reject control characters. */
@@ -130,13 +130,13 @@ interface JsonValues {
   readonly fault?: JsonFault;
 }
 
-function readJsonValues(piece: DocumentText, file: FileContext, from: number): JsonValues {
+function readJsonValues(source: DocumentText, file: FileContext, from: number): JsonValues {
   const readings: Reading[] = [];
   let next = from;
   try {
-    while (next < piece.text.length) {
+    while (next < source.text.length) {
       const findings = collectFindings();
-      const reading = readJson(contextFor(piece, file, findings), next);
+      const reading = readJson(contextFor(source, file, findings), next);
       readings.push({ built: reading.built, findings });
       next = reading.next;
     }
@@ -147,25 +147,27 @@ function readJsonValues(piece: DocumentText, file: FileContext, from: number): J
   return { readings, next };
 }
 
-function readYaml(piece: DocumentText, file: FileContext): readonly Reading[] {
-  const { contents, fault, secondAt, limit } = composeDocument(piece.text, file.limits);
+function readYaml(source: DocumentText, file: FileContext): readonly Reading[] {
+  const { contents, fault, secondAt, limit } = composeDocument(source.text, file.limits);
   const findings = collectFindings();
-  const context = contextFor(piece, file, findings);
+  const context = contextFor(source, file, findings);
   const built = buildDocument(contents, context);
   if (limit !== undefined)
-    return [refusedReading(beyond(limit.name, piece.start + limit.at, file.limits), built)];
+    return [rejectedDocument(limitExceeded(limit.name, source.start + limit.at, file.limits), built)];
   if (fault !== undefined) {
-    const problem = explainFault(piece.text, fault, contents);
-    return [refusedReading({ ...problem, at: piece.start + problem.at }, built)];
+    const problem = explainFault(source.text, fault, contents);
+    return [rejectedDocument({ ...problem, at: source.start + problem.at }, built)];
   }
-  const version = versionProblem(piece.text);
-  if (version !== undefined) return [refusedReading({ ...version, at: piece.start + version.at }, built)];
+  const version = versionProblem(source.text);
+  if (version !== undefined) return [rejectedDocument({ ...version, at: source.start + version.at }, built)];
   if (!findings.failed()) file.expansion = context.expansion;
   const first = { built, findings };
-  return secondAt === undefined ? [first] : [first, refusedReading(behindEnd(piece.start + secondAt))];
+  return secondAt === undefined
+    ? [first]
+    : [first, rejectedDocument(contentAfterEnd(source.start + secondAt))];
 }
 
-function beyond(limit: 'depth' | 'tokens', at: number, { depth, tokens }: Limits): Problem {
+function limitExceeded(limit: 'depth' | 'tokens', at: number, { depth, tokens }: Limits): Problem {
   if (limit === 'depth') return { ...tooDeep(depth), severity: 'error', at };
   return {
     code: 'LimitExceeded',
@@ -177,7 +179,7 @@ function beyond(limit: 'depth' | 'tokens', at: number, { depth, tokens }: Limits
   };
 }
 
-function behindEnd(at: number): Problem {
+function contentAfterEnd(at: number): Problem {
   return {
     code: 'InvalidYaml',
     severity: 'error',
@@ -189,7 +191,7 @@ function behindEnd(at: number): Problem {
 }
 
 /** Custom tags indicate another tool's file (CloudFormation, GitLab), which is normal in a scanned directory. */
-function isOtherTools({ built, findings }: Reading, { scanned }: FileContext): boolean {
+function isOtherToolsFile({ built, findings }: Reading, { scanned }: FileContext): boolean {
   const errors = findings.problems().filter(({ severity }) => severity === 'error');
   return scanned && isForeign(built.value) && errors.every(({ code }) => code === 'UnknownTag');
 }
@@ -203,8 +205,8 @@ function finish(reading: Reading, file: FileContext): DocumentObjects {
   const report = (problem: Problem): void => {
     own.push(problem);
   };
-  const refused = findings.failed() && !isOtherTools(reading, file);
-  const objects = refused ? [] : interpret(built, { ...file, place, report });
+  const rejected = findings.failed() && !isOtherToolsFile(reading, file);
+  const objects = rejected ? [] : interpret(built, { ...file, place, report });
   // Ambiguous scalars matter only in Kubernetes manifests.
   const found = objects === undefined ? [] : findings.problems().map((problem) => locate(problem, built));
   const diagnostics = [...found, ...own].map(

@@ -22,7 +22,7 @@ export async function readRevisionKustomization(
 ): Promise<RevisionManifests> {
   const opened = await openCommit(request);
   if ('fault' in opened) return unreadRevision(opened.fault);
-  const found = folderIn(opened, request);
+  const found = directoryIn(opened, request);
   if (found === 'absent') return { ...absentDirectory(request.dir), commit: opened.commit.id };
   if (typeof found !== 'string') return unreadRevision(found);
   const directory = await mkdtemp(join(await realpath(tmpdir()), 'minutehand-revision-'));
@@ -53,7 +53,7 @@ function withoutDirectory(text: string, directory: string): string {
   return text.replaceAll(`${directory}/`, '').replaceAll(directory, '.');
 }
 
-function folderIn(
+function directoryIn(
   { commit, tree }: OpenedCommit,
   { revision, dir, cwd }: RevisionKustomizationRequest,
 ): string | Fault | 'absent' {

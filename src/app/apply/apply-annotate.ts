@@ -1,7 +1,7 @@
 import type { AnnotateChange } from '#core/model/change.ts';
 import { type Progress, recordChange, recordWrite } from './apply-progress.ts';
 
-/** After a conflict, the next tick decides again. */
+/** Writes annotations. A conflict is not retried, because the next tick plans the change again. */
 export async function applyAnnotate(progress: Progress, change: AnnotateChange): Promise<void> {
   const stopped = progress.stopReason();
   if (stopped !== undefined) {

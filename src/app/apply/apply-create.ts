@@ -12,9 +12,9 @@ import type { WriteFailure } from '#store/port.ts';
 import { type Progress, recordChange } from './apply-progress.ts';
 import { createOnce } from './create-once.ts';
 
-const MAX_CLAIMS = 3;
+const MAX_CLAIM_ATTEMPTS = 3;
 
-/** The schedule's entry, if it is handed over and starts runs while its native controller is running. */
+/** Returns the entry of a handed-over schedule that fires in this tick. Backfills are excluded. */
 function handedOverEntry({ store, reconciliation, schedule }: Progress): Entry | undefined {
   const entry = decidedEntry(reconciliation, schedule.key);
   if (entry?.decision.state !== 'fire' || 'backfill' in schedule || store.mergePatch === undefined)
@@ -28,8 +28,9 @@ function needsClaim({ rules }: ScheduleKind, { metadata }: KubeObject): boolean 
 }
 
 /**
- * Rereads the schedule if the native controller could have started the slot and deleted its run. Before the first
- * run after a handover, it also applies an empty status, which makes Minutehand a manager and changes no value.
+ * Checks that the schedule is still handed over, if its native controller could have run this slot and deleted the
+ * run. Before the first run after a handover, it also applies an empty status to register Minutehand as a field
+ * manager.
  */
 export async function confirmHandover(progress: Progress): Promise<'proceed' | 'handedBack'> {
   const { store, schedule } = progress;
@@ -37,7 +38,7 @@ export async function confirmHandover(progress: Progress): Promise<'proceed' | '
   if (entry === undefined) return 'proceed';
   const { kind } = entry;
   if (!mayLoseRuns(entry) && !needsClaim(kind, entry.schedule.object)) return 'proceed';
-  for (let attempt = 0; attempt < MAX_CLAIMS; attempt += 1) {
+  for (let attempt = 0; attempt < MAX_CLAIM_ATTEMPTS; attempt += 1) {
     const read = await store.get(kind.resource, schedule.key);
     if (read.state !== 'found') break;
     if (!isHandedOver(kind, read.object)) return 'handedBack';
@@ -52,9 +53,9 @@ export async function confirmHandover(progress: Progress): Promise<'proceed' | '
 /** Creates runs one at a time. One failed target does not stop the others. */
 export async function applyCreates(
   progress: Progress,
-  victims: readonly DeleteOutcome[],
+  replacedRuns: readonly DeleteOutcome[],
 ): Promise<readonly CreateOutcome[]> {
-  const blocked = victims.some(({ state }) => state === 'failed' || state === 'skipped')
+  const blocked = replacedRuns.some(({ state }) => state === 'failed' || state === 'skipped')
     ? 'the run being replaced could not be deleted'
     : undefined;
   const outcomes: CreateOutcome[] = [];

@@ -32,7 +32,7 @@ interface OrderProgress {
   /** The object that the latest create returned or found. */
   made: KubeObject | undefined;
   readonly parts: Parts;
-  /** A result that replaces the remaining writes. */
+  /** Set if a rejected write ends the order early. It is recorded in place of the remaining writes. */
   end: OrderEnd | undefined;
 }
 
@@ -96,13 +96,13 @@ function haltOf({ end }: OrderProgress): string {
   return end === undefined ? 'an earlier write failed' : end.detail;
 }
 
-/** Skips the event if parts are missing, because it would report them as created. */
+/** Skips the event if some pods could not be created, because it would report them as created. */
 async function emitEvent({ progress, parts }: OrderProgress, change: EventChange): Promise<void> {
   if (parts.missing.length === 0) await applyEvent(progress, change);
   else recordChange(progress, change, 'skipped', 'some objects could not be created');
 }
 
-/** Emits one event, for the first part that could not be created. */
+/** Emits one event, for the first pod that could not be created. */
 async function emitCreateFailure({ progress, work, parts }: OrderProgress): Promise<void> {
   const [first] = parts.missing;
   const { tellsEvents, changeSet } = progress.reconciliation;
@@ -131,12 +131,12 @@ function applyStep(
     case 'release':
       return applyEnd(order, change, change.precondition);
     case 'delete':
-      // The precondition keeps an order that has changed since it was read.
+      // The precondition prevents deleting an order that has changed since it was read.
       return applyEnd(order, change, order.version);
   }
 }
 
-/** Adjusts the status for parts that could not be created. */
+/** Corrects the planned status for the pods that could not be created. */
 function adjustedStatus(
   { parts }: OrderProgress,
   change: OrderApply,
@@ -256,10 +256,7 @@ async function applyCreate(
   return result.state === 'created' || result.state === 'found';
 }
 
-/**
- * Records an unplanned result for the order.
- * @returns whether the status now holds it
- */
+/** Writes the status of an order that ended early. Returns whether that status is now stored. */
 async function endOrder(order: OrderProgress, changes: OrderChanges, end: OrderEnd): Promise<boolean> {
   const { progress, work, version, written } = order;
   const { object } = work.source;

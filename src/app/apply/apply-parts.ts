@@ -8,53 +8,53 @@ import type { Store, WriteResult } from '#store/port.ts';
 import { type Progress, recordChange, recordWrite } from './apply-progress.ts';
 import { createOnce } from './create-once.ts';
 
-type PartProgress = Progress<OrderChanges>;
+type PodProgress = Progress<OrderChanges>;
 
-/** Tracks the writes to an order's parts, such as the pods of a managed Job. */
+/** Tracks the writes to the pods of a managed Job. */
 export interface Parts {
-  /** The latest version of each written part, by `keyId`. */
+  /** The latest version of each written pod, by `keyId`. */
   readonly versions: Map<string, Precondition>;
-  /** The parts that could not be created. */
+  /** The pods that could not be created. */
   readonly missing: {
     readonly step: Extract<PartStep, { readonly verb: 'add' }>;
     readonly message: string;
   }[];
 }
 
-function isPart(step: OrderStep | undefined): step is PartStep {
+function isPodStep(step: OrderStep | undefined): step is PartStep {
   return step?.verb === 'add' || step?.verb === 'free' || step?.verb === 'remove';
 }
 
 /** The consecutive steps from `start` that belong to one batch. */
 export function batchAt(steps: readonly OrderStep[], start: number): readonly PartStep[] {
   const first = steps[start];
-  if (!isPart(first)) return [];
+  if (!isPodStep(first)) return [];
   const batch: PartStep[] = [];
   for (const step of steps.slice(start)) {
-    if (!isPart(step) || step.verb !== first.verb || step.batch !== first.batch) break;
+    if (!isPodStep(step) || step.verb !== first.verb || step.batch !== first.batch) break;
     batch.push(step);
   }
   return batch;
 }
 
-const CUT_SHORT = 'an earlier create failed';
+const EARLIER_CREATE_FAILED = 'an earlier create failed';
 
 /**
  * Writes one batch concurrently, and records the results in step order.
  * @returns whether to continue
  */
 export async function applyBatch(
-  progress: PartProgress,
+  progress: PodProgress,
   batch: readonly PartStep[],
   parts: Parts,
 ): Promise<boolean> {
   const isAdding = batch[0]?.verb === 'add';
   const isCutShort = isAdding && parts.missing.length > 0;
   const written = await inLanes(batch, progress.store.writesAtOnce, async (step) => {
-    const own: PartProgress = { ...progress, applied: [], diagnostics: [] };
-    const left = progress.stopReason() ?? (isCutShort ? CUT_SHORT : undefined);
-    if (left !== undefined) recordChange(own, step.change, 'skipped', left);
-    return { step, own, fault: left ?? (await applyPart(own, step, parts)) };
+    const own: PodProgress = { ...progress, applied: [], diagnostics: [] };
+    const skipReason = progress.stopReason() ?? (isCutShort ? EARLIER_CREATE_FAILED : undefined);
+    if (skipReason !== undefined) recordChange(own, step.change, 'skipped', skipReason);
+    return { step, own, fault: skipReason ?? (await applyPodStep(own, step, parts)) };
   });
   for (const { step, own, fault: problem } of written) {
     progress.applied.push(...own.applied);
@@ -65,12 +65,12 @@ export async function applyBatch(
 }
 
 /** @returns the error message if the step failed */
-async function applyPart(
-  progress: PartProgress,
+async function applyPodStep(
+  progress: PodProgress,
   step: PartStep,
   { versions }: Parts,
 ): Promise<string | undefined> {
-  if (step.verb !== 'add') return end(progress, step, versions);
+  if (step.verb !== 'add') return releaseOrDeletePod(progress, step, versions);
   const result = await createOnce(progress, step.change, step);
   if (result.state === 'taken') return result.message;
   return result.state === 'failed' ? result.failure.message : undefined;
@@ -91,9 +91,9 @@ export function releaseOrDelete(
   }
 }
 
-/** After a conflict, rereads the part once, and retries if the step still applies. */
-async function end(
-  progress: PartProgress,
+/** Removes a pod's finalizers or deletes it. After a conflict, rereads the pod and retries once if still needed. */
+async function releaseOrDeletePod(
+  progress: PodProgress,
   { change, isStill }: Extract<PartStep, { readonly verb: 'free' | 'remove' }>,
   versions: Parts['versions'],
 ): Promise<string | undefined> {

@@ -65,10 +65,7 @@ export function failWrite(
   report(progress, change, kind === 'conflict' ? 'ChangedMeanwhile' : 'WriteFailed', failure);
 }
 
-/**
- * Records the result of a write that is unnecessary if its object is gone.
- * @returns the error message, if any
- */
+/** Records a write's result, counting a deleted object as success. Returns the error message, if any. */
 export function recordWrite(
   progress: Progress<unknown>,
   change: Change | OrderChange,

@@ -19,8 +19,8 @@ import { writeStatus } from './write-status.ts';
 export const HANDED_BACK = 'the schedule was handed back during the tick';
 
 /**
- * Writes the status if it changed, and then releases the unrecorded runs.
- * @returns whether the whole status was written
+ * Writes the status if it changed, and then gives new runs the fields that were withheld until their slot was
+ * recorded. Returns whether the whole status was written.
  */
 export async function applyStatus(
   progress: Progress,
@@ -32,24 +32,28 @@ export async function applyStatus(
   const release = async (): Promise<boolean> => entry === undefined || releaseRuns(progress, entry, releases);
   const active = hasHiddenRun(releases) ? entry?.kind.rules.handover?.activeField : undefined;
   if (change === undefined || active === undefined || progress.stopReason() !== undefined) {
-    const isWritten = change === undefined || (await writeWhole(progress, change, creates));
+    const isWritten = change === undefined || (await writeFullStatus(progress, change, creates));
     if (isWritten) await release();
     return isWritten;
   }
-  // The controller would never see a hidden run end, so that run must not be listed as active before its release.
+  // The native controller cannot see a run without an owner reference finish, so do not list it as active yet.
   const anchorOnly = { ...change, fields: withFieldOf(change.fields, change.before, active) };
   const first = await send(progress, anchorOnly);
-  if (first === 'handedBack' || !first.ok) return writeWhole(progress, anchorOnly, creates, first);
+  if (first === 'handedBack' || !first.ok) return writeFullStatus(progress, anchorOnly, creates, first);
   if (!(await release())) {
     recordChange(progress, change, 'done', 'only the slot was recorded');
     return false;
   }
   const before = isObject(first.object.status) ? first.object.status : {};
   const fields = withFieldOf(before, change.fields, active);
-  return writeWhole(progress, { ...change, before, fields, precondition: preconditionOf(first.object) }, []);
+  return writeFullStatus(
+    progress,
+    { ...change, before, fields, precondition: preconditionOf(first.object) },
+    [],
+  );
 }
 
-/** Takes one field, or its absence, from `source`. */
+/** Copies the field `name` from `source` into `fields`, or removes it if `source` lacks it. */
 function withFieldOf(fields: JsonObject, source: JsonObject, name: string): JsonObject {
   const { [name]: _replaced, ...rest } = fields;
   const value = source[name];
@@ -60,7 +64,7 @@ function withFieldOf(fields: JsonObject, source: JsonObject, name: string): Json
  * After a resourceVersion conflict, rereads the schedule once and only advances its anchor to the slot that just ran.
  * @param attempt the result of the write, if it was already sent
  */
-async function writeWhole(
+async function writeFullStatus(
   progress: Progress,
   change: ApplyChange,
   creates: readonly CreateOutcome[],
@@ -85,7 +89,7 @@ async function writeWhole(
   return false;
 }
 
-/** Only a status that is shared with a native controller is forced. */
+/** Sends the status write. It is forced only if a native controller writes the same status. */
 function send(
   { store, reconciliation, schedule }: Progress,
   change: ApplyChange,

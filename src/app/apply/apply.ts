@@ -30,7 +30,7 @@ export interface ApplyOptions {
   /** Once true, history limits and retention are left to a later tick. That is not a failure. */
   readonly isOutOfTime?: () => boolean;
   readonly onSchedule?: (done: number, total: number) => void;
-  /** Gives the budget of rejected writes to deferred ones. Leave it off to apply nothing but the change set. */
+  /** If a write is rejected, spends its budget on a deferred write. If false, only the planned changes are applied. */
   readonly reuseBudget?: boolean;
   /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
   readonly toleratesRejections?: boolean;
@@ -80,7 +80,7 @@ export async function applyChangeSet(
     options.onSchedule?.(Math.min(done, total), total);
   };
   const waitlist = options.reuseBudget === true ? reconciliation.waitlist?.() : undefined;
-  const context: ApplyContext = { store, progressOf, waitlist, tellDone: reportProgress };
+  const context: ApplyContext = { store, progressOf, waitlist, reportProgress };
   const applied = await applySchedules(context, pending);
   const schedules = applied.map(({ found: _found, ...one }): AppliedSchedule => one);
   for (const { found } of applied) diagnostics.push(...found);
@@ -99,7 +99,7 @@ export async function applyChangeSet(
     if (driven !== undefined) works.push(await applyOrder(progress, driven));
     reportProgress();
   };
-  const { first = [], claiming = [], cleanup = [] } = Object.groupBy(orders, roundOf);
+  const { first = [], claiming = [], cleanup = [] } = Object.groupBy(orders, phaseOf);
   for (const order of [...first, ...claiming]) await applyOne(progressOf(order));
   await inLanes(cleanup, store.writesAtOnce, (order) =>
     applyOne({ ...progressOf(order), stopReason: cleanupStop }),
@@ -132,8 +132,11 @@ function asWarnings(
   );
 }
 
-/** A restore's claim changes its Backup's version. It follows the Backup's own writes, and wins over its deletion. */
-function roundOf({ state, key, changes }: OrderChanges): 'first' | 'claiming' | 'cleanup' {
+/**
+ * Sorts an order into an apply phase. A restore annotates its Backup, which changes the resourceVersion, so
+ * restores run after the Backup's own writes and before Backups are deleted.
+ */
+function phaseOf({ state, key, changes }: OrderChanges): 'first' | 'claiming' | 'cleanup' {
   if (state === 'deleting') return 'cleanup';
   return changes.some((one) => one.verb === 'annotate' && one.key.kind !== key.kind) ? 'claiming' : 'first';
 }
@@ -143,14 +146,14 @@ interface ApplyContext {
   readonly store: Store;
   readonly progressOf: <Owner>(owner: Owner, found?: Diagnostic[]) => Progress<Owner>;
   readonly waitlist: Waitlist | undefined;
-  readonly tellDone: () => void;
+  readonly reportProgress: () => void;
 }
 
 type ScheduleResult = AppliedSchedule & { readonly found: readonly Diagnostic[] };
 
-/** Deferred schedules go last, because the outcome of the others decides whether they fire. */
+/** Applies the schedules. Deferred ones go last, because they can only use budget that the others leave unused. */
 async function applySchedules(
-  { store, progressOf, waitlist, tellDone: reportProgress }: ApplyContext,
+  { store, progressOf, waitlist, reportProgress }: ApplyContext,
   pending: readonly ScheduleChanges[],
 ): Promise<readonly ScheduleResult[]> {
   const results: ScheduleResult[] = [];
@@ -221,7 +224,7 @@ function mergeResult<Result extends AppliedSchedule | AppliedRetention>(
   else results[index] = { ...earlier, applied: [...earlier.applied, ...added.applied] };
 }
 
-/** Whether another controller may delete a new run soon. Until the status is written, only the run proves its slot. */
+/** Whether a TTL or history limit may delete a new run soon. The slot must then be recorded at once. */
 function isShortLived({ reconciliation, schedule }: Progress, creates: readonly CreateOutcome[]): boolean {
   const history = decidedEntry(reconciliation, schedule.key)?.schedule.history ?? [];
   return creates.some((outcome) => {

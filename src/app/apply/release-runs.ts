@@ -7,10 +7,10 @@ import { controllerOf } from '#core/object/owner.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import { type Progress, recordChange, recordWrite } from './apply-progress.ts';
 
-/** A run that gets its withheld fields once the status is written. */
+/** A run whose owner reference or other fields are withheld until the status records its slot. */
 export interface Release {
   readonly run: KubeObject;
-  /** Undefined if this tick created the run. The write is then a part of that create. */
+  /** The planned change. Undefined for a run created in this tick, whose patch is reported with its create. */
   readonly planned: AnnotateChange | undefined;
 }
 
@@ -33,7 +33,7 @@ export function releasesOf(
   return [...left, ...created.filter(isUnrecorded).map((run) => ({ run, planned: undefined }))];
 }
 
-/** Whether the native controller cannot see one of the runs yet. */
+/** Whether one of the runs still lacks its owner reference, which hides it from the native controller. */
 export function hasHiddenRun(releases: readonly Release[]): boolean {
   return releases.some(({ run }) => controllerOf(run) === undefined);
 }

@@ -11,18 +11,18 @@ interface ReplacedRun {
 
 /** In the change set, a workload comes directly before its run. */
 function replacedRunsOf(changes: readonly DeleteChange[]): readonly ReplacedRun[] {
-  const victims: ReplacedRun[] = [];
+  const replacedRuns: ReplacedRun[] = [];
   let workload: DeleteChange | undefined;
   for (const [index, change] of changes.entries()) {
     const next = changes[index + 1];
     const isWorkload = workload === undefined && change.marks === undefined && next?.marks !== undefined;
     if (isWorkload) workload = change;
     else {
-      victims.push({ workload, run: change });
+      replacedRuns.push({ workload, run: change });
       workload = undefined;
     }
   }
-  return victims;
+  return replacedRuns;
 }
 
 /** Stops at the first failed delete, because the replacement will not start. */

@@ -27,7 +27,7 @@ export async function refundUnused(
   }
 }
 
-/** Explains why a write was made although the plan shows it as deferred. */
+/** Adds a message to a write that was planned as deferred, but was applied with unused budget. */
 export function markAdmitted(applied: AppliedChange): AppliedChange {
   const { verb } = applied.change;
   if (verb !== 'create' && verb !== 'delete') return applied;

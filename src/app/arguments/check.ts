@@ -12,7 +12,7 @@ type Method = (...args: never[]) => Promise<{ readonly notices: readonly Notice[
 type OptionsOf<M extends Method> = Required<Parameters<M>> extends [...unknown[], infer Last] ? Last : never;
 type Signature<Options = Shape> = readonly [positional: Shape, options: Options, requiredOptions?: Shape];
 
-/** A method that writes must not ignore these. */
+/** Options that narrow a call. A writing method rejects unsupported ones, or it would write too much. */
 const LIMITS = ['plan', 'savedPlan', 'schedule', 'name', 'application', 'object', 'target'];
 
 /** An object that rejects unknown members, because they may be misspelled optional ones. */

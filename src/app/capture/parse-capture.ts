@@ -36,7 +36,7 @@ interface Reader {
 const MAX_DIAGNOSTICS = 20;
 const CAPTURE_FIX = 'create one with `minutehand capture > capture.yaml`, or use -f for manifests';
 
-/** A store can return an incomplete owner reference, so a capture may contain one. */
+/** Whether the path is a missing field of an owner reference. Stores allow that, so captures must too. */
 function isLeftOut(value: JsonObject, [root, list, ...path]: FieldPath): boolean {
   const metadata = isObject(value.metadata) ? value.metadata : {};
   if (root !== 'metadata' || list !== 'ownerReferences' || path.length !== 2) return false;

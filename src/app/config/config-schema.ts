@@ -14,12 +14,12 @@ import { LOG_FORMATS, urlProblem } from './telemetry.ts';
 /** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
 const MODES = ['manage', 'observe', 'off'] as const;
 const MAX_COUNT = 1_000_000;
-/** The sinks share one stored object. */
+/** The notification state of all sinks must fit into one annotation. */
 const MAX_SINKS = 20;
 /** Longer waits make no sense for a tick that runs every minute. */
 const MAX_WAIT_SECONDS = 3600;
 
-/** `what` is appended to the setting's name. */
+/** A problem with a setting. The message is the setting's name followed by `what`. */
 export interface TextProblem {
   readonly what: string;
   readonly fix?: string;

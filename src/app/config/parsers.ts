@@ -10,7 +10,7 @@ export type Selector = (labels: Readonly<Record<string, string>>) => boolean;
 /** Ten years. */
 const MAX_SECONDS = 315_360_000;
 const MAX_COUNT = 1_000_000;
-/** Every shard reads the whole cluster. */
+/** The number of shards is limited because each shard lists the whole cluster. */
 const MAX_SHARDS = 100;
 const DAY = 86_400;
 const MAX_WINDOW_SECONDS = 92 * DAY;
@@ -88,7 +88,7 @@ export interface LeaseName {
   readonly name: string;
 }
 
-/** Leaves room for the shard suffix. */
+/** Shorter than the limit of 63 characters, so that a shard suffix fits. */
 const MAX_LEASE_NAME = 60;
 
 /** The namespace is required, because competing ticks may have different default namespaces. */
@@ -125,7 +125,7 @@ export function readNamespace(text: string): string {
   return text;
 }
 
-/** The minimum leaves room for the comment's summary. */
+/** Parses the size limit of a pull request comment. The minimum ensures that its summary fits. */
 export function readCommentLimit(text: string): number {
   return readNumber(text, 4000);
 }

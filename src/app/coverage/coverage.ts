@@ -41,7 +41,7 @@ import { collectedKinds, dataListErrors, fromCollected, observeManifests, observ
 
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
 
-/** What a rendered cluster or overlay supplies in place of a store's lists. */
+/** The objects of a rendered cluster or overlay, which are used instead of listing a store. */
 interface Rendered {
   readonly objects: readonly SourcedObject[];
   readonly unresolved: readonly UnresolvedInput[];
@@ -95,7 +95,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   const { ports, store, now, forecastKinds: forecasts, selection } = session;
   const isLive = session.origin === 'cluster';
   const kinds = [...ports.kinds, ...forecasts];
-  // The selection applies to the data. A backup can have other labels, and be in another namespace.
+  // Read all schedules: -n and -l select volumes and databases, whose backups may have other labels or namespaces.
   const evaluation = await evaluate(session, {
     ...schedulesOnly(session),
     reading: 'health',
@@ -124,7 +124,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
     DATA_TYPES.every((type) => whyUnread(observed, type, namespace) === undefined),
   );
   const unreadLists = tick.diagnostics.filter(({ code }) => code === 'ForecastUnreadable');
-  // The rows give the problems of schedules, and those of a rendered object do not hide any data.
+  // For a rendered repository, omit input problems: the rows already show those that affect backups.
   const inputProblems = rendered ? [] : session.input.diagnostics;
   return toResult({ ...coverage, now, isLive, complete }, [
     ...inputProblems,

@@ -21,7 +21,7 @@ function coverageTypes(kinds: readonly BaseKind[]): readonly ResourceType[] {
   return [...DATA_TYPES, ...WORKLOAD_TYPES, CRON_JOB, ...own];
 }
 
-/** The value of the setting `collect` for rendering a repository. */
+/** The kinds that rendering a repository must keep (its `collect` option) for coverage to be assessed. */
 export function collectedKinds(kinds: readonly BaseKind[]): readonly string[] {
   return [...new Set(coverageTypes(kinds).map(({ kind }) => kind))];
 }
@@ -52,7 +52,7 @@ export function observeManifests(sources: readonly SourcedObject[], kinds: reado
   );
 }
 
-/** Pods are the longest list, and most of a pod is irrelevant here. */
+/** Keeps only the pod fields that coverage reads, because the pod list is large. */
 function compactPod({ apiVersion, kind, metadata, spec, status }: KubeObject): KubeObject {
   const [containers = null, volumes = null] = ['containers', 'volumes'].map((field) => memberAt(spec, field));
   return {
@@ -64,7 +64,7 @@ function compactPod({ apiVersion, kind, metadata, spec, status }: KubeObject): K
   };
 }
 
-/** Adds the lists that `known` lacks. The types that a kind's rules need are read only if it has schedules. */
+/** Lists the coverage types that are not in `known`. A kind's extra types are listed only if it has schedules. */
 export async function observeStore(
   store: Store,
   kinds: readonly BaseKind[],

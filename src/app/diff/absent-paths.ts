@@ -46,7 +46,7 @@ function absentPathDiagnostic(
     : { ...known, what, fix: `check the path, unless the change ${change} it` };
 }
 
-function judged(side: SideInput, role: Role, other: SideInput): SideInput {
+function withPathDiagnostics(side: SideInput, role: Role, other: SideInput): SideInput {
   const { input } = side;
   const found = [...new Set(input.absent)].map((path) => absentPathDiagnostic(path, role, side, other));
   const isMissed = found.some(isError);
@@ -63,5 +63,5 @@ function judged(side: SideInput, role: Role, other: SideInput): SideInput {
 
 /** A path that exists on one side only was added or removed by the change. A path on neither side is an error. */
 export function withAbsentPaths(base: SideInput, head: SideInput): readonly [SideInput, SideInput] {
-  return [judged(base, ROLES.base, head), judged(head, ROLES.head, base)];
+  return [withPathDiagnostics(base, ROLES.base, head), withPathDiagnostics(head, ROLES.head, base)];
 }

@@ -43,7 +43,10 @@ function sourcesOf(observed: Observed): readonly SourcedObject[] {
   return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
 }
 
-/** The objects that leave Git but are never pruned. Data is assumed to await the same prune as its backup. */
+/**
+ * The objects that are removed from Git but stay in the cluster. Data counts as deleted if its backup schedule
+ * awaits a prune.
+ */
 function leftBehind(
   rows: readonly CoverageRow[],
   base: readonly Collected[],
@@ -51,11 +54,11 @@ function leftBehind(
   reasonOf: (key: ObjectKey) => string | undefined,
 ): readonly Collected[] {
   const awaitsGarbageCollection = (key: ObjectKey): boolean => reasonOf(key) === 'awaits-prune';
-  const doomed = rows.filter(
+  const awaitingPrune = rows.filter(
     ({ key, backups }) =>
       reasonOf(key) === undefined && backups.some(({ schedule }) => awaitsGarbageCollection(schedule)),
   );
-  const skipped = new Set([...head, ...doomed].map(({ key }) => keyId(key)));
+  const skipped = new Set([...head, ...awaitingPrune].map(({ key }) => keyId(key)));
   return base.filter(
     (one) => !skipped.has(keyId(one.key)) && !one.isGarbageCollected && !awaitsGarbageCollection(one.key),
   );
@@ -63,20 +66,20 @@ function leftBehind(
 
 /** The unrendered charts that leave Git but stay installed. */
 function chartsLeftBehind(before: Target, after: Target): readonly UnresolvedInput[] {
-  const present = new Set([...after.deliverers.values()].map(({ key }) => keyId(key)));
-  const kept = [...before.deliverers.values()]
+  const present = new Set([...after.owners.values()].map(({ key }) => keyId(key)));
+  const kept = [...before.owners.values()]
     .filter((one) => !present.has(keyId(one.key)))
     // The chart's objects are unknown, so pass the release as both the object and its parent.
-    .filter((one) => whyKept({ ...one, parent: one }, after.deliverers)?.reason === 'not-pruned');
+    .filter((one) => whyKept({ ...one, parent: one }, after.owners)?.reason === 'not-pruned');
   const ids = new Set(kept.map(({ key }) => keyId(key)));
   return before.unresolved.filter(({ object }) => object && ids.has(keyId(object)));
 }
 
-/** What the base shows about the data that the head does not declare. */
+/** Uses the base's coverage to identify volumes and databases that the head does not declare. */
 function knownFrom({ rows }: Coverage): Partial<CoverageInput> {
   return {
     wasDeclared: new Set(rows.flatMap(({ key, mentionedBy }) => (mentionedBy ? [] : keyId(key)))),
-    // Only its backup may have shown that a chart has this claim.
+    // A claim inside an unrendered chart may be known only from its backup, so expect it even if the backup is removed.
     expected: rows.flatMap(({ key, mentionedBy, backups }) => (mentionedBy && backups.length > 0 ? key : [])),
   };
 }
@@ -151,12 +154,12 @@ async function clusterRows(
     head.set(idOf(source), { ...source, object: { ...object, ...(spec && { spec }) } });
   }
   // Secrets, operators and storage are not read from the cluster, so both sides get those of the head.
-  const parts = declared.filter((one) => !sides.head.reconciliation.entries.has(idOf(one)));
-  const withParts = (objects: readonly SourcedObject[]): Installed => ({
-    objects: [...new Map([...parts, ...objects].map((one) => [idOf(one), one])).values()],
+  const dependencies = declared.filter((one) => !sides.head.reconciliation.entries.has(idOf(one)));
+  const withDependencies = (objects: readonly SourcedObject[]): Installed => ({
+    objects: [...new Map([...dependencies, ...objects].map((one) => [idOf(one), one])).values()],
     unresolved,
   });
-  const broken = brokenSchedules(kinds, withParts(live), withParts([...head.values()]));
+  const broken = brokenSchedules(kinds, withDependencies(live), withDependencies([...head.values()]));
   const whyStopped = (key: ObjectKey): string | undefined => broken.get(keyId(key))?.why;
   return [
     rowsOf(sides.base, live),
@@ -165,7 +168,7 @@ async function clusterRows(
   ];
 }
 
-/** Finds the data that a change leaves without an adequate backup. A cluster's data is read only for the guard. */
+/** Finds the data that a change leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
 export async function changedCoverage(
   all: readonly Sides[],
   request: DiffRequest,

@@ -140,7 +140,7 @@ async function overLive(
   const mode = isCluster ? 'applied' : 'declared';
   const isGone = (source: SourcedObject): boolean =>
     isCluster ? request.options.prune === true && isSchedule(source) : inBase.has(idOf(source));
-  const worlds = {
+  const merged = {
     base: isCluster
       ? [...live.values()]
       : overlayLive({
@@ -151,11 +151,11 @@ async function overLive(
         }),
     head: overlayLive({ declared: head.input.objects, live, mode, isKept: (source) => !isGone(source) }),
   };
-  const before = await decide(worlds.base, base.input, observed, request);
-  const after = await decide(worlds.head, head.input, observed, request);
+  const before = await decide(merged.base, base.input, observed, request);
+  const after = await decide(merged.head, head.input, observed, request);
   const isCompared = (source: SourcedObject): boolean => inHead.has(idOf(source)) || isGone(source);
-  const old = isCluster ? worlds.base.filter(isCompared) : base.input.objects;
-  const fresh = isCluster ? worlds.head.filter(isCompared) : head.input.objects;
+  const old = isCluster ? merged.base.filter(isCompared) : base.input.objects;
+  const fresh = isCluster ? merged.head.filter(isCompared) : head.input.objects;
   return [
     comparedSide({ side: base, other: head }, before, old, request),
     comparedSide({ side: head, other: base }, after, fresh, request),

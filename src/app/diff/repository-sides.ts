@@ -54,22 +54,22 @@ function pairTargets(base: readonly Target[], head: readonly Target[]): readonly
   return [...pairs, ...[...gone].map((before): Pair => [before, { ...EMPTY_TARGET, name: before.name }])];
 }
 
-/** The cluster that runs Argo CD holds the Applications of its destinations. */
-function withHub(target: Target, all: readonly Target[]): readonly Target[] {
+/** Adds the target of the cluster that runs Argo CD, because the Applications for remote clusters are stored there. */
+function withArgoCluster(target: Target, all: readonly Target[]): readonly Target[] {
   return [target, ...all.filter(({ name }) => target.name.startsWith(`${name}@`))];
 }
 
-function deliverersOf(target: Target, all: readonly Target[]): Target['deliverers'] {
-  return new Map(withHub(target, all).flatMap(({ deliverers }) => [...deliverers]));
+function ownersOf(target: Target, all: readonly Target[]): Target['owners'] {
+  return new Map(withArgoCluster(target, all).flatMap(({ owners }) => [...owners]));
 }
 
-function holeIds(targets: readonly Target[]): ReadonlySet<string> {
+function unresolvedIds(targets: readonly Target[]): ReadonlySet<string> {
   return new Set(targets.flatMap(({ unresolved }) => unresolved.map(({ id }) => id)));
 }
 
-/** Leaves out what the other side lacks only because it could not be rendered there. That is neither added nor removed. */
+/** Drops the objects that the other side could not render, so that they do not appear as added or removed. */
 function comparable(target: Target, other: Target, others: readonly Target[]): Target {
-  const [own, open] = [holeIds([target]), holeIds(withHub(other, others))];
+  const [own, open] = [unresolvedIds([target]), unresolvedIds(withArgoCluster(other, others))];
   const isHidden = ({ lineage }: Traced): boolean => lineage.some((id) => open.has(id) && !own.has(id));
   const visible = <T extends Traced>(all: readonly T[], theirs: () => readonly Traced[]): readonly T[] => {
     if (open.size === 0 || !all.some(isHidden)) return all;
@@ -79,11 +79,11 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
   const delivering = new Set(
     own.size === 0 ? [] : other.objects.filter((one) => one.isSchedule).flatMap((one) => one.lineage),
   );
-  const deliverers = deliverersOf(other, others);
+  const owners = ownersOf(other, others);
   return {
     ...target,
     objects: visible(target.objects, () => other.objects),
-    collected: (head = deliverers) => visible(target.collected(head), other.collected),
+    collected: (head = owners) => visible(target.collected(head), other.collected),
     uncompared: () => (open.size === 0 ? [] : target.collected().filter(isHidden)),
     unresolved: target.unresolved
       .filter((one) => open.has(one.id) || !isHidden(one))
@@ -96,11 +96,11 @@ function asDeployed(
   [base, head]: Pair,
   heads: readonly Target[],
 ): Pick<TargetSides, 'undeployed'> & { readonly head: Target } {
-  const deliverers = deliverersOf(head, heads);
+  const owners = ownersOf(head, heads);
   const byId = ({ objects }: Target) => new Map(objects.map((one) => [one.lineage[0], one]));
   const [old, fresh] = [byId(base), byId(head)];
-  const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyKept(one.delivered, deliverers));
-  const parents = new Set(left.filter((one) => one.isSchedule).map((one) => one.delivered.parent));
+  const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyKept(one.rendered, owners));
+  const parents = new Set(left.filter((one) => one.isSchedule).map((one) => one.rendered.parent));
   return {
     head: {
       ...head,
@@ -109,18 +109,18 @@ function asDeployed(
         ...garbageCollectedNamespaces([base, head]),
         ...missingDependencies([base, head]),
       ],
-      objects: [...head.objects, ...left.filter((one) => parents.has(one.delivered.parent))],
+      objects: [...head.objects, ...left.filter((one) => parents.has(one.rendered.parent))],
     },
     undeployed: (id) => {
-      const object = (fresh.get(id) ?? old.get(id))?.delivered;
-      const kept = object && !fresh.has(id) ? whyKept(object, deliverers) : undefined;
-      return kept ?? (object && whyPostponed(object, base.deliverers, deliverers));
+      const object = (fresh.get(id) ?? old.get(id))?.rendered;
+      const kept = object && !fresh.has(id) ? whyKept(object, owners) : undefined;
+      return kept ?? (object && whyPostponed(object, base.owners, owners));
     },
   };
 }
 
-/** A file that became reachable or unreachable shows up as added or removed schedules instead. */
-function stillUnreached(side: Repository, other: Repository): readonly UnresolvedInput[] {
+/** The files that neither side renders. A file that only one side renders appears as added or removed schedules. */
+function unrenderedOnBothSides(side: Repository, other: Repository): readonly UnresolvedInput[] {
   const ids = new Set(other.unreached.map(({ id }) => id));
   return side.unreached.filter(({ id }) => ids.has(id) || !other.isRendered(id));
 }
@@ -165,7 +165,7 @@ export async function repositorySides(
     ]);
     return { sides: [{ base, head: sourceOf(target, head), targets: [EMPTY_TARGET, target] }], unresolved };
   }
-  // Recorded statuses belong to one cluster.
+  // Run history comes from a single cluster, so with it all targets are merged into one.
   const isOne = statuses !== undefined || before.targets.length + after.targets.length === 0;
   const targetsOf = ({ targets }: Repository): readonly Target[] =>
     isOne ? [asOneTarget(targets)] : targets;
@@ -177,11 +177,11 @@ export async function repositorySides(
   const matters = ({ objects, diagnostics, unresolved, collected }: Target): boolean =>
     objects.length + diagnostics.length + buildErrors(unresolved).length > 0 || collected().length > 0;
   // An overlay can refer to the objects of another one.
-  const holes = after.targets.flatMap(({ unresolved }) => unresolved);
+  const unresolvedRenders = after.targets.flatMap(({ unresolved }) => unresolved);
   const unresolvedIn = ([a, b]: Pair): readonly UnresolvedChange[] => {
     const referentsIn = ({ objects }: Target) =>
-      holes.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
-    const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], holes);
+      unresolvedRenders.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
+    const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], unresolvedRenders);
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };
   return {
@@ -194,7 +194,7 @@ export async function repositorySides(
       }),
     unresolved: distinctChanges([
       ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
-      ...unresolvedChanges(stillUnreached(before, after), stillUnreached(after, before)),
+      ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
     ]),
   };
 }

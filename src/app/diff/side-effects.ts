@@ -1,4 +1,4 @@
-/** Finds the indirect effects of a change on objects that it does not edit. */
+/** This module finds the indirect effects of a change on objects that it does not edit. */
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -23,7 +23,7 @@ function sourcesIn({ collected }: Target): readonly Collected[] {
 /** Pruning a Namespace deletes everything in it, whatever Git still declares. */
 export function garbageCollectedNamespaces([base, head]: Pair): readonly Diagnostic[] {
   const isNamespace = ({ key }: Collected): boolean => key.kind === 'Namespace';
-  const staying = [...head.objects.map(({ delivered }) => delivered), ...head.collected()];
+  const staying = [...head.objects.map(({ rendered }) => rendered), ...head.collected()];
   const declared = new Set(
     head
       .collected()
@@ -48,44 +48,41 @@ export function garbageCollectedNamespaces([base, head]: Pair): readonly Diagnos
 /** Flux stops applying an object whose source or `dependsOn` names one that does not exist. */
 export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
   const open = new Set(head.unresolved.map(({ id }) => id));
-  const declared = [...head.deliverers.values(), ...sourcesIn(head)].map(({ key }) => key);
+  const declared = [...head.owners.values(), ...sourcesIn(head)].map(({ key }) => key);
   const present = new Set(declared.map(keyId));
   const isLost = ({ key }: { readonly key: ObjectKey }): boolean => !present.has(keyId(key));
   const isGone = new Map([
     ...sourcesIn(base).map(({ key, isGarbageCollected }) => [keyId(key), isGarbageCollected] as const),
-    ...[...base.deliverers.values()]
+    ...[...base.owners.values()]
       .filter(isLost)
       .map(
         (one) =>
-          [
-            keyId(one.key),
-            !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.deliverers),
-          ] as const,
+          [keyId(one.key), !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.owners)] as const,
       ),
   ]);
   // A name that the base used without declaring it is created outside of the repository.
-  const wasNamed = new Set([...base.deliverers.values()].flatMap(dependenciesOf).map(keyId));
+  const wasNamed = new Set([...base.owners.values()].flatMap(dependenciesOf).map(keyId));
   const isMissing = (id: string): boolean =>
     !present.has(id) && !open.has(id) && (isGone.get(id) ?? !wasNamed.has(id));
   const hiding = head.unresolved.filter(({ reason }) => HIDING_REASONS.includes(reason));
-  return [...head.deliverers.values()].flatMap((waiting) =>
+  return [...head.owners.values()].flatMap((waiting) =>
     dependenciesOf(waiting)
       .filter((key) => isMissing(keyId(key)))
       .map((key): Diagnostic => {
         const state = isGone.has(keyId(key)) ? 'is removed' : 'was not found in the repository';
         const what = `Flux does not apply ${keyText(waiting.key)} without ${keyText(key)}, which ${state}`;
-        const meant = nearestName(
+        const target = nearestName(
           key.name,
           declared.filter(({ kind }) => kind === key.kind).map(({ name }) => name),
           5,
         );
         const fix =
-          meant && meant !== key.name
-            ? `did you mean ${meant}?`
+          target && target !== key.name
+            ? `did you mean ${target}?`
             : 'correct its name or namespace, or add that object';
         const isCertain =
           isGone.has(keyId(key)) ||
-          meant !== undefined ||
+          target !== undefined ||
           hiding.every(({ id }) => id === keyId(waiting.key));
         return isCertain
           ? { code: 'BuildFailed', severity: 'error', what, fix }
@@ -108,14 +105,14 @@ function mayReferTo({ object, content }: UnresolvedInput, { group, name }: Objec
  */
 export function changedReferents(
   sides: readonly [base: Target['objects'], head: Target['objects']],
-  holes: readonly UnresolvedInput[],
+  unresolvedRenders: readonly UnresolvedInput[],
 ): readonly (readonly UnresolvedInput[])[] {
   const specs = sides.map((side) => new Map(side.map((one) => [one.lineage[0], one.object.spec])));
   return sides.map((side, index) =>
-    side.flatMap(({ object: { spec }, delivered: { key }, placeOf }) => {
+    side.flatMap(({ object: { spec }, rendered: { key }, placeOf }) => {
       const id = keyId(key);
       if (!key.group.includes('.') || sameValue(spec, specs[1 - index]?.get(id))) return [];
-      const user = holes.find((hole) => hole.id !== id && mayReferTo(hole, key));
+      const user = unresolvedRenders.find((item) => item.id !== id && mayReferTo(item, key));
       if (user === undefined) return [];
       const message = `a schedule that refers to it may be in ${user.object ? keyText(user.object) : user.file}, which could not be evaluated`;
       const { file = user.file, line = user.line } = placeOf?.([]) ?? {};

@@ -57,7 +57,7 @@ function hasOwnErrors(side: SideInput, other: SideInput): boolean {
   return problemsNotIn(errorsOf(side), errorsOf(other)).length > 0;
 }
 
-/** A file that only this side cannot read may hold the objects that it lacks. */
+/** Whether an object missing from this side is really absent. It may not be if only this side has a read error. */
 export function isComplete(side: SideInput, other: SideInput): boolean {
   return side.input.complete || (side.source.kind !== 'rendered' && !hasOwnErrors(side, other));
 }

@@ -76,9 +76,9 @@ export async function withValidation(
 ): Promise<readonly [ComparedSide, ComparedSide]> {
   const olds = touched.flatMap(({ old }) => old ?? []);
   const fresh = touched.map(({ source }) => source);
-  const judged = await validateSide(fresh, head, after, request);
-  const diagnostics = [...judged.diagnostics, ...updateErrors(touched, request)];
-  return [await validateSide(olds, base, before, request), { ...judged, diagnostics }];
+  const validated = await validateSide(fresh, head, after, request);
+  const diagnostics = [...validated.diagnostics, ...updateErrors(touched, request)];
+  return [await validateSide(olds, base, before, request), { ...validated, diagnostics }];
 }
 
 /** Adds CRD rule and admission policy violations for the changed objects. Transition rules see the old object. */

@@ -19,16 +19,16 @@ export interface Destination {
   readonly parameters: Readonly<Record<string, string>>;
   /** A URI that ends with a slash. */
   readonly directory: string;
-  /** With its dot. */
+  /** The file extension of artifacts, including the leading dot. */
   readonly extension: string;
   readonly secrets: readonly string[];
 }
 
-/** Stands for the parts of a URI that differ between backups. */
+/** A placeholder for the segments of a URI that differ between backups. */
 const VARYING = '*';
 const LAYOUT = /^([^*]*\/)\*[^/]*?(\.[^*/]+)$/;
 
-/** The pod that deletes artifacts has the storage's credentials, and no others. */
+/** Returns the Secret name templates of the strategy's delete pod, which needs only the storage credentials. */
 function secretTemplates(strategy: Json): readonly string[] {
   return [valueAt(strategy, ['deleteTemplate', 'spec', 'containers'])]
     .flat()

@@ -141,7 +141,10 @@ async function importOne(
   };
 }
 
-/** Plans share a directory. An artifact with no Backup and no usable record is matched by its name. */
+/**
+ * Whether an artifact belongs to the Plan, since Plans can share a directory. Without a Backup or record, the file
+ * name decides.
+ */
 function isOfPlan(stored: StoredBackup, { byUri }: Known, { plan, directory }: Destination): boolean {
   const point = byUri.get(stored.uri) ?? (stored.state === 'complete' && restorePointOf(stored.backup));
   return point ? point.plan === plan : stored.uri.startsWith(`${directory}${plan}-`);
@@ -162,7 +165,7 @@ async function importDirectory(
     session.notices.push(notice(`cannot read ${directory}: ${maskText(error.message, newMask())}`, 'error'));
   });
   if (files === undefined) return [];
-  // In this order, every artifact of this cluster has an unfinished BackupJob or a Backup.
+  // List the storage, then BackupJobs, then Backups, so that a backup finishing meanwhile is in one of the last two.
   const running = (await listAll(session, BACKUP_JOB, namespace))
     .filter(isOpenOrder)
     .map(({ metadata }) => metadata.name);

@@ -10,7 +10,7 @@ import { formatInstant, type Instant, instant, parseInstant } from '#core/time/i
 import type { StoredFiles } from '#source/backup-storage.ts';
 import type { Destination } from './destinations.ts';
 
-/** The file `KEY.json` beside an artifact. */
+/** The metadata file `KEY.json` that is stored next to an artifact. */
 const StoredRecord = z.object({
   formatVersion: z.literal(1),
   backup: z.object({

@@ -143,9 +143,9 @@ export async function readInput(
 }
 
 function repositoryHint({ objects, hasRendererInputs }: Manifests): readonly Diagnostic[] {
-  const isDelivery = ({ object }: SourcedObject): boolean =>
+  const isGitOpsObject = ({ object }: SourcedObject): boolean =>
     /fluxcd\.|^argoproj\.io\/\S+ Application/.test(`${object.apiVersion} ${object.kind}`);
-  if (!hasRendererInputs && !objects.some(isDelivery)) return [];
+  if (!hasRendererInputs && !objects.some(isGitOpsObject)) return [];
   const what = '-f does not render kustomizations, charts, or Flux and Argo CD objects; --repo DIR does';
   return [{ code: 'Unresolved', severity: 'note', what }];
 }

@@ -34,7 +34,7 @@ export const EMPTY_TARGET: Target = {
   name: '.',
   objects: [],
   collected: () => [],
-  deliverers: new Map(),
+  owners: new Map(),
   unresolved: [],
   diagnostics: [],
 };
@@ -105,7 +105,7 @@ export function buildErrors(unresolved: readonly Unresolved[]): readonly Diagnos
   return unresolved.filter(isFailure).map(toDiagnostic);
 }
 
-/** Overlays that share a base repeat its findings. */
+/** Removes duplicates, which arise when several overlays share a base. */
 export function distinctDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   return [
     ...new Map(
@@ -226,7 +226,7 @@ export function asOneTarget(targets: readonly Target[]): Target {
     name: '.',
     objects: copies.flatMap((same) => same.slice(0, 1)),
     collected: (head) => targets.flatMap(({ collected }) => collected(head)),
-    deliverers: new Map(targets.flatMap(({ deliverers }) => [...deliverers])),
+    owners: new Map(targets.flatMap(({ owners }) => [...owners])),
     unresolved: targets.flatMap(({ unresolved }) => unresolved),
     diagnostics: targets.flatMap(({ diagnostics }) => diagnostics),
   };

@@ -34,7 +34,7 @@ export type StoreRef =
   | ClusterStoreRef
   | { readonly kind: 'capture'; readonly file: string };
 
-/** The settings, manifests and time of one call. */
+/** The settings, manifests and current time of one command or library call, before its store is opened. */
 export interface Loaded extends TickSettings {
   readonly ports: Ports;
   readonly ref: StoreRef;

@@ -40,7 +40,7 @@ function selectReadyBackup(points: readonly RestorePoint[], name: string, sessio
   );
 }
 
-/** Reads by name. Only a miss reads more, to suggest another name or namespace. */
+/** Finds a Ready Backup by name. Other Backups are listed only if it is missing, to suggest a name or namespace. */
 export async function findReadyBackup(session: Session, name: string): Promise<RestorePoint> {
   const {
     store,
@@ -72,7 +72,7 @@ async function readRestorePoints(
   throw new MinutehandError('Unavailable', `backups could not be read${reason}`);
 }
 
-/** A request for a driver that is off or only observes would wait without any error. */
+/** Warns if the Job driver is off or only observes, because the request would then wait without any error. */
 export async function warnIfDriverIsIdle(session: Session, { strategy }: RestorePoint): Promise<void> {
   const driver = session.ports.drivers.find(({ types }) => types.includes(JOB_BACKUP_STRATEGY));
   if (driver === undefined || strategy.group !== JOB_DRIVER_GROUP) return;

@@ -30,7 +30,7 @@ export function restoreTargetOf(
   return targetOf({ apiGroup, kind, name }, target === undefined ? undefined : looseReference(target));
 }
 
-function backedUp({ spec }: KubeObject): Application {
+function backupTargetOf({ spec }: KubeObject): Application {
   return applicationOf(looseReference(isObject(spec) ? spec.applicationRef : undefined));
 }
 
@@ -49,7 +49,7 @@ const RESTORES: Operation = {
   worksOn: restoreTargetOf,
   does: ['restores into', 'restore into'],
 };
-const BACKUPS: Operation = { type: BACKUP_JOB, worksOn: backedUp, does: ['backs up', 'back up'] };
+const BACKUPS: Operation = { type: BACKUP_JOB, worksOn: backupTargetOf, does: ['backs up', 'back up'] };
 
 /**
  * Concurrent restores corrupt an application, and a backup taken during a restore is inconsistent.

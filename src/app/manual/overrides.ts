@@ -9,7 +9,7 @@ export interface OverrideOptions {
   parameters: Readonly<Record<string, string>>;
 }
 
-/** A tenant may not read strategies and classes. The tick then rejects the override. */
+/** Rejects invalid overrides early. If the user cannot read the strategy or classes, the check is left to the tick. */
 export async function assertOverridable(
   { store }: Session,
   backup: RestorePoint,

@@ -84,7 +84,7 @@ function restoreJob(
   };
 }
 
-/** What the user should know about a Backup before it overwrites the target. */
+/** Warnings about a Backup that the user should see before it overwrites the target. */
 function noticesAbout(backup: RestorePoint): readonly Notice[] {
   const { key, verification, warnings, notes } = backup;
   const loss = lossText(backup);

@@ -34,7 +34,7 @@ export interface VerifyResult extends UseCaseResult<object> {
 
 const POLL_MS = 2000;
 
-/** A tenant may not read strategies. The tick then reports a missing template. */
+/** Rejects a Backup that cannot be tested. If the user cannot read the strategy, the check is left to the tick. */
 async function assertTestable({ store }: Session, { key, strategy }: RestorePoint): Promise<void> {
   if (strategy.group !== JOB_DRIVER_GROUP)
     throw new MinutehandError(
@@ -49,7 +49,7 @@ async function assertTestable({ store }: Session, { key, strategy }: RestorePoin
     );
 }
 
-/** A test that silently skips a mistyped check would pass. */
+/** Rejects a Plan with a misspelled verification setting, because the test would skip its check and pass. */
 async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: RestorePoint): Promise<void> {
   const read = plan ? await store.get(PLAN, { ...key, kind: PLAN.kind, name: plan }) : undefined;
   if (read?.state !== 'found') return;

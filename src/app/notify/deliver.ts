@@ -8,7 +8,7 @@ import { type Notification, type SinkRequest, webhookRequest } from '#render/not
 import { maskedText } from '#render/text/masked-text.ts';
 import { cut } from '#render/text/wrap.ts';
 
-/** Never includes any part of the URL. */
+/** Why a notification was not delivered. The reason never includes the URL, which may be secret. */
 export interface DeliveryFailure {
   readonly reason: string;
   readonly retryAfterSeconds?: number | undefined;

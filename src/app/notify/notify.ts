@@ -36,7 +36,7 @@ export interface NotifyResult {
 
 /** A failing sink or an incomplete read is a warning for this long, and then an error. */
 const PATIENCE_SECONDS = 600;
-/** Longer than a delivery, and shorter than the time between a killed tick and the next. */
+/** How long a sending tick blocks other senders: longer than a delivery, but expired by the next tick after a crash. */
 const CLAIM_SECONDS = 8;
 const MAX_RETRY_SECONDS = 3600;
 
@@ -95,7 +95,7 @@ async function send(
       failure: { reason: `it asked to wait until ${formatInstant(retryAt)}` },
     };
   const notification = message && { ...message, now, shard, cluster: config.notifications?.cluster };
-  // The rest of the time is for recording the result.
+  // Use at most 80% of the remaining time, so that the result can still be stored.
   const failure = await deliver(
     ports,
     sink,
@@ -130,7 +130,7 @@ export async function notify(request: NotifyRequest): Promise<NotifyResult> {
   const file = await openState(session.store, { ...lease, name });
   const claimed = (file.state.sendingUntil ?? 0) - current();
   const { planned, incompleteSince } = await planSinks(request, file);
-  // A claim far in the future comes from a wrong clock.
+  // Ignore a `sendingUntil` that is far in the future, because it comes from a wrong clock.
   if (claimed > 0 && claimed <= 2 * CLAIM_SECONDS) return OVERLAP;
 
   const isSending = planned.some(({ message, repeats }) => message !== undefined && !repeats);

@@ -93,7 +93,7 @@ function decode(text: string): NotificationState | undefined {
   return data && { ...data, sinks: new Map(sinks) };
 }
 
-/** Reads the state from an annotation of a Lease that is used for nothing else. A tick may already create Leases. */
+/** Reads the notification state from an annotation of a dedicated Lease. Ticks may already create Leases. */
 export async function openState(store: Store, { namespace, name }: LeaseName): Promise<StateFile> {
   const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
   const description = keyText(key);

@@ -69,7 +69,7 @@ function candidateOf(object: KubeObject): Candidate {
   return { point: restorePointOf(object), labels: object.metadata.labels ?? {} };
 }
 
-/** Also keeps one Backup of every other Plan and application, to suggest a name. */
+/** Keeps the matching Backups of a page, plus one per Plan and application for "did you mean" suggestions. */
 function pageFilter(filter: BackupFilter): (page: readonly KubeObject[]) => readonly KubeObject[] {
   return (page) => {
     const groups = Map.groupBy(
@@ -116,7 +116,7 @@ function applicationsOf(candidates: readonly Candidate[], { group }: Application
   );
 }
 
-/** Ticks do not see these Backups if there are many and their namespace has no Plan left. */
+/** Warns about Backups whose Plan was deleted. In a large cluster, ticks skip namespaces that have no Plan. */
 function orphanNotices(plans: Listing, backups: readonly RestorePoint[]): readonly Notice[] {
   const { find } = referentsOf(new Map([[typeId(PLAN), plans]]));
   const orphans = backups.filter(

@@ -16,7 +16,7 @@ import { inLanes } from '#store/in-lanes.ts';
 import type { Store } from '#store/port.ts';
 
 const LISTS_AT_ONCE = 8;
-/** Keeps the address of a request short. */
+/** Label values per list request, limited to keep the URL short. */
 const VALUES_PER_LIST = 60;
 const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
 
@@ -89,7 +89,7 @@ export async function listWarnings(store: Store, namespace: string): Promise<Lis
   return { ...core, objects };
 }
 
-/** Notes what a first assessment asks for, and reads it with a few lists per namespace. */
+/** Collects the pods and events that a first health assessment requests, to read them in a few lists. */
 function evidenceReader(store: Store, onUnread: (what: string, listing: Listing) => void) {
   const wantedPods = new Map<string, { namespace: string; label: string; values: Set<string> }>();
   const wantedEvents = new Set<string>();

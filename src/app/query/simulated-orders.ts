@@ -49,19 +49,19 @@ function indexesOfSchedules(evaluation: Evaluation, { driver, play }: PlayedOrde
     if (!makers.has(typeId(type))) return [];
     const made = decidedEntry(tick.reconciliation, key)?.schedule.manualRuns(now).runs ?? [];
     if (made.length === 0) return [[key.name, Number.POSITIVE_INFINITY]];
-    const played = made.map(({ build }) => build()).filter(play.isPlayed);
-    return played.map((one) => [key.name, play.places(one)]);
+    const simulated = made.map(({ build }) => build()).filter(play.isPlayed);
+    return simulated.map((one) => [key.name, play.places(one)]);
   });
 }
 
 /** The names of simulated orders, their owners and their schedules, with the number of indexes of each. */
 export function simulatedNames(
   evaluation: Evaluation,
-  played: PlayedOrders | undefined,
+  simulated: PlayedOrders | undefined,
 ): ReadonlyMap<string, number> {
   const names = new Map<string, number>();
-  if (played === undefined) return names;
-  for (const [name, places] of [...indexesOfOrders(played), ...indexesOfSchedules(evaluation, played)])
+  if (simulated === undefined) return names;
+  for (const [name, places] of [...indexesOfOrders(simulated), ...indexesOfSchedules(evaluation, simulated)])
     names.set(name, Math.max(places, names.get(name) ?? 0));
   return names;
 }

@@ -72,7 +72,8 @@ export async function healthAfterTick(
   readonly complete: boolean;
   readonly warnings: readonly Diagnostic[];
 }> {
-  // A locked state directory records every kind that it lists. On a cluster, the first shard reports these kinds.
+  // Skip forecast-only kinds in a state directory, where listing would store them. On a cluster, only shard 0 reports
+  // them.
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const tick = await decideTick(session.store, { ...session, ...healthRequest(session), shard, forecasts });
   const changeSet = wholeChangeSet(tick, NO_INPUT);

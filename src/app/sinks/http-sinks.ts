@@ -13,7 +13,7 @@ import { cut } from '#render/text/wrap.ts';
 import { type OtlpSettings, readOtlpSettings } from './otlp-settings.ts';
 import type { Sink, SinkPorts } from './sink.ts';
 
-/** The total time limit, whatever the environment says. The next tick starts in a minute. */
+/** The maximum timeout of a request. OTEL_* variables cannot raise it, because the next tick starts in a minute. */
 const LIMIT_MS = 2000;
 /** The length limit for a quoted response. */
 const MAX_REASON_LENGTH = 200;
@@ -55,7 +55,7 @@ export function pingSink(success: string | undefined, failure?: string): Sink {
   };
 }
 
-/** Pushes metrics. A failed tick uses POST, which keeps those that it lacks, such as the last completion time. */
+/** Pushes metrics. A failed tick uses POST instead of PUT, which keeps the stored last completion time. */
 export function pushgatewaySink(url: string): Sink {
   checkUrl('Pushgateway', url);
   return (record, ports) =>

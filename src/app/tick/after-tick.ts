@@ -11,7 +11,7 @@ type AfterRequest = Pick<NotifyRequest, 'session' | 'ports' | 'shard' | 'elapsed
 };
 type Health = Awaited<ReturnType<typeof healthAfterTick>>;
 
-/** The end of `budgets.healthTime` is kept for sending, but never more than half of it. */
+/** Time reserved for sending notifications, up to half of `budgets.healthTime`. */
 const RESERVED_MS = 4000;
 
 const OUT_OF_TIME: Diagnostic = {
@@ -21,7 +21,7 @@ const OUT_OF_TIME: Diagnostic = {
   fix: 'if this repeats, give the tick more CPU or time, or use shards',
 };
 
-/** Stops waiting for the work after `ms`. Closing the store then ends its requests. */
+/** Returns `late` if the task takes longer than `ms`. Its requests are cancelled when the store closes. */
 function within<T>(ms: number, work: () => Promise<T>, late: T): Promise<T> {
   if (ms === Number.POSITIVE_INFINITY) return work();
   if (ms <= 0) return Promise.resolve(late);

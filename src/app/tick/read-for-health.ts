@@ -7,7 +7,7 @@ import { controllerOf } from '#core/object/owner.ts';
 import type { Store } from '#store/port.ts';
 import { observeFirst, observeTypes } from './staged-read.ts';
 
-/** The successful runs that show how long a run takes, and that a history draws. */
+/** Successful runs kept per schedule, for duration estimates and the run history. */
 const RECENT_SUCCESSES = 20;
 
 /** Drops pod templates, and shares the fields that consecutive runs have in common. */

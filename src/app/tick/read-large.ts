@@ -31,7 +31,7 @@ import {
 import { inLanes } from '#store/in-lanes.ts';
 import type { Listing, ListNarrowing, ReadResult, Store } from '#store/port.ts';
 
-/** Whether the tick reads a namespace's large lists in full. The empty name stands for cluster-wide cleanup. */
+/** Whether this tick reads a namespace's large lists in full. An empty name means the whole cluster. */
 export type Sweeps = (namespace: string) => boolean;
 
 const LOOKUPS_AT_ONCE = 16;
@@ -118,7 +118,7 @@ async function withSwept(
   return withPart(withWanted(observed, swept, { state: 'read', objects: [], incomplete }), type, {});
 }
 
-/** Reads a large archive only for cleanup. */
+/** Reads a large list of long-lived objects, such as Backups, only when a cleanup sweep is due. */
 export async function withArchive(
   store: Store,
   observed: Observed,
@@ -167,7 +167,7 @@ async function withScan(
   return withPart(observed, kind.run, { incomplete: new Map([...replaces].map((one) => [one, reason])) });
 }
 
-/** Tries a field selector and lookups by name first, and scans the namespaces in which that leaves a doubt. */
+/** Finds recent runs by field selector and by name. Lists a whole namespace only if those could miss a run. */
 async function withRecentRuns(
   read: RunRead,
   before: Observed,
@@ -198,7 +198,7 @@ async function withRecentRuns(
   return withScan(read, observed, doubtful.flat());
 }
 
-/** Replaces a list of runs or workloads that is too large. */
+/** Reads only the needed objects of a list of runs or workloads that is too large to read in full. */
 export async function withLargeList(
   store: Store,
   input: ReconcileInput,
@@ -207,7 +207,7 @@ export async function withLargeList(
 ): Promise<Observed> {
   const { type } = list;
   const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
-  // Only a retention policy needs every run. Other sweeps are scans.
+  // Only a retention policy needs every run in memory. Other kinds filter their runs page by page below.
   const observed = await withSwept(
     store,
     input.observed,

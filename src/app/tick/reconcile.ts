@@ -26,7 +26,7 @@ export type ReconcileOptions = PlanOptions &
     onProgress: (appliedSchedules: number, total: number) => void;
   }>;
 
-/** Names the notification state in a state directory, which has its own lock. */
+/** The Lease name for notification state in a state directory, where no Lease is configured. */
 const DIRECTORY_LEASE = { namespace: 'minutehand', name: 'minutehand' };
 
 /** The Lease after which the notification state is named. Undefined if the tick sends no notifications. */

@@ -17,7 +17,7 @@ import { wholeChangeSet } from './tick.ts';
 
 /** A decision that was checked and applied. Its `diagnostics` are those of the store after the writes. */
 export interface Pass extends Evaluation {
-  readonly isSound: boolean;
+  readonly passedSelfCheck: boolean;
   readonly report: ApplyReport;
 }
 
@@ -90,7 +90,7 @@ function joinReports(first: ApplyReport, second: ApplyReport): ApplyReport {
 }
 
 function statusOf(pass: Pass): ResultStatus {
-  return !pass.failedReads && (pass.report.partial || !pass.isSound) ? 'partial' : readStatus(pass);
+  return !pass.failedReads && (pass.report.partial || !pass.passedSelfCheck) ? 'partial' : readStatus(pass);
 }
 
 /** Reports a tick and its sweep as one. */

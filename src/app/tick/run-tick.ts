@@ -32,7 +32,7 @@ export async function runTick(
   if (saved && isDirectory) assertPlanIsCurrent(saved, await evaluate(session, request), false);
   await prepareStore(session);
 
-  // Read and decide. Large sweeps wait for the slots, except in a saved plan or a dry run, which have one pass.
+  // Read and decide. Sweeps of large lists wait for a second pass, except with a saved plan or a dry run.
   const postponedSweeps = new Set<string>();
   const decided = await evaluate(
     session,
@@ -46,7 +46,7 @@ export async function runTick(
   const isWhole = !(slots.report.partial && limits.isStopped());
   request.onPhaseEnd?.('apply');
 
-  // Sweep. A failure here keeps the result of the slots.
+  // Sweep. If this fails, the result of the first pass is still reported.
   let sweep: Pass | MinutehandError | undefined;
   if (postponedSweeps.size > 0 && !limits.isStopped() && !limits.isOutOfTime()) {
     sweep = await evaluate(sweepSession(session, postponedSweeps, slots, limits.isOutOfTime), request)
@@ -62,7 +62,7 @@ export async function runTick(
 
 type Limits = Readonly<Record<'isStopped' | 'isOutOfTime', () => boolean>>;
 
-/** Testing a limit logs its cause, the first time that it is reached. */
+/** Returns the checks for stopping and for the cleanup time budget. Each logs a warning the first time it is true. */
 function limitsOf(
   { ports, config, notices }: Session,
   { lease, startedMs = ports.clock() }: RunOptions,
@@ -93,7 +93,11 @@ function check(evaluation: Evaluation, saved?: PlanFile): Omit<Pass, 'report'> {
   if (changeSet === undefined || (saved && problems.length > 0))
     throw diagnosed('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);
   const reconciliation = { ...tick.reconciliation, changeSet };
-  return { ...evaluation, tick: { ...tick, reconciliation, diagnostics }, isSound: problems.length === 0 };
+  return {
+    ...evaluation,
+    tick: { ...tick, reconciliation, diagnostics },
+    passedSelfCheck: problems.length === 0,
+  };
 }
 
 async function apply(
@@ -105,14 +109,14 @@ async function apply(
   const options = {
     ...limits,
     toleratesRejections,
-    reuseBudget: !saved && checked.isSound,
+    reuseBudget: !saved && checked.passedSelfCheck,
     ...(onProgress && { onSchedule: onProgress }),
   };
   const report = await applyChangeSet(checked.store, checked.tick.reconciliation, options);
   return { ...checked, report, diagnostics: checked.store.diagnostics() };
 }
 
-/** A sweep reads only its namespaces, treats their lists as large, starts no slots, and has the rest of the delete budget. */
+/** The cleanup pass reads only the swept namespaces, creates no runs and gets the unused delete budget. */
 function sweepSession(
   session: Session,
   swept: ReadonlySet<string>,

@@ -37,7 +37,7 @@ function driverLookups(observed: Observed, { drivers }: Readers): readonly Looku
   return drivers.flatMap(({ lookups }) => lookups?.(observed) ?? []);
 }
 
-/** Opening another connection costs more than one list in an idle tick. */
+/** Concurrency is low, because opening another connection takes longer than a list in an idle tick. */
 const LISTS_AT_ONCE = 2;
 
 export async function observeTypes(
@@ -96,7 +96,7 @@ export async function observeNeeded(
   sweeps: Sweeps,
 ): Promise<Required<Pick<ReconcileInput, 'observed' | 'quiet'>>> {
   let observed = withoutLater(input.observed, input);
-  // With this many schedules, trying to sweep in the first pass would only waste pages.
+  // With this many schedules, the run lists will be too large as well, so sweeps are left to the second pass.
   const isLarge = [...observed.values()].some(
     (one) => one.state === 'read' && one.objects.length > SMALL.atMost,
   );

@@ -53,7 +53,10 @@ export interface Tick {
   readonly leftOut: readonly ObjectKey[];
 }
 
-/** `needed` reads runs and events only if they can affect this tick. `health` keeps the latest runs, in part, and `history` more of them. */
+/**
+ * How much a tick reads. `whole`: everything. `needed`: only the runs and events that can affect this tick.
+ * `health`: trimmed copies of the latest runs. `history`: like `health`, with more runs.
+ */
 export type Reading = 'whole' | 'needed' | 'health' | 'history';
 
 export interface TickRequest {

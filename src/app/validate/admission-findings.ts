@@ -101,19 +101,19 @@ export function admissionCheck({ objects, given, types }: Sources): AdmissionChe
   const admission = createAdmission(merged, { types, objects: [...objects, ...given].map(jsonOf) });
   const ofDefinitions = new Set(definitionOwners(merged));
 
-  function judge(
+  function findViolations(
     source: SourcedObject,
     ofObject: readonly Diagnostic[],
     old?: SourcedObject,
   ): readonly Violation[] {
-    const judged = {
+    const request = {
       object: jsonOf(source),
       isInvalid: ofObject.some(({ severity }) => severity === 'error'),
     };
     return admission.judge(
       old === undefined
-        ? { ...judged, operation: 'CREATE' }
-        : { ...judged, operation: 'UPDATE', old: jsonOf(old) },
+        ? { ...request, operation: 'CREATE' }
+        : { ...request, operation: 'UPDATE', old: jsonOf(old) },
     );
   }
 
@@ -134,11 +134,11 @@ export function admissionCheck({ objects, given, types }: Sources): AdmissionChe
     tally: admission.tally,
     check: (source, reported, old) => {
       const ofObject = reported.get(keyId(keyOf(source.object))) ?? [];
-      return unreported(source, ofObject, judge(source, ofObject, old));
+      return unreported(source, ofObject, findViolations(source, ofObject, old));
     },
     checkStored: (source, reported) => {
       const ofObject = reported.get(keyId(keyOf(source.object))) ?? [];
-      const broken = judge(source, ofObject).filter(({ rule }) => ofDefinitions.has(rule.owner));
+      const broken = findViolations(source, ofObject).filter(({ rule }) => ofDefinitions.has(rule.owner));
       return unreported(source, ofObject, broken);
     },
   };

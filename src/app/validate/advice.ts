@@ -14,7 +14,7 @@ import { type CheckContext, forecastEntryOf, kindOf } from './check-object.ts';
 const YEAR = 366 * 86_400;
 const MAX_NAMED = 5;
 
-/** Reports the first slot within a year that a clock change skips or doubles. An hourly schedule keeps its pace. */
+/** Reports the first slot within a year that a clock change skips or doubles. Hourly schedules are exempt. */
 function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext): readonly Finding[] {
   return triggers
     .filter(({ compiled }) => countBits(compiled.fields.hours) < 24)

@@ -3,7 +3,7 @@ import type { FieldPath, Place } from '#core/object/object.ts';
 /** A key that no manifest contains. */
 const NOWHERE = '\0';
 
-/** The position of a field's key. A missing child resolves to the key of its parent. */
+/** The position of a field's key. `placeOf` returns it when asked for a nonexistent child. */
 export function keyPlace(placeOf: (path: FieldPath) => Place, path: FieldPath): Place {
   return placeOf([...path, NOWHERE]);
 }

@@ -20,7 +20,7 @@ function beginsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
   return mark.every((byte, index) => bytes[index] === byte);
 }
 
-function refused(what: string, line = 1): DecodedText {
+function encodingError(what: string, line = 1): DecodedText {
   const why = 'kubectl reads UTF-8, and UTF-16 with a byte order mark';
   return { fault: { code: 'InvalidEncoding', what, why, fix: 'save the file as UTF-8' }, line };
 }
@@ -46,11 +46,11 @@ function lfsPointer(): DecodedText {
 
 /** Windows PowerShell writes UTF-16 when output is redirected to a file. */
 function decodeMarked(bytes: Uint8Array, encoding: string): DecodedText {
-  if (encoding === 'UTF-32') return refused('the file is UTF-32, not UTF-8');
+  if (encoding === 'UTF-32') return encodingError('the file is UTF-32, not UTF-8');
   try {
     return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
   } catch {
-    return refused(`the file is not valid ${encoding}`);
+    return encodingError(`the file is not valid ${encoding}`);
   }
 }
 
@@ -63,8 +63,8 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   if (bytes.length < LFS_MOST_BYTES && beginsWith(bytes, LFS_POINTER)) return lfsPointer();
   const marked = MARKS.find(([, mark]) => beginsWith(bytes, mark));
   if (marked !== undefined) return decodeMarked(bytes, marked[0]);
-  if (!isUtf8(bytes)) return refused('the line is not valid UTF-8', firstBadLine(bytes));
+  if (!isUtf8(bytes)) return encodingError('the line is not valid UTF-8', firstBadLine(bytes));
   if (bytes.includes(0))
-    return refused('the file contains NUL bytes: it is binary, or UTF-16 without a byte order mark');
+    return encodingError('the file contains NUL bytes: it is binary, or UTF-16 without a byte order mark');
   return { text: new TextDecoder().decode(bytes) };
 }

@@ -61,8 +61,8 @@ function isSkipped(name: string): boolean {
   return name.startsWith('..') || name === '.git';
 }
 
-/** Directory links are not followed, so a path differs from its real path only in the root. */
-function metAs(
+/** Converts the state directory's real path to the path under which the walk finds it, if it is inside the root. */
+function stateDirectoryInWalk(
   { tree, path }: DirectoryRequest,
   root: string,
   state: string | undefined,
@@ -82,7 +82,7 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
     tree,
     root,
     recursive,
-    state: metAs(request, root, request.state),
+    state: stateDirectoryInWalk(request, root, request.state),
     files: [],
     diagnostics: [],
     skippedDirectories: [],
@@ -91,7 +91,7 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
     isExcluded: excludedBy(request.exclude),
   };
   walkDirectory(path, shown, walk, () => walk.diagnostics.push(stateDirectoryNamed(shown)));
-  if (request.hints === true && walk.files.length > 0) notePassed(request, walk);
+  if (request.hints === true && walk.files.length > 0) noteSkippedDirectories(request, walk);
   if (walk.files.length === 0 && walk.diagnostics.length === 0) {
     const what = `${shown} contains no *.yaml, *.yml or *.json`;
     const fix = walk.skippedDirectories.some((directory) => mayHoldManifests(directory, tree))
@@ -107,18 +107,18 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
   return { files, diagnostics: walk.diagnostics };
 }
 
-/** Whether links select files from this directory. */
+/** Whether a symbolic link that was followed points into this directory. */
 function isLinkedInto(directory: string, { tree, root, linked }: Walk): boolean {
   const resolved = joinPath(tree, root, nameOf(directory, tree));
   return linked.some((target) => isBelow(tree, resolved, target));
 }
 
-function notePassed({ tree, path, shown }: DirectoryRequest, walk: Walk): void {
-  const folders = walk.skippedDirectories.filter(
+function noteSkippedDirectories({ tree, path, shown }: DirectoryRequest, walk: Walk): void {
+  const directories = walk.skippedDirectories.filter(
     (directory) => !MANIFEST.test(directory) && !isLinkedInto(directory, walk),
   );
-  if (folders.length === 0 || isKustomization(tree.entries(path))) return;
-  const note = skippedDirectoriesNote(shown, folders, walk);
+  if (directories.length === 0 || isKustomization(tree.entries(path))) return;
+  const note = skippedDirectoriesNote(shown, directories, walk);
   if (note !== undefined) walk.diagnostics.push(note);
 }
 
@@ -179,11 +179,11 @@ function followLink(file: ManifestFile, walk: Walk): void {
   try {
     const target = tree.resolve(file.path);
     // The type of a target outside the commit is unknown.
-    const isFolder = target === undefined ? recursive && !wanted : tree.isFolder(target);
-    if (isFolder ? !recursive : !wanted) return;
+    const isDirectory = target === undefined ? recursive && !wanted : tree.isFolder(target);
+    if (isDirectory ? !recursive : !wanted) return;
     if (target === undefined || !isBelow(tree, walk.root, target)) {
       walk.diagnostics.push(leavesTree(file.shown, tree.linkTarget(file.path)));
-    } else if (!isFolder) {
+    } else if (!isDirectory) {
       walk.files.push(file);
       walk.linked.push(target);
     }

@@ -63,7 +63,7 @@ function linkedOutside(
   return isInside ? undefined : slashed(relative(root, target));
 }
 
-function leavesWorkingFolder(shown: string, target: string): Diagnostic {
+function leavesWorkingDirectory(shown: string, target: string): Diagnostic {
   return fileDiagnostic(shown, {
     code: 'LinkLeavesTree',
     what: `${shown} is a link out of the working directory, to ${target}`,
@@ -98,7 +98,7 @@ function listPath(
   if (excludedBy(request.exclude)(shown)) return NO_FILES;
   const path = pathOf(given, request);
   const outside = linkedOutside(given, path, working);
-  if (outside !== undefined) return nothingOf(leavesWorkingFolder(shown, outside));
+  if (outside !== undefined) return nothingOf(leavesWorkingDirectory(shown, outside));
   try {
     if (workTree.isFolder(path)) {
       const listed = listDirectory({

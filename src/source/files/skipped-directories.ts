@@ -6,8 +6,8 @@ import { isStateDirectory } from './state-directory.ts';
 import { joinPath, type Tree, type TreeEntry } from './tree.ts';
 
 /** Bounds the cost of the hint in a large tree. */
-const MOST_LOOKS = 100;
-const MOST_BYTES = 256 * 1024;
+const MAX_LOOKS = 100;
+const MAX_BYTES = 256 * 1024;
 const NAMED = 3;
 
 const KUSTOMIZATION = /^[Kk]ustomization(?:\.ya?ml)?$/;
@@ -58,7 +58,7 @@ function isManifestFile(directory: string, name: string, search: Search): boolea
   if (KUSTOMIZATION.test(name) || !(YAML.test(name) || JSON_FILE.test(name)) || search.left <= 0)
     return false;
   search.left -= 1;
-  const bytes = search.tree.readSmall(joinPath(search.tree, directory, name), MOST_BYTES);
+  const bytes = search.tree.readSmall(joinPath(search.tree, directory, name), MAX_BYTES);
   return bytes !== undefined && isManifest(name, new TextDecoder().decode(bytes));
 }
 
@@ -74,11 +74,11 @@ function mayBeMissed(path: string, search: Search): boolean {
 /** Returns a note if a non-recursive read skipped subdirectories with manifests. */
 export function skippedDirectoriesNote(
   shown: string,
-  folders: readonly string[],
+  directories: readonly string[],
   { tree, state }: Pick<Search, 'tree' | 'state'>,
 ): Diagnostic | undefined {
-  const search = { tree, state, left: MOST_LOOKS };
-  const missed = folders.filter((path) => !isHidden(nameOf(path, tree)) && mayBeMissed(path, search));
+  const search = { tree, state, left: MAX_LOOKS };
+  const missed = directories.filter((path) => !isHidden(nameOf(path, tree)) && mayBeMissed(path, search));
   if (missed.length === 0) return undefined;
   const names = missed.slice(0, NAMED).map((path) => nameOf(path, tree));
   const more = missed.length > NAMED ? ` and ${missed.length - NAMED} more` : '';

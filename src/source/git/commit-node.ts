@@ -9,7 +9,7 @@ export interface CommitDirectory {
   readonly children: Map<string, CommitNode>;
 }
 
-function newFolder(): CommitDirectory {
+function newDirectory(): CommitDirectory {
   return { type: 'folder', children: new Map() };
 }
 
@@ -18,24 +18,24 @@ function nodeOf(mode: string, id: string): CommitNode {
   return { type: mode === '120000' ? 'link' : 'file', id };
 }
 
-function folderIn(parent: CommitDirectory, name: string): CommitDirectory {
+function directoryIn(parent: CommitDirectory, name: string): CommitDirectory {
   const known = parent.children.get(name);
   if (known?.type === 'folder') return known;
-  const directory = newFolder();
+  const directory = newDirectory();
   parent.children.set(name, directory);
   return directory;
 }
 
 /** Parses `git ls-tree -r -z` records: `MODE TYPE ID`, a tab, the path and a NUL. */
 export function readListing(stdout: Uint8Array): CommitDirectory {
-  const root = newFolder();
+  const root = newDirectory();
   for (const line of new TextDecoder().decode(stdout).split('\0')) {
     const tab = line.indexOf('\t');
     if (tab < 0) continue;
     const [mode = '', , id = ''] = line.slice(0, tab).split(' ');
     const steps = line.slice(tab + 1).split('/');
     const name = steps.pop() ?? '';
-    steps.reduce(folderIn, root).children.set(name, nodeOf(mode, id));
+    steps.reduce(directoryIn, root).children.set(name, nodeOf(mode, id));
   }
   return root;
 }

@@ -11,26 +11,26 @@ export interface Commit {
 
 export type FoundCommit = { readonly commit: Commit } | { readonly fault: Fault };
 
-function refused(what: string, fix: string, why?: string): { readonly fault: Fault } {
+function revisionError(what: string, fix: string, why?: string): { readonly fault: Fault } {
   return { fault: { code: 'RevisionUnreadable', what, fix, ...(why === undefined ? {} : { why }) } };
 }
 
 function outsideRepository(message: string): { readonly fault: Fault } {
   const owner = /detected dubious ownership in repository at '([^']+)'/.exec(message)?.[1];
   if (owner !== undefined) {
-    return refused(
+    return revisionError(
       `git does not read the repository at ${owner}: it belongs to another user`,
       `git config --global --add safe.directory ${owner}`,
       'the Git configuration of another user could run arbitrary programs',
     );
   }
   if (message.includes('not a git repository')) {
-    return refused(
+    return revisionError(
       'the working directory is not in a Git repository',
       'run this inside a clone, or specify a directory to compare with',
     );
   }
-  return refused(
+  return revisionError(
     `git cannot read the repository: ${firstLine(message)}`,
     'check the repository with `git status`',
   );
@@ -55,24 +55,24 @@ function fetchHint(revision: string, isShallow: boolean): string {
 
 export async function findCommit(revision: string, place: GitPlace): Promise<FoundCommit> {
   if (!isRevision(revision)) {
-    return refused(
+    return revisionError(
       `${JSON.stringify(revision)} is not a Git revision`,
       'use a branch, tag or commit, for example git:origin/main or git:HEAD~1; specify paths with -f',
     );
   }
-  const around = await runGit(
+  const repositoryInfo = await runGit(
     ['rev-parse', '--is-shallow-repository', '--show-prefix', '--show-cdup'],
     place,
   );
-  if (!around.ok) {
-    return around.missing
-      ? refused(
+  if (!repositoryInfo.ok) {
+    return repositoryInfo.missing
+      ? revisionError(
           'git is needed to read a revision, and cannot be started',
           'install git, or put it on the PATH',
         )
-      : outsideRepository(around.message);
+      : outsideRepository(repositoryInfo.message);
   }
-  const [shallow, prefix = '', up = ''] = new TextDecoder().decode(around.stdout).split('\n');
+  const [shallow, prefix = '', up = ''] = new TextDecoder().decode(repositoryInfo.stdout).split('\n');
   // `A...B` is the commit at which B branched off from A, as in `git diff`.
   const [, from, to] = /^(.+?)\.{3}(.*)$/.exec(revision) ?? [];
   const found = await runGit(
@@ -84,7 +84,7 @@ export async function findCommit(revision: string, place: GitPlace): Promise<Fou
   const id = found.ok ? new TextDecoder().decode(found.stdout).trim() : '';
   if (/^[0-9a-f]{40,64}$/.test(id)) return { commit: { id, prefix, up } };
   const isShallow = shallow === 'true';
-  return refused(
+  return revisionError(
     `the ${from === undefined ? 'revision' : 'merge base'} ${revision} is not in this ${isShallow ? 'shallow clone' : 'clone'}`,
     fetchHint(from ?? revision, isShallow),
     'revisions are read from the local clone without fetching',

@@ -17,7 +17,7 @@ interface Walk {
 }
 
 /** The same limit as Linux. */
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 export function systemError(code: string): Error {
   return Object.assign(new Error(code), { code });
@@ -34,7 +34,7 @@ function childOf({ node }: Found, name: string): CommitNode {
 /** Returns false for an absolute target, which is outside the repository. */
 function goThrough(target: string, walk: Walk): boolean {
   walk.links += 1;
-  if (walk.links > MOST_LINKS) throw systemError('ELOOP');
+  if (walk.links > MAX_LINKS) throw systemError('ELOOP');
   walk.steps.push(...target.split('/').reverse());
   return !target.startsWith('/');
 }

@@ -12,7 +12,7 @@ export type GitOutput =
   | { readonly ok: false; readonly missing: boolean; readonly message: string };
 
 const TIMEOUT_MS = 60_000;
-const MOST_BYTES = 512 * 1024 * 1024;
+const MAX_BYTES = 512 * 1024 * 1024;
 
 /**
  * Disables fsmonitor, hooks, the pager and lazy fetching, so that a repository's configuration cannot run
@@ -47,10 +47,10 @@ export async function runGit(args: readonly string[], place: GitPlace, input?: s
     env: { ...place.env, ...SAFE_ENV },
     input,
     timeoutMs: TIMEOUT_MS,
-    mostBytes: MOST_BYTES,
+    mostBytes: MAX_BYTES,
   });
   if (end.ok) return end;
   if (end.reason === 'absent') return { ok: false, missing: true, message: 'git cannot be started' };
-  const said = new TextDecoder().decode(end.stderr).trim();
-  return { ok: false, missing: false, message: said === '' ? (end.message ?? 'git failed') : said };
+  const stderr = new TextDecoder().decode(end.stderr).trim();
+  return { ok: false, missing: false, message: stderr === '' ? (end.message ?? 'git failed') : stderr };
 }

@@ -9,8 +9,8 @@ import { nodesBelow } from './commit-node.ts';
 import { commitTree } from './commit-tree.ts';
 import { type OpenedCommit, type RevisionPlace, unreadObjects } from './open-commit.ts';
 
-const MOST_FILES = 50_000;
-const MOST_BYTES = 512 * 1024 * 1024;
+const MAX_FILES = 50_000;
+const MAX_BYTES = 512 * 1024 * 1024;
 const MAX_BYTES_IN_MEMORY = 64 * 1024 * 1024;
 
 /** Prevents a crafted repository from writing outside the target directory. */
@@ -22,7 +22,7 @@ function isSafe(path: string): boolean {
 }
 
 function tooMuch({ revision }: RevisionPlace): Fault {
-  const what = `${revision} contains more than ${MOST_FILES} files or ${MOST_BYTES} bytes`;
+  const what = `${revision} contains more than ${MAX_FILES} files or ${MAX_BYTES} bytes`;
   const why = 'a build can need any file, so the whole revision must be extracted';
   const fix = `check it out with \`git worktree add DIR ${revision}\`, and specify that directory`;
   return { code: 'LimitExceeded', what, why, fix };
@@ -49,8 +49,8 @@ async function openContents(
   );
   if (!('blobs' in opened)) return unreadObjects(place, opened.message);
   const { blobs } = opened;
-  const bytes = files.reduce((sum, { id }) => sum + Math.min(blobs.sizeOf(id) ?? 0, MOST_BYTES + 1), 0);
-  return files.length > MOST_FILES || bytes > MOST_BYTES ? tooMuch(place) : { files, bytes, blobs };
+  const bytes = files.reduce((sum, { id }) => sum + Math.min(blobs.sizeOf(id) ?? 0, MAX_BYTES + 1), 0);
+  return files.length > MAX_FILES || bytes > MAX_BYTES ? tooMuch(place) : { files, bytes, blobs };
 }
 
 /** Reads a commit into memory, which is much faster than extracting it. Undefined if it is too large or unreadable. */

@@ -106,10 +106,10 @@ export function isForeign(value: Json): boolean {
 function objectsIn(value: JsonObject, marks: Marks, context: DocumentContext): readonly SourcedObject[] {
   const items = listItems(value);
   if (items === undefined) {
-    const misfit = itemsFault(value);
-    return misfit === undefined
+    const mismatch = itemsFault(value);
+    return mismatch === undefined
       ? sourced(value, marks, context)
-      : (reported(misfit, 'error', childMarks(marks, 'items') ?? marks, context) ?? []);
+      : (reported(mismatch, 'error', childMarks(marks, 'items') ?? marks, context) ?? []);
   }
   const itemMarks = childMarks(marks, 'items') ?? marks;
   return items.flatMap((item, index) => {

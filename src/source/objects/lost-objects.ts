@@ -21,21 +21,21 @@ export interface LossyDocument {
   readonly place: (at: number) => Place;
 }
 
-interface Part {
+interface Item {
   readonly value: JsonObject;
   readonly marks: Marks;
 }
 
-function partsOf(value: Json | undefined, marks: Marks): readonly Part[] {
+function itemsOf(value: Json | undefined, marks: Marks): readonly Item[] {
   if (value === undefined || !isObject(value)) return [];
   const items = listItems(value);
   if (items === undefined) return [{ value, marks }];
   const list = childMarks(marks, 'items') ?? marks;
-  return items.flatMap((item, index) => partsOf(item, childMarks(list, index) ?? list));
+  return items.flatMap((item, index) => itemsOf(item, childMarks(list, index) ?? list));
 }
 
 /** In a truncated document, the metadata is complete only if another key follows it. */
-function isMetadataWhole({ marks }: Part, brokenAt: number | undefined): boolean {
+function isMetadataWhole({ marks }: Item, brokenAt: number | undefined): boolean {
   if (brokenAt === undefined) return true;
   if (typeof marks === 'number' || 'items' in marks) return false;
   const at = marks.keyAts[marks.keys.indexOf('metadata')];
@@ -53,8 +53,8 @@ function readable(value: Json | undefined): string | undefined {
   return text === undefined || !isLiteralName(text) ? undefined : text;
 }
 
-function lostObject(part: Part, document: LossyDocument): UnusableObject | undefined {
-  const { value, marks } = part;
+function unusableObject(candidate: Item, document: LossyDocument): UnusableObject | undefined {
+  const { value, marks } = candidate;
   const kind = readable(value['kind']);
   if (kind === undefined || isForeign(value)) return undefined;
   const metadata = isObject(value['metadata']) ? value['metadata'] : {};
@@ -63,7 +63,8 @@ function lostObject(part: Part, document: LossyDocument): UnusableObject | undef
   // An unrendered template without a namespace cannot be identified with any object.
   if (namespace === undefined && document.errors.some(({ code }) => code === 'TemplateSyntax'))
     return undefined;
-  const isAbsent = stated === '' && isObject(value['metadata']) && isMetadataWhole(part, document.brokenAt);
+  const isAbsent =
+    stated === '' && isObject(value['metadata']) && isMetadataWhole(candidate, document.brokenAt);
   const group = groupOf(textOf(value['apiVersion']) ?? '');
   return {
     key: { group, kind, namespace: namespace ?? '', name: readable(metadata['name']) ?? '' },
@@ -75,8 +76,8 @@ function lostObject(part: Part, document: LossyDocument): UnusableObject | undef
 /** Identifies the declared objects that could not be read, including partial documents and sibling list items. */
 export function lostObjects(document: LossyDocument): readonly UnusableObject[] {
   const used = new Set(document.objects.map(({ object }) => keyId(keyOf(object))));
-  return partsOf(document.built.value, document.built.marks).flatMap((part) => {
-    const lost = lostObject(part, document);
+  return itemsOf(document.built.value, document.built.marks).flatMap((candidate) => {
+    const lost = unusableObject(candidate, document);
     return lost === undefined || used.has(keyId(lost.key)) ? [] : [lost];
   });
 }

@@ -103,12 +103,12 @@ function withoutNull([key, value]: readonly [string, Json]): readonly [string, J
 }
 
 /** For these server-assigned fields, an empty string means unset. */
-const GIVEN = new Set(['uid', 'resourceVersion']);
+const SERVER_ASSIGNED = new Set(['uid', 'resourceVersion']);
 
 /** Like the API server, treats null as unset, or as an empty string in a string map. */
 export function cleanMetadata(metadata: JsonObject): JsonObject {
   const present = Object.entries(metadata).filter(
-    ([key, value]) => value !== null && !(value === '' && GIVEN.has(key)),
+    ([key, value]) => value !== null && !(value === '' && SERVER_ASSIGNED.has(key)),
   );
   return Object.fromEntries(present.map(withoutNull));
 }

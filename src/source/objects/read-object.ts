@@ -12,15 +12,15 @@ export interface ObjectFault extends Fault {
 
 export type ObjectReading = { readonly object: KubeObject } | { readonly faults: readonly ObjectFault[] };
 
-function refused(code: Fault['code'], path: FieldPath, what: string, fix: string): ObjectReading {
+function invalidObject(code: Fault['code'], path: FieldPath, what: string, fix: string): ObjectReading {
   return { faults: [{ code, path, what, fix }] };
 }
 
-function typeFault(value: JsonObject): ObjectReading | undefined {
+function checkType(value: JsonObject): ObjectReading | undefined {
   for (const field of ['apiVersion', 'kind']) {
     if (textOf(value[field]) !== undefined) continue;
     const what = value[field] === undefined ? `the object has no ${field}` : `${field} is not a string`;
-    return refused(
+    return invalidObject(
       'NotAnObject',
       [field],
       what,
@@ -29,7 +29,7 @@ function typeFault(value: JsonObject): ObjectReading | undefined {
   }
   const apiVersion = textOf(value['apiVersion']) ?? '';
   if (/^(?:[^/]+\/)?[^/]+$/.test(apiVersion)) return undefined;
-  return refused(
+  return invalidObject(
     'NotAnObject',
     ['apiVersion'],
     `apiVersion "${apiVersion}" is not GROUP/VERSION`,
@@ -38,7 +38,7 @@ function typeFault(value: JsonObject): ObjectReading | undefined {
 }
 
 /** A placeholder in a name makes the object's identity unknown. */
-function placeholderFault(value: JsonObject): ObjectReading | undefined {
+function checkPlaceholders(value: JsonObject): ObjectReading | undefined {
   const paths = [['apiVersion'], ['kind'], ['metadata', 'name'], ['metadata', 'namespace']];
   for (const path of paths) {
     const [field = '', inner] = path;
@@ -54,13 +54,13 @@ function placeholderFault(value: JsonObject): ObjectReading | undefined {
   return undefined;
 }
 
-function nameFault(metadata: JsonObject): ObjectReading | undefined {
+function checkName(metadata: JsonObject): ObjectReading | undefined {
   if (metadata['name'] !== undefined && metadata['name'] !== '') return undefined;
   const what =
     textOf(metadata['generateName']) === undefined
       ? 'metadata.name is missing'
       : 'the object has metadata.generateName and no name';
-  return refused(
+  return invalidObject(
     'InvalidMetadata',
     ['metadata', 'name'],
     what,
@@ -70,12 +70,12 @@ function nameFault(metadata: JsonObject): ObjectReading | undefined {
 
 /** Validates a mapping's apiVersion, kind, name and metadata types. */
 export function readObject(value: JsonObject): ObjectReading {
-  const early = typeFault(value) ?? placeholderFault(value);
+  const early = checkType(value) ?? checkPlaceholders(value);
   if (early !== undefined) return early;
   const { apiVersion, kind } = value;
   if (typeof apiVersion !== 'string' || typeof kind !== 'string') return { faults: [] };
   if (!isObject(value['metadata'])) {
-    return refused(
+    return invalidObject(
       'InvalidMetadata',
       ['metadata'],
       'the object has no metadata',
@@ -83,7 +83,7 @@ export function readObject(value: JsonObject): ObjectReading {
     );
   }
   const metadata = cleanMetadata(value['metadata']);
-  const unnamed = nameFault(metadata);
+  const unnamed = checkName(metadata);
   if (unnamed !== undefined) return unnamed;
   if (isMetadata(metadata)) return { object: { ...value, apiVersion, kind, metadata } };
   const faults = mismatches(metadata).map(

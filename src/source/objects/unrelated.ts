@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
-/** Separates the documents that a command depends on from those that merely share a directory with them. */
+/** Defines which documents a command needs, so that errors in unrelated files can be skipped. */
 export interface Relevance {
   /** The kinds of schedules, their runs and their referents. */
   readonly kinds: readonly string[];
@@ -17,7 +17,7 @@ export function statedKinds(text: string): readonly string[] {
   return found.map(([, kind = '']) => kind.replace(/(?<=.)List$/, ''));
 }
 
-/** Looks at the text, because the document may not parse. A kind that is templated or encrypted may be any. */
+/** Searches the raw text for a relevant kind, because the document may not parse. Templated kinds match. */
 export function mayBeRelevant(text: string, { kinds }: Relevance): boolean {
   const stated = statedKinds(text);
   if (stated.length === 0) return /^(?:metadata|spec):|\bapiVersion["']?:[ \t]*\S+\//m.test(text);

@@ -6,7 +6,7 @@ import { buildFailed, RepositoryError } from './errors.ts';
 import { memoized } from './fields.ts';
 
 const MAX_FILES = 200_000;
-/** A crafted commit can hold `.` and `..`. */
+/** Names that are never listed. A malicious commit can contain entries named `.` and `..`. */
 const SKIPPED_NAMES = ['', '.', '..', '.git', 'node_modules'];
 
 /** Read-only access to a directory, confined to it. Paths use slashes and start at its root, which is `.`. */

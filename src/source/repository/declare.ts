@@ -63,7 +63,7 @@ export function parsed<T extends z.ZodMiniType>(
   return memoized(known, schema, () => schema.safeParse(value));
 }
 
-/** Throws a failed build that names the field, as the API server would reject the object too. */
+/** Parses a value, or throws a build error that names the invalid field. */
 export function read<T extends z.ZodMiniType>(schema: T, value: Json | undefined, prefix = ''): z.output<T> {
   const result = parsed(schema, value);
   if (result.success) return result.data;

@@ -5,7 +5,7 @@ import type { Document, Gap } from './documents.ts';
 import type { Variables } from './flux/substitute.ts';
 import type { Identity } from './identity.ts';
 
-/** A rendering, and what Flux or Argo CD does to it before applying it. */
+/** Rendered documents, with the changes that Flux or Argo CD makes before applying them. */
 export interface Output {
   readonly documents: readonly Document[];
   readonly gaps: readonly (Omit<Gap, 'file'> & { readonly file?: string })[];
@@ -29,16 +29,16 @@ export interface PackagedChart {
   readonly values: string;
 }
 
-/** An object as it reaches a cluster. */
+/** An object as Flux or Argo CD would apply it to a cluster. */
 export interface Delivered {
   readonly key: ObjectKey;
-  /** Uncertain values are markers. */
+  /** The object's content. Values that are unknown offline are replaced with placeholders. */
   readonly value: JsonObject;
   readonly document: Document;
-  /** Its namespace is only assumed. */
+  /** Neither the manifest nor its owner sets a namespace, so `key` has a default one. */
   readonly lacksNamespace: boolean;
   readonly cluster: string;
-  /** The Flux or Argo CD object that delivers it. */
+  /** The Flux or Argo CD object that deploys this object. */
   readonly parent: Delivered | undefined;
   /** The files that its rendering read. */
   readonly inputs: ReadonlySet<string>;
@@ -48,14 +48,14 @@ export function idOf(object: Delivered | undefined): string {
   return object === undefined ? 'root' : keyId(object.key);
 }
 
-/** The IDs of the object and of everything that delivers it. */
+/** The IDs of the object, of its source file and of all Flux or Argo CD objects that deploy it, innermost first. */
 export function lineage(object: Delivered | undefined): readonly string[] {
   if (object === undefined) return [idOf(object)];
   const { parent, document } = object;
   return [idOf(object), `${idOf(parent)} ${document.part ?? document.file}`, ...lineage(parent)];
 }
 
-/** Finds the objects of a kind that were delivered so far. Without a name it finds all in the namespace. */
+/** Finds the objects of a kind that were rendered so far. Without a name, it returns all in the namespace. */
 export type Find = (kind: string, namespace: string, name?: string) => readonly Delivered[];
 
 export interface Scope extends Reader {
@@ -63,19 +63,19 @@ export interface Scope extends Reader {
   readonly find: Find;
   /** Makes the ConfigMaps and Secrets of a build visible to its own substitution. */
   readonly findIn: (output: Output) => Find;
-  /** Collects the directories that are deployed. A manifest in one that the build leaves out is no entry point. */
+  /** Collects the deployed directories. Their files never become entry points, even if the build omits them. */
   readonly deployed: Set<string>;
   /** Collects the URLs of other Git repositories. One of them may be this repository under another name. */
   readonly otherRepositories: Set<string>;
-  /** Collects what feeds the rendering in addition to files. A diff compares it if the rendering fails. */
+  /** Collects the inputs other than files, such as Helm values. A diff compares them if the rendering fails. */
   readonly content: Record<string, Json>;
 }
 
 export type Render = (scope: Scope) => Promise<Output>;
 
-/** The work that a Flux or Argo CD object asks for. */
+/** The render steps of one Flux or Argo CD object. */
 export interface Followed {
-  /** How many objects it refers to that have not been delivered yet. */
+  /** Counts the referenced objects that have not been rendered yet. */
   readonly missing?: (find: Find) => number;
   /** One function per source, so that an unavailable source does not hide the others. */
   readonly renders: readonly Render[];

@@ -40,7 +40,7 @@ export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] 
   }));
 }
 
-function stays(why: string): Undeployed {
+function notPruned(why: string): Undeployed {
   return { reason: 'not-pruned', message: `it keeps running until someone deletes it: ${why}` };
 }
 
@@ -51,7 +51,7 @@ function awaitsGarbageCollection(why: string): Undeployed {
 function marked({ key, value }: Delivered, name: string, pattern: RegExp): Undeployed | undefined {
   const { labels, annotations } = Metadata.safeParse(value['metadata']).data ?? {};
   const [mark] = pattern.exec(String(annotations?.[name] ?? labels?.[name] ?? '')) ?? [];
-  return mark === undefined ? undefined : stays(`${keyText(key)} has ${name}: ${mark}`);
+  return mark === undefined ? undefined : notPruned(`${keyText(key)} has ${name}: ${mark}`);
 }
 
 /**
@@ -64,14 +64,14 @@ const RETENTION: Readonly<Record<string, Retention>> = {
   Kustomization: ({ key, value }, child, isDeleted) => {
     const { prune, deletionPolicy } = read(Kustomization, value['spec']);
     const policy = (isDeleted && deletionPolicy) || 'MirrorPrune';
-    if (policy === 'Orphan') return stays(`${keyText(key)} has deletionPolicy: Orphan`);
-    if (policy === 'MirrorPrune' && prune === false) return stays(`${keyText(key)} has prune: false`);
+    if (policy === 'Orphan') return notPruned(`${keyText(key)} has deletionPolicy: Orphan`);
+    if (policy === 'MirrorPrune' && prune === false) return notPruned(`${keyText(key)} has prune: false`);
     return marked(child, 'kustomize.toolkit.fluxcd.io/prune', /^disabled$/i);
   },
   HelmRelease: (_, child) => marked(child, 'helm.sh/resource-policy', /^keep$/),
   Application: (parent, child, isDeleted) => {
     const owner = keyText(parent.key);
-    if (isDeleted && !cascades(parent)) return stays(`${owner} has no resources finalizer`);
+    if (isDeleted && !cascades(parent)) return notPruned(`${owner} has no resources finalizer`);
     if (isDeleted) return marked(child, SYNC_OPTIONS, /\bDelete=false\b/);
     const { enabled, prune } = read(Application, parent.value['spec']).syncPolicy.automated;
     return (
@@ -94,7 +94,10 @@ function cascades({ value, parent }: Delivered): boolean {
   );
 }
 
-/** Why an object of the base stays in the cluster although the head lacks it. The outermost obstacle counts. */
+/**
+ * Why an object that was removed from Git stays in the cluster. If several owners prevent pruning, the outermost
+ * is reported.
+ */
 export function whyKept(object: Delivered, head: Deliverers): Undeployed | undefined {
   const { parent } = object;
   if (parent === undefined) return undefined;
@@ -105,7 +108,7 @@ export function whyKept(object: Delivered, head: Deliverers): Undeployed | undef
   return (
     whyKept(parent, head) ??
     (isSuspended(parent)
-      ? stays(`${keyText(parent.key)} is deleted while it is suspended`)
+      ? notPruned(`${keyText(parent.key)} is deleted while it is suspended`)
       : RETENTION[parent.key.kind]?.(parent, object, true))
   );
 }

@@ -15,7 +15,7 @@ import { digest, type Workspace } from './workspace.ts';
 export interface Origin {
   /** The manifest or template in the repository. */
   readonly file?: string | undefined;
-  /** The remote chart or base that it is part of; equals the `id` of the gap if that is unavailable. */
+  /** The ID of the remote chart or base that contains it. If that is unavailable, its gap has the same ID. */
   readonly part?: string | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface Document extends Origin {
   readonly text: string;
 }
 
-/** A part that was left out of a rendering. */
+/** A chart, base or file that could not be rendered and was left out. */
 export interface Gap {
   readonly id: string;
   readonly reason: UnresolvedReason;
@@ -48,7 +48,7 @@ export const DELIVERY_KINDS = [
   'ApplicationSet',
   'HelmChart',
 ];
-/** Objects that the above refer to. They are parsed when they are looked up. */
+/** Kinds that Flux and Argo CD objects refer to. They are parsed only when they are looked up. */
 export const LOOKUP_KINDS = [
   'ConfigMap',
   'Secret',
@@ -90,13 +90,13 @@ export function parseMap(text: string, name: string, workspace: Workspace): Json
 }
 
 export function documentTexts(stream: string): readonly string[] {
-  const pieces = splitDocuments(stream, defaultLimits.documents);
-  if (pieces.length > defaultLimits.documents)
+  const documents = splitDocuments(stream, defaultLimits.documents);
+  if (documents.length > defaultLimits.documents)
     throw buildFailed(`the output has more than ${defaultLimits.documents} documents`);
-  return pieces.map(({ text }) => text);
+  return documents.map(({ text }) => text);
 }
 
-/** The first document of a file that is not YAML. Most kinds are never parsed otherwise. */
+/** Reports the first YAML syntax error in a file. Most kinds are not parsed anywhere else. */
 export function syntaxError(file: string, checkout: Checkout, workspace: Workspace): Gap | undefined {
   const text = checkout.text(file);
   if (text.length > MAX_SHOWN && !isChanged(file, workspace)) return undefined;
@@ -179,8 +179,8 @@ export function isChanged(file: string, { sides: [base, head] }: Workspace): boo
 }
 
 /**
- * Files in a form that a diff can compare. A file is a digest unless it changed or holds a cron expression. YAML is
- * then data, so that comments and layout do not count.
+ * Represents files for comparison. A file that changed or has a cron expression is kept as parsed YAML or text, so
+ * that its values can be compared. Any other file is reduced to a digest.
  */
 export function fingerprints(files: Iterable<string>, checkout: Checkout, workspace: Workspace): JsonObject {
   const entries = [...files]

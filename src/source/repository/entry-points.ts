@@ -198,7 +198,7 @@ export function reaches({ used, deployed }: Walked, file: string): boolean {
 
 function supersedes(root: Root, { file, chart }: EntryPoint): boolean {
   if (chart === undefined) return reaches(root, file);
-  // A chart that deploys itself with one environment's values leaves the other environments as they are.
+  // A chart that deploys itself with one values file does not replace the entry points for its other values files.
   return root.used.has(file) || (root.chart !== chart && root.used.has(joinPaths(chart, 'Chart.yaml')));
 }
 
@@ -210,7 +210,7 @@ function applicationsInValues(file: string, checkout: Checkout): readonly Docume
   return declaredApplications(chartOf(file, checkout) === undefined ? values : at(values, ARGOCD_APPS), file);
 }
 
-/** The entry points that would deliver a file with Flux Kustomizations or Argo CD Applications. */
+/** The entry points that would deploy a file containing Flux Kustomizations or Argo CD Applications. */
 function entriesFor(file: string, overlays: Overlays, context: WalkContext): readonly EntryPoint[] {
   const { checkout } = context;
   const [chart, directory] = [chartOf(file, checkout), posix.dirname(file)];
@@ -239,8 +239,8 @@ async function walkAll(entries: readonly EntryPoint[], context: WalkContext): Pr
   );
 }
 
-/** Adds the Flux and Argo CD objects that nothing else delivers, shallowest first. */
-async function addUndelivered(
+/** Adds entry points for the Flux and Argo CD objects that no known entry point deploys, shallowest path first. */
+async function addUndeployed(
   known: readonly Root[],
   files: readonly string[],
   overlays: Overlays,
@@ -261,18 +261,18 @@ async function addUndelivered(
   return [...known, ...found];
 }
 
-function mayDeployFiles({ reason, file, message, content, hidesDelivery }: Hole): boolean {
-  if (hidesDelivery) return true;
+function mayDeployFiles({ reason, file, message, content, hidesGitOpsObjects }: Hole): boolean {
+  if (hidesGitOpsObjects) return true;
   if (reason === 'remote-chart')
     return message.includes(`/${ARGOCD_APPS} `) && at(content, 'dependency') === undefined;
   return reason === 'generator' || (reason === 'plugin' && file === undefined);
 }
 
-/** Whether Flux or Argo CD may deploy files that were not followed. */
+/** Whether Flux or Argo CD may deploy files that were not rendered, for example through an unsupported generator. */
 export function isOpenEnded(roots: readonly Root[]): boolean {
   return (
     roots.every(({ deployed, isCluster }) => deployed.size === 0 && !isCluster) ||
-    roots.some(({ holes }) => holes.some(mayDeployFiles))
+    roots.some(({ unresolvedRenders }) => unresolvedRenders.some(mayDeployFiles))
   );
 }
 
@@ -282,7 +282,7 @@ export function isOpenEnded(roots: readonly Root[]): boolean {
  */
 function destinations(roots: readonly Root[], checkout: Checkout): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
-  for (const { reason, owner } of roots.flatMap(({ holes }) => holes)) {
+  for (const { reason, owner } of roots.flatMap(({ unresolvedRenders }) => unresolvedRenders)) {
     if (owner?.key.group !== 'argoproj.io' || (reason !== 'generator' && reason !== 'plugin')) continue;
     const spec = at(owner.value, 'spec') ?? null;
     const namespace = textAt(at(spec, 'template', 'spec') ?? spec, 'destination', 'namespace');
@@ -345,14 +345,16 @@ export async function discoverRoots(context: WalkContext): Promise<readonly Root
   });
   if (candidates.length === 0 && !isOpenEnded(roots)) return roots;
   const overlays = await findOverlays(files, context);
-  roots = await addUndelivered(roots, candidates, overlays, context);
+  roots = await addUndeployed(roots, candidates, overlays, context);
   if (!isOpenEnded(roots)) return roots;
-  const plugins = roots.flatMap(({ holes }) => holes.filter(({ reason }) => reason === 'plugin'));
-  const isBehindPlugin = (file: string): boolean =>
+  const plugins = roots.flatMap(({ unresolvedRenders }) =>
+    unresolvedRenders.filter(({ reason }) => reason === 'plugin'),
+  );
+  const isPluginInput = (file: string): boolean =>
     plugins.some(({ content }) => at(content, file) !== undefined);
   const rest = [
     ...overlays.topLevel
-      .filter((file) => isUnreached(file) || isBehindPlugin(file))
+      .filter((file) => isUnreached(file) || isPluginInput(file))
       .map((file) => overlayEntry(file, context)),
     ...(roots.some(({ deployed }) => deployed.size > 0)
       ? []

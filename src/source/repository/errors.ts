@@ -1,7 +1,7 @@
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import type { Fault } from '#source/text/problem.ts';
 
-/** One part of the repository cannot be rendered. The other parts still are. */
+/** Thrown when one input, such as a chart, cannot be rendered. The rest of the repository still is. */
 export class Unresolvable extends Error {
   readonly reason: UnresolvedReason;
 

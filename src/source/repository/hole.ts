@@ -8,11 +8,11 @@ import { fingerprints } from './documents.ts';
 import type { Unresolvable } from './errors.ts';
 import { mapAt } from './fields.ts';
 
-const DELIVERY = /^kind: Application(?:Set)?$|^apiVersion: kustomize\.toolkit\.fluxcd\.io\//m;
+const GITOPS_OBJECT = /^kind: Application(?:Set)?$|^apiVersion: kustomize\.toolkit\.fluxcd\.io\//m;
 
-/** Something that the walk could not evaluate. */
+/** A chart, build or object that could not be rendered or evaluated. */
 export interface Hole {
-  /** Objects that it would have delivered have this ID in their lineage. */
+  /** The objects that it would have rendered have this ID in their `lineage`. */
   readonly id: string;
   readonly reason: UnresolvedReason;
   readonly message: string;
@@ -21,10 +21,10 @@ export interface Hole {
   readonly file?: string | undefined;
   readonly line?: number | undefined;
   /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
-  readonly hidesDelivery?: boolean;
+  readonly hidesGitOpsObjects?: boolean;
 }
 
-/** Describes a failed rendering with everything that feeds it, so that a diff can compare it. */
+/** Describes a failed rendering together with all its inputs, so that a diff can detect changes to them. */
 export function failure({ reason, message }: Unresolvable, owner: Delivered | undefined, scope: Scope): Hole {
   const { checkout, workspace, inputs, deployed } = scope;
   const files = new Set([
@@ -40,30 +40,27 @@ export function failure({ reason, message }: Unresolvable, owner: Delivered | un
   // Helm may fail because a value is a placeholder for an unknown variable.
   const isUncertain =
     message.startsWith('helm failed') && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
-  const hidesDelivery =
-    reason !== 'build-failed' && [...inputs].some((file) => DELIVERY.test(checkout.text(file)));
+  const hidesGitOpsObjects =
+    reason !== 'build-failed' && [...inputs].some((file) => GITOPS_OBJECT.test(checkout.text(file)));
   return {
     id: idOf(owner),
     reason: isUncertain ? 'unknown-variable' : reason,
     message,
     content,
     owner,
-    hidesDelivery,
+    hidesGitOpsObjects,
   };
 }
 
-/**
- * A Flux build that is not finished may substitute variables. The ConfigMaps that it names can change although none
- * of its own files does.
- */
+/** Adds the `substituteFrom` ConfigMaps to an unresolved Flux build, so that a diff detects their changes. */
 export function withVariables(
-  hole: Hole,
+  item: Hole,
   checkout: Checkout,
   configMaps: (name: string) => readonly Delivered[],
 ): Hole {
-  const { owner, content } = hole;
+  const { owner, content } = item;
   if (!isObject(content) || (owner !== undefined && !/^(?:Kustomization|ResourceSet)$/.test(owner.key.kind)))
-    return hole;
+    return item;
   const files = Object.keys(content).filter(checkout.has);
   const texts = [JSON.stringify(owner?.value ?? null), ...files.map(checkout.text)];
   const names = new Set(
@@ -72,5 +69,5 @@ export function withVariables(
   const variables = [...names]
     .flatMap(configMaps)
     .map(({ key, value }) => [`${key.namespace}/${key.name}`, mapAt(value, 'data')]);
-  return { ...hole, content: { ...content, ConfigMaps: Object.fromEntries(variables) } };
+  return { ...item, content: { ...content, ConfigMaps: Object.fromEntries(variables) } };
 }

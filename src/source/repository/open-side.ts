@@ -15,7 +15,7 @@ export interface RepositorySide {
 }
 
 export interface OpenedSide {
-  /** Its place on disk. A revision is extracted on demand. */
+  /** Returns the directory on disk. A revision is extracted on the first call. */
   readonly directory: () => Promise<string>;
   readonly checkout: Checkout;
   readonly shown: (file: string) => string;

@@ -20,7 +20,7 @@ export function openPlaces(checkout: Checkout): Places {
   const documentsOf = (file: string): readonly DataDocument[] =>
     memoized(parsed, file, () => parseDocuments(file, checkout.text(file)));
 
-  /** Works on the text, because templates do not parse. */
+  /** Lists the kind, name and first line of each document. It searches the text, because templates do not parse. */
   function outline(file: string): readonly { kind: string; name: string; line: number }[] {
     let next = 1;
     return splitDocuments(checkout.text(file), Number.POSITIVE_INFINITY).map(({ text }) => {
@@ -49,7 +49,7 @@ export function openPlaces(checkout: Checkout): Places {
     return { file, line: (named ?? ofKind[0])?.line ?? 1, column: 1 };
   }
 
-  /** Every place of a file that spells out the value, scored by how much of its path appears in the hint. */
+  /** Finds each occurrence of the value in a file, scored by how much of its field path appears in `hint`. */
   function occurrences(file: string, value: string, hint: string): readonly (readonly [number, Place])[] {
     const text = checkout.text(file);
     if (!text.includes(value)) return [];

@@ -26,7 +26,7 @@ export interface Repository {
   readonly targets: readonly Target[];
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
   readonly unreached: readonly Unreached[];
-  /** The unreached files may still be deployed, by something that was not followed. */
+  /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
   readonly isOpenEnded: boolean;
   readonly isRendered: (path: string) => boolean;
 }

@@ -13,7 +13,10 @@ import { openPlaces, type Places } from './places.ts';
 import type { WalkContext } from './walk.ts';
 
 export interface Traced {
-  /** The IDs of everything that delivers it. If one is unresolved on the other side of a diff, it is not gone there. */
+  /**
+   * The IDs of the object and its owners. If the other side of a diff could not render one, the object does not
+   * count as removed.
+   */
   readonly lineage: readonly string[];
 }
 
@@ -22,14 +25,14 @@ export interface Collected extends Traced {
   readonly key: ObjectKey;
   readonly value: JsonObject;
   readonly placeOf: (path: FieldPath) => Place;
-  /** A Flux or Argo CD object delivers it. */
+  /** A Flux or Argo CD object deploys it. */
   readonly isManaged: boolean;
   /** Flux or Argo CD deletes it when it leaves Git. */
   readonly isGarbageCollected: boolean;
 }
 
 export interface Rendered extends SourcedObject, Traced {
-  readonly delivered: Delivered;
+  readonly rendered: Delivered;
   readonly isSchedule: boolean;
 }
 
@@ -41,7 +44,7 @@ export interface Target {
   readonly collected: (head?: Deliverers) => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
   readonly uncompared?: () => readonly Collected[];
-  readonly deliverers: Deliverers;
+  readonly owners: Deliverers;
   readonly unresolved: readonly (UnresolvedInput & Traced)[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -52,42 +55,48 @@ interface Context extends WalkContext {
   readonly shown: (file: string) => string;
 }
 
-/** The share of one entry point in a target. */
-interface Part {
+/** The objects that one entry point deploys to one cluster. */
+interface TargetShare {
   readonly root: Root;
   readonly cluster: string;
   readonly objects: readonly Delivered[];
-  readonly holes: readonly Hole[];
+  readonly unresolvedRenders: readonly Hole[];
 }
 
 function isSchedule({ key }: Delivered, { workspace }: Context): boolean {
   return workspace.scheduleTypes.some(({ group, kind }) => group === key.group && kind === key.kind);
 }
 
-function partsOf(root: Root): readonly Part[] {
+function sharesOf(root: Root): readonly TargetShare[] {
   const objects = Map.groupBy(root.objects, ({ cluster }) => cluster);
-  const holes = Map.groupBy(root.holes, ({ owner }) => owner?.cluster ?? '');
+  const unresolvedRenders = Map.groupBy(root.unresolvedRenders, ({ owner }) => owner?.cluster ?? '');
   return [
-    ...new Set(['', ...objects.keys(), ...holes.keys(), ...root.collected.map(({ cluster }) => cluster)]),
+    ...new Set([
+      '',
+      ...objects.keys(),
+      ...unresolvedRenders.keys(),
+      ...root.collected.map(({ cluster }) => cluster),
+    ]),
   ].map((cluster) => ({
     root,
     cluster,
     objects: objects.get(cluster) ?? [],
-    holes: holes.get(cluster) ?? [],
+    unresolvedRenders: unresolvedRenders.get(cluster) ?? [],
   }));
 }
 
-function groupParts(roots: readonly Root[], context: Context): ReadonlyMap<string, readonly Part[]> {
-  const nameOf = (base: string, { cluster }: Part): string => (cluster === '' ? base : `${base}@${cluster}`);
-  const groups = Map.groupBy(roots.flatMap(partsOf), (part) =>
-    nameOf(part.root.group ?? part.root.name, part),
+function groupShares(roots: readonly Root[], context: Context): ReadonlyMap<string, readonly TargetShare[]> {
+  const nameOf = (base: string, { cluster }: TargetShare): string =>
+    cluster === '' ? base : `${base}@${cluster}`;
+  const groups = Map.groupBy(roots.flatMap(sharesOf), (share) =>
+    nameOf(share.root.group ?? share.root.name, share),
   );
-  const named = [...groups].flatMap(([name, parts]) => {
-    const ids = parts.flatMap(({ objects }) => [
+  const named = [...groups].flatMap(([name, shares]) => {
+    const ids = shares.flatMap(({ objects }) => [
       ...new Set(objects.filter((one) => isSchedule(one, context)).map(idOf)),
     ]);
     const collides = new Set(ids).size < ids.length;
-    return parts.map((part) => ({ ...part, name: collides ? nameOf(part.root.name, part) : name }));
+    return shares.map((share) => ({ ...share, name: collides ? nameOf(share.root.name, share) : name }));
   });
   return Map.groupBy(named, ({ name }) => name);
 }
@@ -109,14 +118,14 @@ function refersTo({ key, value }: Delivered, other: Delivered): boolean {
 }
 
 /** A schedule can inherit its zone and jitter, so it is unknown if an object that it refers to is. */
-function withoutDependents(part: Part): Part {
-  const holes = [...part.holes];
-  const objects = new Set(part.objects);
-  for (const { owner: unknown, reason } of holes) {
+function withoutDependents(share: TargetShare): TargetShare {
+  const unresolvedRenders = [...share.unresolvedRenders];
+  const objects = new Set(share.objects);
+  for (const { owner: unknown, reason } of unresolvedRenders) {
     if (unknown === undefined || reason !== 'unknown-variable') continue;
     for (const owner of [...objects].filter((one) => refersTo(one, unknown))) {
       objects.delete(owner);
-      holes.push({
+      unresolvedRenders.push({
         id: idOf(owner),
         owner,
         reason,
@@ -125,11 +134,11 @@ function withoutDependents(part: Part): Part {
       });
     }
   }
-  return { ...part, objects: [...objects], holes };
+  return { ...share, objects: [...objects], unresolvedRenders };
 }
 
-/** Overlays often share a cluster. Adds the referents that other overlays define in exactly one way. */
-function borrowed(own: readonly Delivered[], shared: readonly Delivered[]): readonly Delivered[] {
+/** Returns the referents that only other overlays define, because overlays often share a cluster. */
+function sharedReferents(own: readonly Delivered[], shared: readonly Delivered[]): readonly Delivered[] {
   const all = new Map(own.map((one) => [idOf(one), one]));
   const { size } = all;
   const others = shared.filter((one) => !all.has(idOf(one)));
@@ -153,23 +162,23 @@ function locate(
 }
 
 function toUnresolved(
-  hole: Hole,
+  item: Hole,
   { file: root, mayLackValues }: Root,
   context: Context,
 ): UnresolvedInput & Traced {
-  const { id, owner, message } = hole;
-  const lacksValues = hole.reason === 'build-failed' && mayLackValues;
+  const { id, owner, message } = item;
+  const lacksValues = item.reason === 'build-failed' && mayLackValues;
   // Changes to files that another entry point renders are evaluated there.
   const isRenderedElsewhere = (file: string): boolean =>
     context.roots.some((one) => one.file !== root && one.used.has(file));
   const content =
-    lacksValues && isObject(hole.content)
-      ? omit(hole.content, ...Object.keys(hole.content).filter(isRenderedElsewhere))
-      : hole.content;
+    lacksValues && isObject(item.content)
+      ? omit(item.content, ...Object.keys(item.content).filter(isRenderedElsewhere))
+      : item.content;
   const { file, line } =
-    hole.file === undefined
+    item.file === undefined
       ? locate(owner, [], root, context)
-      : { file: context.shown(hole.file), line: hole.line ?? 1 };
+      : { file: context.shown(item.file), line: item.line ?? 1 };
   const placeOf = (path: FieldPath): Place | undefined => {
     const [first, ...rest] = path;
     if (at(owner?.value, ...path) !== undefined) return locate(owner, path, root, context);
@@ -178,7 +187,7 @@ function toUnresolved(
       : undefined;
     return place && { ...place, file: context.shown(place.file) };
   };
-  const reason = lacksValues ? 'unknown-values' : hole.reason;
+  const reason = lacksValues ? 'unknown-values' : item.reason;
   return {
     id,
     reason,
@@ -193,7 +202,7 @@ function toUnresolved(
   };
 }
 
-/** If several sources of one Application deliver an object, the last one wins. */
+/** If several sources of one Application render the same object, the last one wins. */
 function withoutOverridden(copies: readonly Delivered[]): readonly Delivered[] {
   return copies.filter(
     ({ parent, inputs }, index) =>
@@ -204,14 +213,14 @@ function withoutOverridden(copies: readonly Delivered[]): readonly Delivered[] {
 
 function toTarget(
   name: string,
-  parts: readonly Part[],
+  shares: readonly TargetShare[],
   shared: readonly Delivered[],
   context: Context,
 ): Target {
-  const own = parts.flatMap(({ objects }) => objects);
-  const root = parts[0]?.root.file ?? name;
-  const all = parts.some((part) => part.root.isCluster) ? own : [...own, ...borrowed(own, shared)];
-  // Many apps deliver the same Namespace or repository. Only conflicting schedules stay, to be reported as duplicates.
+  const own = shares.flatMap(({ objects }) => objects);
+  const root = shares[0]?.root.file ?? name;
+  const all = shares.some((share) => share.root.isCluster) ? own : [...own, ...sharedReferents(own, shared)];
+  // Keep one copy of shared objects such as Namespaces. Conflicting schedules stay, to be reported as duplicates.
   const distinct = [...Map.groupBy(all, idOf).values()]
     .map(withoutOverridden)
     .flatMap((copies) =>
@@ -230,7 +239,7 @@ function toTarget(
         object: reading.object,
         placeOf,
         lineage: lineage(one),
-        delivered: one,
+        rendered: one,
         isSchedule: isSchedule(one, context),
       };
     if (context.workspace.types.some(({ kind }) => kind === one.key.kind))
@@ -238,14 +247,14 @@ function toTarget(
         diagnostics.push({ ...fault, severity: 'error', object: one.key, place: placeOf(fault.path) });
     return [];
   });
-  const unresolved = parts.flatMap((part) =>
-    part.holes
+  const unresolved = shares.flatMap((share) =>
+    share.unresolvedRenders
       .filter(({ file }) => file === undefined || !context.isExcluded(file))
-      .map((hole) => toUnresolved(hole, part.root, context)),
+      .map((item) => toUnresolved(item, share.root, context)),
   );
-  const deliverers = new Map(parts.flatMap((part) => [...part.root.deliverers]));
-  const found = parts.flatMap((part) =>
-    part.root.collected.filter(({ cluster }) => cluster === part.cluster),
+  const owners = new Map(shares.flatMap((share) => [...share.root.owners]));
+  const found = shares.flatMap((share) =>
+    share.root.collected.filter(({ cluster }) => cluster === share.cluster),
   );
   const unique = [...new Map(found.map((one) => [idOf(one), one])).values()];
   const collectedFor = (head: Deliverers): readonly Collected[] =>
@@ -262,12 +271,11 @@ function toTarget(
       },
     }));
   const known = new Map<Deliverers, readonly Collected[]>();
-  const collected: Target['collected'] = (head = deliverers) =>
-    memoized(known, head, () => collectedFor(head));
-  return { name, objects, collected, deliverers, unresolved, diagnostics };
+  const collected: Target['collected'] = (head = owners) => memoized(known, head, () => collectedFor(head));
+  return { name, objects, collected, owners, unresolved, diagnostics };
 }
 
-/** Sorts what the entry points deliver into clusters and overlays. */
+/** Groups the rendered objects of all entry points into clusters and overlays. */
 export function targetsOf(
   roots: readonly Root[],
   walkContext: WalkContext,
@@ -282,7 +290,7 @@ export function targetsOf(
       ? [first]
       : [],
   );
-  return [...groupParts(roots, context)]
+  return [...groupShares(roots, context)]
     .sort(([a], [b]) => compareText(a, b))
-    .map(([name, parts]) => toTarget(name, parts.map(withoutDependents), shared, context));
+    .map(([name, shares]) => toTarget(name, shares.map(withoutDependents), shared, context));
 }

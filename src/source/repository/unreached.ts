@@ -1,7 +1,4 @@
-/**
- * Accounts for the files that no build read. A changed file is an input of a finished build, is compared as part of
- * an unresolved one, cannot affect schedules, or is listed here.
- */
+/** A file that no build read, but that may affect schedules. A diff lists it as unresolved. */
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { statedKinds } from '#source/objects/unrelated.ts';
@@ -50,10 +47,10 @@ function canFeedBuild(file: string, { checkout, workspace }: WalkContext): boole
   return CONFIGURATION.test(file) || ancestors(file).some((one) => kustomizationIn(one, checkout));
 }
 
-/** Whether the unfinished part could name files of this repository that were not read. */
+/** Whether the unresolved input could refer to files of this repository that were not read. */
 function hidesFiles({ reason, owner, file }: Hole): boolean {
   if (['unsupported-kind', 'unset-variable', 'missing-path', 'remote-chart'].includes(reason)) return false;
-  // A gap leaves out remote objects, and an unknown schedule delivers nothing.
+  // An unavailable remote chart or base hides no local files, and neither does an unresolved schedule.
   if (file !== undefined) return reason === 'build-failed';
   return owner === undefined || /^(?:Kustomization|ResourceSet|Application(?:Set)?)$/.test(owner.key.kind);
 }
@@ -74,15 +71,15 @@ export function unreachedFiles(
   const unread = checkout.files.filter(
     (file) => !used.has(file) && !checkout.isLink(file) && !context.isExcluded(file) && !isTestData(file),
   );
-  const holes = roots.flatMap((root) => root.holes);
+  const unresolvedRenders = roots.flatMap((root) => root.unresolvedRenders);
   const mayBeDeployed = isOpenEnded(roots);
   const isUndiscovered = (file: string): boolean =>
     !roots.some((root) => reaches(root, file)) && FLUX.test(checkout.text(file));
   const isIncomplete =
-    holes.some(hidesFiles) ||
+    unresolvedRenders.some(hidesFiles) ||
     roots.some(({ otherRepositories }) => otherRepositories.size > 0) ||
     (!isScoped && (mayBeDeployed || manifestFiles(context).some(isUndiscovered)));
-  const listsSchedules = !isScoped || holes.some(({ reason }) => reason === 'generator');
+  const listsSchedules = !isScoped || unresolvedRenders.some(({ reason }) => reason === 'generator');
   const files = unread.filter(
     (file) =>
       (isIncomplete && canFeedBuild(file, context) && isChanged(file, workspace)) ||

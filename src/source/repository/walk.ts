@@ -33,7 +33,7 @@ import { substitute, UNKNOWN_VALUE } from './flux/substitute.ts';
 import { failure, type Hole, withVariables } from './hole.ts';
 import { MAX_DEPTH } from './workspace.ts';
 
-const FOLLOWERS = new Map<string, Follower>([
+const PLANNERS = new Map<string, Follower>([
   ['kustomize.toolkit.fluxcd.io/Kustomization', fluxKustomization],
   ['helm.toolkit.fluxcd.io/HelmRelease', helmRelease],
   ['fluxcd.controlplane.io/ResourceSet', resourceSet],
@@ -47,7 +47,7 @@ const CONCURRENT_RENDERS = 100;
 /** Fields other than cron expressions that decide whether and when a schedule fires. */
 const DECISIVE =
   /^metadata\.name(?:space)?$|^spec\.(?!jobTemplate|template).*(?:schedule|policyRef|selector|repository\.|concurrency|deadline)/i;
-const DECISIVE_FOR_DELIVERY = /^spec\.(?:path|components.*|sourceRef\..*|source\.path|values\..*\benabled)$/;
+const DECISIVE_FOR_GITOPS = /^spec\.(?:path|components.*|sourceRef\..*|source\.path|values\..*\benabled)$/;
 
 const NO_NAMESPACE =
   'Flux rejects an object without a namespace; set metadata.namespace, or targetNamespace in its Kustomization';
@@ -56,8 +56,8 @@ export interface Walked {
   readonly objects: Delivered[];
   /** The objects of the kinds in `collect`. */
   readonly collected: Delivered[];
-  readonly deliverers: Map<string, Deliverer>;
-  readonly holes: Hole[];
+  readonly owners: Map<string, Deliverer>;
+  readonly unresolvedRenders: Hole[];
   readonly otherRepositories: Set<string>;
   /** The files that were rendered. */
   readonly used: Set<string>;
@@ -82,7 +82,7 @@ interface Walk extends WalkContext, Walked {
   pending: (readonly [Delivered, Followed])[];
 }
 
-function deliver(
+function toRenderedObject(
   document: Document,
   { output, ...source }: Source,
   walk: Walk,
@@ -118,10 +118,10 @@ function addToIndex(index: Index, source: Source, walk: Walk): Index {
   for (const document of source.output.documents) {
     if (!LOOKUP_KINDS.includes(document.kind) && document.kind !== 'HelmChart') continue;
     const [, name = '?'] = /^metadata:\n(?: .*\n)*? {2}name: ([\w.-]+)$/m.exec(document.text) ?? [];
-    let delivered: Delivered | undefined;
+    let rendered: Delivered | undefined;
     const open = (): Delivered => {
-      delivered ??= deliver(document, source, walk);
-      return delivered;
+      rendered ??= toRenderedObject(document, source, walk);
+      return rendered;
     };
     for (const key of ['*', name])
       memoized(index, `${source.cluster} ${document.kind} ${key}`, () => []).push(open);
@@ -129,7 +129,7 @@ function addToIndex(index: Index, source: Source, walk: Walk): Index {
   return index;
 }
 
-/** Nothing, if the object cannot be parsed. An object that refers to it then reports it as missing. */
+/** Returns an empty list if the object cannot be parsed. An object that refers to it then reports it as missing. */
 function attempt(open: () => Delivered): readonly Delivered[] {
   try {
     return [open()];
@@ -153,7 +153,7 @@ function unknownField({ value }: Delivered, isFollowed: boolean, { doubts }: Wal
   if (!isUnknown(JSON.stringify(value))) return undefined;
   const leaf = leavesOf(value).find((one) => {
     if (!isUnknown(String(one.value))) return false;
-    if (isFollowed) return DECISIVE_FOR_DELIVERY.test(one.label);
+    if (isFollowed) return DECISIVE_FOR_GITOPS.test(one.label);
     return DECISIVE.test(one.label) || (isTiming(one) && !/template\./i.test(one.label));
   });
   if (leaf === undefined) return undefined;
@@ -162,8 +162,8 @@ function unknownField({ value }: Delivered, isFollowed: boolean, { doubts }: Wal
   return `${leaf.label} is not known: ${doubt ?? `it contains ${marker}`}`;
 }
 
-function enqueue(object: Delivered, follower: Follower, walk: Walk): readonly Hole[] {
-  // Flux and Argo CD usually manage their own first object, so it is delivered twice.
+function enqueue(object: Delivered, planner: Follower, walk: Walk): readonly Hole[] {
+  // The root Flux or Argo CD object usually deploys itself, so it is rendered twice. Skip the second copy.
   const id = JSON.stringify([object.cluster, idOf(object), object.value['spec']]);
   if (walk.followed.has(id) || lineage(object.parent).includes(idOf(object))) return [];
   if (lineage(object).length > 2 * MAX_DEPTH)
@@ -177,8 +177,8 @@ function enqueue(object: Delivered, follower: Follower, walk: Walk): readonly Ho
     });
   }
   try {
-    walk.pending.push([object, follower(object)]);
-    walk.deliverers.set(delivererId(object), object);
+    walk.pending.push([object, planner(object)]);
+    walk.owners.set(delivererId(object), object);
     return [];
   } catch (error) {
     if (!(error instanceof Unresolvable)) throw error;
@@ -187,7 +187,7 @@ function enqueue(object: Delivered, follower: Follower, walk: Walk): readonly Ho
   }
 }
 
-/** Usually a shell variable in a script. The schedule is still forecast. */
+/** Reports unset variables, which are usually shell variables in a script. The schedule is still forecast. */
 function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[] {
   return [...substitute(owner.document.text, variables).unset].map((name) => ({
     id: `${idOf(owner)} \${${name}}`,
@@ -198,21 +198,22 @@ function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[
   }));
 }
 
-/** Follows the object, keeps it, or returns why it cannot be evaluated. */
+/** Queues a Flux or Argo CD object for rendering, or stores any other relevant object. Returns what is unresolved. */
 function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[] {
   const { document } = owner;
   const { group, kind } = owner.key;
-  const follower = FOLLOWERS.get(`${group}/${kind}`);
-  if (follower !== undefined && !walk.follows) return [];
-  const likely = source.output.variables === undefined ? owner : deliver(document, source, walk, 'likely');
+  const planner = PLANNERS.get(`${group}/${kind}`);
+  if (planner !== undefined && !walk.follows) return [];
+  const likely =
+    source.output.variables === undefined ? owner : toRenderedObject(document, source, walk, 'likely');
   const content = { spec: likely.value['spec'] ?? null };
-  const report = (hole: Pick<Hole, 'reason' | 'message'>): Hole[] => [
-    { id: idOf(owner), owner, content, ...hole },
+  const report = (item: Pick<Hole, 'reason' | 'message'>): Hole[] => [
+    { id: idOf(owner), owner, content, ...item },
   ];
   const isKnown = walk.workspace.types.some((type) => type.group === group && type.kind === kind);
-  const message = isKnown || follower ? unknownField(owner, follower !== undefined, walk) : undefined;
+  const message = isKnown || planner ? unknownField(owner, planner !== undefined, walk) : undefined;
   if (message !== undefined) return report({ reason: 'unknown-variable', message });
-  if (follower !== undefined) return enqueue(owner, follower, walk);
+  if (planner !== undefined) return enqueue(owner, planner, walk);
   if (group === 'helm.cattle.io')
     return report({ reason: 'not-rendered', message: 'charts of the K3s Helm controller are not rendered' });
   const unsupported = isKnown ? undefined : unsupportedSchedule(group, content.spec);
@@ -226,7 +227,8 @@ function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[]
 async function accept(source: Source, walk: Walk): Promise<void> {
   const { output, parent: owner } = source;
   addToIndex(walk.index, source, walk);
-  for (const gap of output.gaps) walk.holes.push({ ...gap, id: `${idOf(owner)} ${gap.id}`, owner });
+  for (const gap of output.gaps)
+    walk.unresolvedRenders.push({ ...gap, id: `${idOf(owner)} ${gap.id}`, owner });
   for (const document of output.documents) {
     const { kind, file, text } = document;
     if (file !== undefined && walk.isExcluded(file)) continue;
@@ -234,18 +236,20 @@ async function accept(source: Source, walk: Walk): Promise<void> {
     if (isCollected(kind, text, walk.workspace)) {
       // A script that Flux cannot substitute must not hide the object.
       const plain = { ...source, output: { ...output, variables: undefined } };
-      found = attempt(() => deliver(document, source, walk));
-      walk.collected.push(...(found.length > 0 ? found : attempt(() => deliver(document, plain, walk))));
+      found = attempt(() => toRenderedObject(document, source, walk));
+      walk.collected.push(
+        ...(found.length > 0 ? found : attempt(() => toRenderedObject(document, plain, walk))),
+      );
       if (!canAffectSchedules(kind, text, walk.workspace)) continue;
     }
     if (LOOKUP_KINDS.includes(kind)) continue;
-    const holes = await recover(
-      () => classify(found[0] ?? deliver(document, source, walk), source, walk),
+    const unresolvedRenders = await recover(
+      () => classify(found[0] ?? toRenderedObject(document, source, walk), source, walk),
       ({ reason, message }) => [
         { id: `${idOf(owner)} ${file}`, reason, message, content: text, owner, file },
       ],
     );
-    walk.holes.push(...holes);
+    walk.unresolvedRenders.push(...unresolvedRenders);
   }
 }
 
@@ -268,7 +272,7 @@ async function run(render: Render, parent: Delivered | undefined, walk: Walk): P
     async () => {
       const output = await render(scope);
       const { packaged } = output;
-      if (parent && packaged) walk.deliverers.set(delivererId(parent), { ...parent, packaged });
+      if (parent && packaged) walk.owners.set(delivererId(parent), { ...parent, packaged });
       return { output, parent, inputs, cluster: output.cluster || cluster };
     },
     (error) => failure(error, parent, scope),
@@ -279,7 +283,7 @@ async function run(render: Render, parent: Delivered | undefined, walk: Walk): P
   return result;
 }
 
-/** Takes the objects whose references are all delivered, or else those that miss the fewest. */
+/** Dequeues the objects to render next: those with the fewest references that are still missing. */
 function nextWave(walk: Walk): readonly (readonly [Render, Delivered])[] {
   const missing = walk.pending.map(
     ([object, followed]) => followed.missing?.(finder(walk.index, object.cluster)) ?? 0,
@@ -290,13 +294,13 @@ function nextWave(walk: Walk): readonly (readonly [Render, Delivered])[] {
   return wave.flatMap(([object, { renders }]) => renders.map((render) => [render, object] as const));
 }
 
-/** Renders an entry point, and then every Flux and Argo CD object that comes out of it, as rendered. */
+/** Renders an entry point, and then recursively every Flux and Argo CD object in the output. */
 export async function walkFrom(entry: Render, context: WalkContext): Promise<Walked> {
   const walked: Walked = {
     objects: [],
     collected: [],
-    deliverers: new Map(),
-    holes: [],
+    owners: new Map(),
+    unresolvedRenders: [],
     otherRepositories: new Set(),
     used: new Set(),
     deployed: new Set(),
@@ -315,14 +319,14 @@ export async function walkFrom(entry: Render, context: WalkContext): Promise<Wal
     // Results are accepted in order, so the outcome does not depend on which process ends first.
     for (const result of await limit.map(wave, ([render, parent]) => run(render, parent, walk))) {
       if ('output' in result) await accept(result, walk);
-      else walk.holes.push(result);
+      else walk.unresolvedRenders.push(result);
     }
     wave = nextWave(walk);
   }
-  const holes = walked.holes.map((hole) =>
-    withVariables(hole, context.checkout, (name) =>
-      (walk.index.get(`${hole.owner?.cluster ?? ''} ConfigMap ${name}`) ?? []).flatMap(attempt),
+  const unresolvedRenders = walked.unresolvedRenders.map((item) =>
+    withVariables(item, context.checkout, (name) =>
+      (walk.index.get(`${item.owner?.cluster ?? ''} ConfigMap ${name}`) ?? []).flatMap(attempt),
     ),
   );
-  return { ...walked, holes };
+  return { ...walked, unresolvedRenders };
 }

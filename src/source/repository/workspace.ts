@@ -56,9 +56,9 @@ export interface Workspace extends WorkspaceOptions {
   readonly once: <T>(key: string, compute: () => T) => T;
   /** Like `once`, and the result is also kept for later runs. The key must cover every input. */
   readonly cached: <T>(key: string, compute: () => T) => T;
-  /** The same for the wanted documents that a program prints. Failures are not kept. */
+  /** Like `cached`, for the output of a program. The key includes the program's version. Failures are not cached. */
   readonly cachedRun: <T>(tool: Tool, key: string, compute: () => Promise<T>) => Promise<T>;
-  /** The states of the repository that are read: two in a diff. */
+  /** The versions of the repository that are being read: one, or two in a diff. */
   readonly sides: Checkout[];
   /** Writes files to the directory of this name, unless that was done before. */
   readonly write: (name: string, files: Files) => string;

@@ -4,7 +4,7 @@ import { type Built, builtScalar } from './built.ts';
 import type { PlaceAt } from './line-index.ts';
 import type { Fault, Problem, Report, Spot } from './problem.ts';
 
-/** An anchor whose node is still being read has no value: an alias to it would contain itself. */
+/** A YAML anchor. `built` is unset while its node is being read, which is how a recursive alias is detected. */
 export interface Anchor {
   built?: Built;
 }

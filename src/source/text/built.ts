@@ -39,7 +39,7 @@ export function builtList(items: readonly Built[], at: number): Built {
   return { value: items.map((item) => item.value), marks, size, height: height + 1, items };
 }
 
-/** A hostile `__proto__` key has to become an own property, as JSON.parse makes it. */
+/** Stores `__proto__` as an own property, as JSON.parse does, to prevent prototype pollution. */
 function setOwn(target: Record<string, Json>, key: string, value: Json): void {
   if (key !== '__proto__') target[key] = value;
   else Object.defineProperty(target, key, { value, enumerable: true, configurable: true, writable: true });

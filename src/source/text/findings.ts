@@ -3,7 +3,7 @@ import type { Problem, Report } from './problem.ts';
 export interface Findings {
   readonly report: Report;
   readonly problems: () => readonly Problem[];
-  /** An error was reported, listed or not. */
+  /** Whether any error was reported, including errors beyond the listing limit. */
   readonly failed: () => boolean;
 }
 

@@ -61,7 +61,7 @@ function buildMap(node: YAMLMap.Parsed, context: BuildContext, depth: number): B
   for (const pair of node.items) {
     if (!isMergeKey(pair.key)) addPair(entries, pair, context, depth);
     else {
-      if (mergeAt !== undefined) refuseTwice('<<', mergeAt, context, pair);
+      if (mergeAt !== undefined) rejectDuplicateKey('<<', mergeAt, context, pair);
       mergeAt = context.start + pair.key.range[0];
       addMerge(entries, pair, context, depth);
     }
@@ -69,13 +69,13 @@ function buildMap(node: YAMLMap.Parsed, context: BuildContext, depth: number): B
   return builtMap(entries, context.start + node.range[0]);
 }
 
-/** go-yaml v2, decode.go: only unquoted, or with the tag `!!merge`. */
+/** As in go-yaml v2 (decode.go), `<<` is a merge key only if it is unquoted or tagged `!!merge`. */
 function isMergeKey(key: ParsedNode): key is Scalar.Parsed {
   if (!isScalar(key) || key.source !== '<<') return false;
   return key.tag === undefined ? key.type === 'PLAIN' : key.tag === 'tag:yaml.org,2002:merge';
 }
 
-function refuseTwice(key: string, firstAt: number, context: BuildContext, pair: Pair): void {
+function rejectDuplicateKey(key: string, firstAt: number, context: BuildContext, pair: Pair): void {
   const at = context.start + pair.key.range[0];
   refuse(context, at, duplicateKey(key, [context.placeAt(firstAt).line, context.placeAt(at).line]));
 }
@@ -94,7 +94,7 @@ function addPair(entries: Entries, pair: Pair, context: BuildContext, depth: num
   const key = buildKey(pair.key, context, keyAt);
   context.path.push(key);
   const known = entries.get(key);
-  if (known?.own === true) refuseTwice(key, known.keyAt, context, pair);
+  if (known?.own === true) rejectDuplicateKey(key, known.keyAt, context, pair);
   const built = build(pair.value, context, depth, keyAt);
   if (known?.own !== true) entries.set(key, { keyAt, built, own: true });
   context.path.pop();

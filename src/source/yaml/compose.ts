@@ -92,11 +92,12 @@ function compose(text: string, limits: Limits, lenient: boolean): Composed {
   const stream: Stream = { lenient, parser: new Parser(), composer, documents: [] };
   try {
     const limit = run(stream, text, limits);
-    if (limit !== undefined) return { contents: limit.name === 'depth' ? cutOff(stream, text) : null, limit };
+    if (limit !== undefined)
+      return { contents: limit.name === 'depth' ? partialContents(stream, text) : null, limit };
   } catch (error) {
     if (!(error instanceof TooManyFaults)) throw error;
     stream.documents.push(...composer.end(true, text.length));
-    return { contents: stream.documents[0]?.contents ?? null, fault: firstFault(stream, text) ?? hopeless };
+    return { contents: stream.documents[0]?.contents ?? null, fault: firstFault(stream, text) ?? UNPARSABLE };
   }
   const fault = firstFault(stream, text);
   const secondAt = stream.documents[1]?.contents?.range[0];
@@ -108,13 +109,13 @@ function compose(text: string, limits: Limits, lenient: boolean): Composed {
 }
 
 /** Returns the nodes parsed before a limit was reached. */
-function cutOff(stream: Stream, text: string): ParsedNode | null {
+function partialContents(stream: Stream, text: string): ParsedNode | null {
   advance(stream);
   stream.documents.push(...stream.composer.end(true, text.length));
   return stream.documents[0]?.contents ?? null;
 }
 
-const hopeless: SyntaxFault = { code: 'UNEXPECTED_TOKEN', message: 'the document cannot be parsed', at: 0 };
+const UNPARSABLE: SyntaxFault = { code: 'UNEXPECTED_TOKEN', message: 'the document cannot be parsed', at: 0 };
 
 function firstFault({ documents, unquoted }: Stream, text: string): SyntaxFault | undefined {
   let first: SyntaxFault | undefined;

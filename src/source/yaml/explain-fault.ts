@@ -43,7 +43,7 @@ export function cronProblem(text: string, at: number): Problem | undefined {
   };
 }
 
-const HANDLE = 'Kubernetes objects do not use YAML tags';
+const NO_TAGS_REASON = 'Kubernetes objects do not use YAML tags';
 
 const FIXES: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'indent with spaces',
@@ -100,7 +100,7 @@ export function explainFault(text: string, fault: SyntaxFault, contents: ParsedN
       severity: 'error',
       at,
       what: unquoted(message),
-      why: HANDLE,
+      why: NO_TAGS_REASON,
       fix: 'remove the tag',
     };
   }

@@ -14,7 +14,7 @@ export type ScalarReading = PlainReading | { readonly type: 'text'; readonly val
 export interface RawScalar {
   readonly text: string;
   readonly plain: boolean;
-  /** Resolved: `tag:yaml.org,2002:int`, or `!`. */
+  /** The resolved tag, such as `tag:yaml.org,2002:int` or `!`. */
   readonly tag?: string | undefined;
 }
 
@@ -35,7 +35,7 @@ export function unknownTag(tag: string): ScalarFault {
   };
 }
 
-function misfit(text: string, tag: string): ScalarFault {
+function mismatch(text: string, tag: string): ScalarFault {
   return {
     type: 'fault',
     code: 'InvalidYaml',
@@ -48,9 +48,9 @@ function misfit(text: string, tag: string): ScalarFault {
 function readBinary(text: string, tag: string): ScalarReading {
   const packed = text.replace(/[ \r\n\t]/g, '');
   const bytes = Buffer.from(packed, 'base64');
-  if (bytes.toString('base64') !== packed) return misfit(text, tag);
+  if (bytes.toString('base64') !== packed) return mismatch(text, tag);
   const value = bytes.toString('utf8');
-  return Buffer.from(value, 'utf8').equals(bytes) ? { type: 'text', value } : misfit(text, tag);
+  return Buffer.from(value, 'utf8').equals(bytes) ? { type: 'text', value } : mismatch(text, tag);
 }
 
 const PLAIN: Readonly<Record<ScalarRules, typeof readPlain>> = { kubectl: readPlain, core: readCorePlain };
@@ -58,7 +58,7 @@ const PLAIN: Readonly<Record<ScalarRules, typeof readPlain>> = { kubectl: readPl
 function readTyped(text: string, tag: string): ScalarReading {
   const reading = readPlain(text);
   const type = reading?.type === 'int' && tag === `${CORE}float` ? 'float' : reading?.type;
-  return reading !== undefined && tag === `${CORE}${type}` ? reading : misfit(text, tag);
+  return reading !== undefined && tag === `${CORE}${type}` ? reading : mismatch(text, tag);
 }
 
 function readTagged(text: string, tag: string): ScalarReading {
@@ -72,7 +72,7 @@ function readTagged(text: string, tag: string): ScalarReading {
     case `${CORE}float`:
       return readTyped(text, tag);
     case `${CORE}timestamp`:
-      return DATE.test(text) ? { type: 'text', value: text } : misfit(text, tag);
+      return DATE.test(text) ? { type: 'text', value: text } : mismatch(text, tag);
     case `${CORE}binary`:
       return readBinary(text, tag);
     default:

@@ -1,11 +1,11 @@
-/** An expression that YAML takes for an alias (`*`) or a reserved sign (`@`). */
+/** An unquoted cron expression that starts with `*` (an alias in YAML) or `@` (a reserved character). */
 export interface UnquotedCron {
   readonly expression: string;
   /** Offset into the line. */
   readonly column: number;
 }
 
-// Only at the front of a value: a star further in, as in `0 3 * * *`, is text.
+// Match only at the start of a value: a later star, as in `0 3 * * *`, is valid YAML.
 const STAR = /(?:^|[:?-]\s|[[{,])\s*(\*(?:[/\s,-][^#\]}]*|$))/;
 const MACRO =
   /(?:^|[:?-]\s|[[{,])\s*(@(?:every\s+[0-9a-z.]+|every|hourly|daily|midnight|weekly|monthly|yearly|annually|reboot))/;

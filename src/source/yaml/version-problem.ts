@@ -9,8 +9,8 @@ export function versionProblem(text: string): Problem | undefined {
   for (const line of text.split('\n')) {
     if (!/^(?:%|[ \t\r]*(?:#|$))/.test(line)) return undefined;
     const [shown, major, minor] = DIRECTIVE.exec(line) ?? [];
-    const isRefused = shown !== undefined && (isSecond || Number(major) !== 1 || Number(minor) !== 1);
-    if (isRefused) {
+    const isRejected = shown !== undefined && (isSecond || Number(major) !== 1 || Number(minor) !== 1);
+    if (isRejected) {
       return {
         code: 'InvalidYaml',
         severity: 'error',

@@ -45,7 +45,7 @@ export function greedyGlob(pattern: string): (path: string) => boolean {
   return pattern === '' ? () => false : picomatch(pattern, { bash: true, dot: true });
 }
 
-/** In `include` and `exclude`, `**` is no more than `*`, braces may hold one choice, and `./` matches nothing. */
+/** Matches Argo CD's `include` and `exclude`: `**` equals `*`, `{a}` equals `a`, and a leading `./` never matches. */
 function directoryGlob(pattern: string): (path: string) => boolean {
   const plain = pattern.replace(/\*+/g, '*').replace(/\{([^,{}]*)\}/g, '$1');
   return greedyGlob(plain.startsWith('./') ? '' : plain);
@@ -66,7 +66,7 @@ async function readValues(
     if (source === undefined) throw new Unresolvable('other-repository', `no source has the ref ${ref}`);
     home.content[ref] = { repoURL: source.repoURL, targetRevision: source.targetRevision };
     scope = await gitSource(source.repoURL, source.targetRevision, home).catch((error: unknown) => {
-      // The source may be this repository under a URL that is not recognized, so a change of the file must show.
+      // The source may be this repository under an unrecognized URL, so track the local file in case it changes.
       if (home.checkout.has(path)) home.inputs.add(path);
       throw error;
     });
@@ -188,7 +188,8 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
 function renderPath(given: JsonObject, app: App, scope: Scope): Rendering | Promise<Rendering> {
   const { checkout, workspace } = scope;
   const path = joinPaths('.', read(ApplicationSource, given).path);
-  // Argo CD leaves such an application as it is. Repositories keep them for retired environments.
+  // A missing path is not a build error: Argo CD leaves the application unchanged, and retired environments often have
+  // one.
   if (!checkout.has(path) && !path.startsWith('..') && !ancestors(path).some(checkout.isLink))
     throw new Unresolvable('missing-path', `${path} does not exist`);
   const directory = checkout.resolve('.', path);

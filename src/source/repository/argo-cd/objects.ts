@@ -42,7 +42,7 @@ export const ApplicationSource = fields({
 });
 export type ApplicationSource = z.output<typeof ApplicationSource>;
 
-/** Sources stay data, because `.argocd-source.yaml` is merged into them before they are read. */
+/** Sources are left unparsed, because `.argocd-source.yaml` is merged into them first. */
 export const Application = fields({
   source: ifSet(data),
   sources: list(data),
@@ -52,7 +52,7 @@ export const Application = fields({
 });
 export type Application = z.output<typeof Application>;
 
-/** Generators stay data, because a matrix fills in their templates before they are read. */
+/** Generators are left unparsed, because a matrix generator fills in their templates first. */
 export const ApplicationSet = fields({
   generators: list(data),
   template: data,

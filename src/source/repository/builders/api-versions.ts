@@ -2,7 +2,7 @@ import type { Checkout } from '#source/repository/checkout.ts';
 
 const found = new WeakMap<Checkout, readonly string[]>();
 
-/** Reads the text, because a repository's CRDs are often its largest files. */
+/** Extracts API versions with regular expressions, because CRDs are often too large to parse quickly. */
 function versionsIn(document: string): readonly string[] {
   const field = (pattern: RegExp): string | undefined => pattern.exec(document)?.[1];
   const [apiVersion, kind] = [field(/^apiVersion: *["']?([\w.-]+\.\w+\/\w+)/m), field(/^kind: *["']?(\w+)/m)];
@@ -21,7 +21,7 @@ function versionsIn(document: string): readonly string[] {
 /** The API versions that the repository's CRDs define or its manifests use. Its cluster must serve them. */
 export function apiVersionsOf(checkout: Checkout): readonly string[] {
   if (!found.has(checkout)) {
-    // A chart's template may be switched off for the very reason that its API is missing.
+    // Skip chart templates: one may be disabled precisely because the cluster lacks its API.
     const manifests = checkout.files.filter(
       (file) => /\.ya?ml$/.test(file) && !/(?:^|\/)templates\//.test(file),
     );

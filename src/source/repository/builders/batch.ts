@@ -1,6 +1,6 @@
 /**
- * Starting kustomize costs more than a typical build, so small independent builds share a process: each becomes a
- * resource of one parent kustomization, with an annotation by which its objects are told apart again.
+ * Starting kustomize takes longer than a typical build, so small independent builds share one process. Each
+ * becomes a resource of a parent kustomization, and an annotation marks which build an object came from.
  */
 import { setImmediate } from 'node:timers/promises';
 import { documentTexts } from '#source/repository/documents.ts';
@@ -32,14 +32,14 @@ const MAX_BUILDS = 10;
 const MAX_CHARACTERS = 30_000;
 const ANNOTATION = 'minutehand.dev/build';
 const MARK = /^ {4}minutehand\.dev\/build: build-(\d+)\n/m;
-/** Settings that apply to a whole process, and ways to rename objects: kustomize updates references across builds. */
+/** Process-wide settings and renames prevent batching, because they would affect the other builds. */
 const NOT_INDEPENDENT =
   /"(?:vars|openapi|crds|configurations|sortOptions|namePrefix|nameSuffix|builtin)"|allowNameChange|metadata[./]name\b(?!space)/i;
 
 interface Member {
   readonly staged: Staged;
   readonly words: ReadonlySet<string>;
-  /** Generated objects are renamed too, so no other member may mention them. */
+  /** Names of generated ConfigMaps and Secrets. kustomize renames them, so other builds must not mention them. */
   readonly generated: readonly string[];
   /** Two builds that put the same file into the same namespace would collide. */
   readonly claims: ReadonlySet<string>;

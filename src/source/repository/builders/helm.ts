@@ -19,7 +19,7 @@ export interface Release {
   readonly chart: string | RemoteChart;
   readonly name: string;
   readonly namespace: string;
-  /** YAML texts, weakest first. */
+  /** Values as YAML texts. Later ones take precedence. */
   readonly values: readonly string[];
   /** `values` take the place of a local chart's values.yaml. */
   readonly withoutDefaults?: boolean;
@@ -47,7 +47,7 @@ export function readInputFile(directory: string, reference: string, { checkout, 
   return checkout.bytes(file).toString();
 }
 
-/** `values-production.yaml` and the like, which only count where a release names them. */
+/** Matches files such as `values-production.yaml`, which Helm reads only if a release names them. */
 export function isValuesVariant(pathInChart: string): boolean {
   return /^(?:values[-./][^/]+|[^/]+[-.]values)\.ya?ml$/.test(pathInChart);
 }

@@ -35,14 +35,14 @@ export interface Staged {
 }
 
 export interface StageContext extends Reader {
-  /** The directories that led here. */
+  /** The chain of including kustomizations, for detecting cycles. */
   readonly trail: readonly (readonly [Checkout, string])[];
   readonly budget: { count: number };
   /** Collects the large files whose CRDs were left out. Without it, they are kept. */
   readonly slimmed?: Set<string> | undefined;
   /** Set for a component whose parent lacks some of its resources. */
   readonly isPartial?: boolean;
-  /** Set inside a remote base. */
+  /** The ID of the remote base that is being staged, if any. */
   readonly part?: string | undefined;
 }
 
@@ -116,7 +116,7 @@ async function stageResource(reference: string, draft: Draft, inputs = draft.inp
   return `../${child.name}`;
 }
 
-/** Leaves out a part that only adds objects, so that the rest can still be built. */
+/** Runs `work`. If its chart, base or generator is unavailable, records a gap so that the rest can still be built. */
 function optional(
   name: string,
   content: () => JsonObject,
@@ -235,7 +235,7 @@ async function stageFields(value: Json, draft: Draft, key = ''): Promise<Json> {
   return FILE_FIELDS.includes(key) && !isInline(value) ? stageFile(value, draft) : value;
 }
 
-/** The plugin configurations behind an entry of `generators`, `transformers` or `validators`. */
+/** The plugin configurations that an entry of `generators`, `transformers` or `validators` refers to. */
 function pluginConfigs(reference: string, directory: string, draft: Draft): readonly JsonObject[] {
   const parse = (text: string): readonly JsonObject[] =>
     documentTexts(text)
@@ -264,7 +264,7 @@ async function stagePlugin(config: JsonObject, draft: Draft): Promise<string> {
   return addFile(JSON.stringify(await stageFields(config, draft)), {}, draft);
 }
 
-/** A patch without a target fails the build if its object is in a missing part. With a target it matches nothing. */
+/** Gives every patch a target. Without one, a patch for an object in an unavailable base would fail the build. */
 function withTargets(staged: JsonObject, draft: Draft): JsonObject {
   const old = textsAt(staged, 'patchesStrategicMerge').map(
     (one): Json => (isInline(one) ? { patch: one } : { path: one }),

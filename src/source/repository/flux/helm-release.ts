@@ -191,7 +191,7 @@ export function helmRelease(object: Delivered): Followed {
   const spec = read(HelmRelease, object.value['spec'], 'spec');
   const references = [spec.chartRef ?? spec.chart.spec.sourceRef, ...spec.valuesFrom];
   return {
-    // Waits for all Kustomizations, including those that miss something themselves.
+    // If a reference is missing, render this release after all Kustomizations, because any of them may provide it.
     missing: (find) =>
       countMissing(references, object, find) > 0 || spec.chartRef?.kind === 'HelmChart'
         ? Number.MAX_SAFE_INTEGER

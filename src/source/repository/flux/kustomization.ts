@@ -149,7 +149,7 @@ export function fluxKustomization(object: Delivered): Followed {
   };
 }
 
-/** Content that is stored under its file's path lets a diff point at the edited line. */
+/** Prefers the provider's file path as its key in `content`, so that a diff can point to the edited line. */
 function providerLabel({ document: { file }, key }: Delivered, content: JsonObject): string {
   return file === undefined || file in content ? key.name : file;
 }

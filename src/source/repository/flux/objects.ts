@@ -30,7 +30,7 @@ export const Kustomization = fields({
 });
 export type Kustomization = z.output<typeof Kustomization>;
 
-/** What a Kustomization or HelmRelease waits for. */
+/** The dependencies of a Kustomization or HelmRelease. */
 export const Dependent = fields({
   dependsOn: list(fields({ namespace: text, name: text })),
   sourceRef: Reference,

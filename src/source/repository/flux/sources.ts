@@ -30,7 +30,7 @@ export function lookUp({ kind, namespace, name }: Reference, find: Find): Delive
   return find(kind, namespace, name)[0];
 }
 
-/** The source that bootstrapping creates. It is usually not in Git, and the cluster's first Kustomization names it. */
+/** Whether this is the source that `flux bootstrap` creates. It is usually not in Git. */
 function isBootstrapSource(reference: Reference, object: Delivered): boolean {
   if (object.parent !== undefined) return isBootstrapSource(reference, object.parent);
   const { kind, name } = reference;
@@ -85,7 +85,7 @@ function artifactPath(reference: Reference, path: string, scope: Scope): Promise
   return sourcePath(source, joinPaths(from, posix.relative(step.to, path)), generator, scope);
 }
 
-/** A bootstrap source that is not Git may be built from a subdirectory, which then also holds the referring file. */
+/** Resolves a path in an OCI or Bucket bootstrap source. Its root may be any ancestor of the referring file. */
 export function inArtifact(path: string, file: string | undefined, { has }: Checkout): string {
   return (
     ancestors(file ?? '.')
