@@ -22,11 +22,11 @@ function isInvalid({ severity, object, code }: Diagnostic): boolean {
 }
 
 /** The states of the orders after the tick, without those that failed in earlier ticks. */
-type Works = readonly { readonly state: OrderState }[];
+type OrderStates = readonly { readonly state: OrderState }[];
 
 type FailOnFlags = FlagValues<typeof failOnFlags>;
 
-function isTripped(changeSet: ChangeSet, works: Works, flags: FailOnFlags): boolean {
+function isTripped(changeSet: ChangeSet, orders: OrderStates, flags: FailOnFlags): boolean {
   const { 'fail-on': guards = [] } = flags;
   const isInvalidMet =
     (changeSet.counts.verdicts.invalid ?? 0) > 0 ||
@@ -34,7 +34,7 @@ function isTripped(changeSet: ChangeSet, works: Works, flags: FailOnFlags): bool
     changeSet.diagnostics.some(isInvalid);
   return (
     (guards.includes('invalid') && isInvalidMet) ||
-    (guards.includes('failed') && works.some(({ state }) => state === 'failed'))
+    (guards.includes('failed') && orders.some(({ state }) => state === 'failed'))
   );
 }
 
@@ -59,8 +59,8 @@ export function planCode(
 export function reconcileCode(
   status: ResultStatus,
   changeSet: ChangeSet,
-  works: Works,
+  orders: OrderStates,
   flags: FailOnFlags,
 ): ExitCode {
-  return status === 'complete' && isTripped(changeSet, works, flags) ? EXIT.partly : EXIT_BY_STATUS[status];
+  return status === 'complete' && isTripped(changeSet, orders, flags) ? EXIT.partly : EXIT_BY_STATUS[status];
 }

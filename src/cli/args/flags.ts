@@ -192,7 +192,7 @@ export const writeFlags = {
   ...outputFlags,
 } as const;
 
-/** The flags that mean the same in every command that has them. */
+/** The values of the flags that are shared between commands. */
 export type CommonFlags = Partial<
   FlagValues<typeof lookFlags & typeof budgetFlags & typeof readingFlags & typeof shardFlags>
 > & { readonly 'dry-run'?: 'client' | 'server'; readonly 'no-color': boolean };

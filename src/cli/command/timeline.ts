@@ -14,7 +14,7 @@ import { textOptions } from '#cli/output/style.ts';
 import { toJson } from '#render/text/json.ts';
 import { timelineText } from '#render/timeline/timeline-text.ts';
 
-/** Each day is a column. */
+/** The window is limited because the calendar has one column per day. */
 const MAX_DAYS = 35;
 
 function readWindow(text: string): number {

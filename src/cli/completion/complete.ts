@@ -26,7 +26,7 @@ async function firstWord(typed: string): Promise<Offer> {
 }
 
 /** Offers the flags that can still be added. Short flags are offered only for a lone `-`. */
-function flagOffer({ flags, letters }: Parameters, given: ParsedLine, typed: string): Offer {
+function completeFlags({ flags, letters }: Parameters, given: ParsedLine, typed: string): Offer {
   const open = [...flags].filter(([name, flag]) => 'variadic' in flag || !given.flags.has(name));
   const long = open.map(([name, { brief }]): Candidate => ({ word: `--${name}`, about: brief }));
   const short = [...letters].flatMap(([letter, name]): Candidate[] => {
@@ -62,10 +62,10 @@ async function wordOf(
   if (given.onlyWords) return positionalOffer(positional, given, { typed, io });
   const joined = await joinedValue(io, parameters, typed);
   if (joined !== undefined) return joined;
-  if (typed.startsWith('-')) return flagOffer(parameters, given, typed);
+  if (typed.startsWith('-')) return completeFlags(parameters, given, typed);
   const words = await positionalOffer(positional, given, { typed, io });
   const isOpen = typed === '' && words.candidates.length === 0;
-  return isOpen ? flagOffer(parameters, given, typed) : words;
+  return isOpen ? completeFlags(parameters, given, typed) : words;
 }
 
 /** Completes the last of `words`. `after` holds the words after the cursor. */

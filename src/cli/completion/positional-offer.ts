@@ -9,7 +9,7 @@ interface Cursor {
 }
 
 /** Completes names from manifests only. A cluster is too slow for a key press. */
-async function namesOffer(
+async function completeNames(
   word: string,
   given: ParsedLine,
   { typed, io }: Cursor,
@@ -30,8 +30,8 @@ export async function positionalOffer(
   const { words } = given;
   if (words.length >= (positional.maximum ?? Number.POSITIVE_INFINITY)) return NOTHING;
   const [kind] = words;
-  if (kind !== undefined) return kind.includes('/') ? NOTHING : namesOffer(kind, given, cursor, '');
+  if (kind !== undefined) return kind.includes('/') ? NOTHING : completeNames(kind, given, cursor, '');
   const slash = typed.indexOf('/');
-  if (slash >= 0) return namesOffer(typed.slice(0, slash), given, cursor, typed.slice(0, slash + 1));
+  if (slash >= 0) return completeNames(typed.slice(0, slash), given, cursor, typed.slice(0, slash + 1));
   return wordsOffer(typed, await proposedWords(cursor.io, positional.parameter, typed));
 }

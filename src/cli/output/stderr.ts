@@ -13,7 +13,7 @@ import { textOptions } from './style.ts';
 
 export interface ReportOptions {
   readonly 'no-color': boolean;
-  /** A capture. Its diagnostics point to files on another machine. */
+  /** The capture file, if any. Its diagnostics get no source lines, because they refer to files on another machine. */
   readonly from?: string | undefined;
   /** A directory that has been written to since its line numbers were read. */
   readonly rewritten?: string | undefined;

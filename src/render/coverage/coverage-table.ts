@@ -17,7 +17,7 @@ import type { TextOptions, Tone } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
 
-/** A narrower last column moves below its row. */
+/** If less width than this remains, the last column is printed below its row. */
 const MIN_REASON_WIDTH = 40;
 
 const TONES: Readonly<Record<CoverageState, Tone>> = {

@@ -15,7 +15,7 @@ export interface AnnotationOptions {
 }
 
 /** GitHub silently drops annotations beyond this number per severity and step. */
-const MOST_OF_A_KIND = 10;
+const MAX_PER_SEVERITY = 10;
 
 const COMMANDS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', note: 'notice' };
 
@@ -70,8 +70,8 @@ export function githubAnnotations(diagnostics: readonly Diagnostic[], options: A
   const sorted = [...diagnostics].sort(compareDiagnostics);
   return SEVERITIES.flatMap((severity) => {
     const all = sorted.filter((one) => one.severity === severity);
-    if (all.length <= MOST_OF_A_KIND) return all.map((one) => annotation(one, pathOf));
-    const shown = all.slice(0, MOST_OF_A_KIND - 1);
+    if (all.length <= MAX_PER_SEVERITY) return all.map((one) => annotation(one, pathOf));
+    const shown = all.slice(0, MAX_PER_SEVERITY - 1);
     return [
       ...shown.map((one) => annotation(one, pathOf)),
       rest(severity, all.length - shown.length, fullReport),

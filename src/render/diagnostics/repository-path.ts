@@ -34,7 +34,7 @@ export function normalizedPath(path: string): string | undefined {
 
 /** CI annotations cannot use absolute paths, paths outside the tree or standard input. */
 export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: Repository): PathOf {
-  const folder = directoryOf(root);
+  const directory = directoryOf(root);
   const below = (path: string): string | undefined => normalizedPath(`${prefix}/${path}`);
   return ({ file }) => {
     if (file === '-' || isBuilt === true) return undefined;
@@ -42,15 +42,15 @@ export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: Repo
       return file.startsWith(`${head}:`) ? normalizedPath(file.slice(head.length + 1)) : undefined;
     }
     if (base !== undefined && file.startsWith(`${base}:`)) return undefined;
-    if (file.startsWith(folder)) return below(file.slice(folder.length));
+    if (file.startsWith(directory)) return below(file.slice(directory.length));
     return file.startsWith('/') ? undefined : below(file);
   };
 }
 
 /** Makes the absolute paths in messages relative to `root`. */
 export function fromRoot(diagnostics: readonly Diagnostic[], root: string): readonly Diagnostic[] {
-  const folder = directoryOf(root);
-  const shorter = (text: string): string => text.replaceAll(folder, '');
+  const directory = directoryOf(root);
+  const shorter = (text: string): string => text.replaceAll(directory, '');
   return diagnostics.map((diagnostic) => {
     const { what, why, fix } = diagnostic;
     return {

@@ -99,7 +99,7 @@ function cellsOf(change: Change, windowSeconds: number): readonly string[] {
     ...(lines.some(({ label }) => label === 'clocks') ? ['differs at a clock change'] : []),
     ...fieldEffects(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
   ];
-  // The next slot and fixed problems are the only effects that remain.
+  // If no effect above applies, show the first remaining one: the next slot or a fixed problem.
   const rest = lines.slice(0, 1).map(({ label, text }) => quote({ label, text: `${label} ${text}` }));
   return [
     before === after && after !== '' ? 'same' : after,
@@ -107,7 +107,7 @@ function cellsOf(change: Change, windowSeconds: number): readonly string[] {
   ];
 }
 
-/** Renders one row for each distinct change. A referent that comes or goes with its schedule has no row. */
+/** Renders one row per distinct change. A referent that is added or removed together with its schedule gets no row. */
 export function changeTable(changes: readonly Change[], windowSeconds: number): readonly string[] {
   const present = new Set(changes.flatMap(({ one }) => (isSchedule(one) ? one.change : [])));
   const notable = changes.filter(

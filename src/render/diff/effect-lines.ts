@@ -32,9 +32,9 @@ export interface ShownFields {
   readonly rest: number;
 }
 
-const MOST_NAMED = 5;
-const MOST_SLOTS = 3;
-const MOST_FIELDS = 40;
+const MAX_NAMED = 5;
+const MAX_SLOTS = 3;
+const MAX_FIELDS = 40;
 
 const CAUSES: Readonly<Record<FiresNowCause, string>> = {
   added: 'the schedule is new',
@@ -56,7 +56,7 @@ export function sentenceOf(
   wordsOf = (words: string): string => words,
   nameOf: (run: ObjectKey) => string = plainName,
 ): string {
-  return runs.length === 0 ? wordsOf(text) : `${wordsOf(text)} ${listed(runs.map(nameOf), MOST_NAMED)}`;
+  return runs.length === 0 ? wordsOf(text) : `${wordsOf(text)} ${listed(runs.map(nameOf), MAX_NAMED)}`;
 }
 
 function firingText({ slot, until }: Firing): string {
@@ -65,7 +65,7 @@ function firingText({ slot, until }: Firing): string {
 }
 
 function some(firings: readonly Firing[]): string {
-  const texts = firings.slice(0, MOST_SLOTS).map(firingText);
+  const texts = firings.slice(0, MAX_SLOTS).map(firingText);
   const rest = firings.length - texts.length;
   return `${texts.join(', ')}${rest > 0 ? `, and ${grouped(rest)} more` : ''}`;
 }
@@ -78,7 +78,7 @@ function slotOutcome(verdict: Verdict | undefined): Partial<Verdict> {
   return verdict === undefined ? {} : effectiveVerdict(verdict);
 }
 
-/** Uses the kind's own reason code. */
+/** Formats why a slot is held, with the reason code that the schedule's kind uses. */
 function holdReason(after: Verdict | undefined): string {
   const { reason } = slotOutcome(after);
   return reason === undefined ? '' : ` (${escapeText(reason)})`;
@@ -131,8 +131,8 @@ export function distanceText(distance: number): string {
 
 function movedLines(moved: readonly MovedFiring[]): readonly EffectLine[] {
   const groups = byDistance(moved);
-  const rest = groups.slice(MOST_SLOTS).reduce((sum, [, group]) => sum + group.length, 0);
-  const shownItems = groups.slice(0, MOST_SLOTS).map(([distance, group]): EffectLine => {
+  const rest = groups.slice(MAX_SLOTS).reduce((sum, [, group]) => sum + group.length, 0);
+  const shownItems = groups.slice(0, MAX_SLOTS).map(([distance, group]): EffectLine => {
     const [first] = group;
     const example =
       first === undefined
@@ -152,7 +152,7 @@ export function daysText(days: readonly DayCount[]): string {
   const isAlike = days.every(({ before, after }) => before === first.before && after === first.after);
   if (isAlike && days.length > 1)
     return `${grouped(first.before)} → ${grouped(first.after)} on each of ${plural(days.length, 'day')}`;
-  const shown = days.slice(0, MOST_NAMED).map(({ day, before, after }) => `${day} ${before} → ${after}`);
+  const shown = days.slice(0, MAX_NAMED).map(({ day, before, after }) => `${day} ${before} → ${after}`);
   return `${shown.join(', ')}${days.length > shown.length ? ', …' : ''}`;
 }
 
@@ -236,7 +236,7 @@ function fieldText({ path, before, after }: FieldDiff): string {
 
 /** Selects the fields that all renderers show, and counts the rest. */
 export function shownFields(fields: readonly FieldDiff[]): ShownFields {
-  const shown = [...fields].sort((a, b) => compareText(a.path, b.path)).slice(0, MOST_FIELDS);
+  const shown = [...fields].sort((a, b) => compareText(a.path, b.path)).slice(0, MAX_FIELDS);
   return { shown, rest: fields.length - shown.length };
 }
 

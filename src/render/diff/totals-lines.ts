@@ -9,7 +9,7 @@ import { coverageHeadline } from './coverage-lines.ts';
 import { daysText } from './effect-lines.ts';
 import { unresolvedHeadline } from './unresolved-lines.ts';
 
-const MOST_LANES = 5;
+const MAX_LANES = 5;
 
 export function isUnchanged({ schedules, referents, broken, unresolved, coverage = [] }: Diff): boolean {
   return schedules.length + referents.length + broken.length + unresolved.length + coverage.length === 0;
@@ -106,10 +106,10 @@ export function totalsLines(comparison: Diff): readonly string[] {
     ...(danger === undefined ? [] : [danger]),
     countsText(comparison),
     startsText(comparison),
-    ...comparison.peaks.slice(0, MOST_LANES + 1).map(peakLine),
-    ...(lanes > MOST_LANES
+    ...comparison.peaks.slice(0, MAX_LANES + 1).map(peakLine),
+    ...(lanes > MAX_LANES
       ? [
-          `The peaks of ${plural(lanes - MOST_LANES, 'more repository or cluster', 'more repositories and clusters')} differ.`,
+          `The peaks of ${plural(lanes - MAX_LANES, 'more repository or cluster', 'more repositories and clusters')} differ.`,
         ]
       : []),
   ];

@@ -38,7 +38,7 @@ function keysText({ keys }: UnresolvedChange): string {
   );
 }
 
-/** A change with no sign of a schedule gets one short line. */
+/** Describes a change that could not be evaluated. Values are omitted unless it involves a schedule. */
 function lineOf(one: UnresolvedChange): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
   if (!one.touchesSchedule && one.keys.length > 0)

@@ -36,7 +36,7 @@ function dueFacts(explanation: Explanation): readonly Fact[] {
   const older = count - fates.length;
   return [
     { label: 'due', text: `${plural(count, 'slot')}: ${span}` },
-    ...fates.map((fate) => ({ label: '', text: slotOutcomeText(fate, explanation) })),
+    ...fates.map((outcome) => ({ label: '', text: slotOutcomeText(outcome, explanation) })),
     ...(older > 0 ? [{ label: '', text: `and ${plural(older, 'older one')}` }] : []),
   ];
 }
@@ -66,7 +66,7 @@ function tickFacts(explanation: Explanation): readonly Fact[] {
   ];
 }
 
-/** An event's note already contains its slot. */
+/** Lists the events. Slots are not printed separately, because each note contains its slot. */
 function eventFacts({ events }: Explanation): readonly Fact[] {
   return events.map(({ at, type, reason, note }) => ({
     label: '',
@@ -113,9 +113,9 @@ function absenceText(absence: Absence, { verdict, timing }: Explanation): string
 
 function pastText(past: PastSlot, explanation: Explanation): string {
   const { runs } = past;
-  const told = listed(runs.map((run) => `${escapeText(run.name)} (${runPhaseText(run)})`));
+  const runNames = listed(runs.map((run) => `${escapeText(run.name)} (${runPhaseText(run)})`));
   const text = slotText(past, explanation);
-  if (runs.length > 0) return `${text}; ${runs.length === 1 ? 'run' : 'runs'} ${told}`;
+  if (runs.length > 0) return `${text}; ${runs.length === 1 ? 'run' : 'runs'} ${runNames}`;
   return past.absence === undefined ? text : `${text}; ${absenceText(past.absence, explanation)}`;
 }
 

@@ -27,43 +27,44 @@ function expiredText({ wantedUntil }: SlotOutcome, explanation: Explanation): st
   return wantedUntil === undefined ? '' : `its deadline was ${shortMoment(wantedUntil, explanation)}`;
 }
 
-function heldText(fate: SlotOutcome, explanation: Explanation): string {
+function heldText(outcome: SlotOutcome, explanation: Explanation): string {
   const { detail = '' } = explanation.verdict;
-  const by = fate.runs === undefined || fate.runs.length === 0 ? escapeText(detail) : `by ${runNames(fate)}`;
+  const by =
+    outcome.runs === undefined || outcome.runs.length === 0 ? escapeText(detail) : `by ${runNames(outcome)}`;
   switch (explanation.rules.heldSlots) {
     case 'consumed':
       return explanation.verdict.code === 'observed' ? `${by}, and skipped` : `${by}, and would be skipped`;
     case 'kept':
-      return fate.wantedUntil === undefined
+      return outcome.wantedUntil === undefined
         ? by
-        : `${by}; it can start until ${shortMoment(fate.wantedUntil, explanation)}`;
+        : `${by}; it can start until ${shortMoment(outcome.wantedUntil, explanation)}`;
   }
 }
 
-/** The run may exist before the status records it. */
-function firedText(fate: SlotOutcome, { verdict, lastRun }: Explanation): string {
-  if (verdict.code === 'observed') return `run ${runNames(fate)}`;
-  const exists = lastRun !== undefined && fate.runs?.includes(lastRun.name) === true;
-  return exists ? `its run ${runNames(fate)} exists` : `it would start run ${runNames(fate)}`;
+/** Describes a slot that fires. Its run may already exist even though the status does not record it yet. */
+function firedText(outcome: SlotOutcome, { verdict, lastRun }: Explanation): string {
+  if (verdict.code === 'observed') return `run ${runNames(outcome)}`;
+  const exists = lastRun !== undefined && outcome.runs?.includes(lastRun.name) === true;
+  return exists ? `its run ${runNames(outcome)} exists` : `it would start run ${runNames(outcome)}`;
 }
 
 /** Returns the detail that follows the outcome code. */
-function because(fate: SlotOutcome, explanation: Explanation): string {
-  switch (fate.code) {
+function because(outcome: SlotOutcome, explanation: Explanation): string {
+  switch (outcome.code) {
     case 'fired':
-      return firedText(fate, explanation);
+      return firedText(outcome, explanation);
     case 'ran':
-      return `run ${runNames(fate)}`;
+      return `run ${runNames(outcome)}`;
     case 'held':
-      return heldText(fate, explanation);
+      return heldText(outcome, explanation);
     case 'expired':
-      return expiredText(fate, explanation);
+      return expiredText(outcome, explanation);
     case 'superseded':
-      return fate.by === undefined ? '' : `by ${shortMoment(fate.by, explanation)}`;
+      return outcome.by === undefined ? '' : `by ${shortMoment(outcome.by, explanation)}`;
     case 'suspended':
       return suspendedText(explanation);
     case 'conflict':
-      return `the name ${runNames(fate)} is taken`;
+      return `the name ${runNames(outcome)} is taken`;
     case 'empty':
       return 'there is nothing to start';
     case 'failed':
@@ -79,9 +80,9 @@ function because(fate: SlotOutcome, explanation: Explanation): string {
 }
 
 /** `Sat 2026-11-28 04:00 +01:00 Europe/Berlin (03:00 UTC): superseded by Sun 2026-11-29 04:00 +01:00`. */
-export function slotOutcomeText(fate: SlotOutcome, explanation: Explanation): string {
-  const why = because(fate, explanation);
-  const word = explanation.verdict.code === 'observed' ? `forecast as ${fate.code}` : fate.code;
+export function slotOutcomeText(outcome: SlotOutcome, explanation: Explanation): string {
+  const why = because(outcome, explanation);
+  const word = explanation.verdict.code === 'observed' ? `forecast as ${outcome.code}` : outcome.code;
   const joint = why.startsWith('by ') ? ' ' : ', ';
-  return `${momentText(fate.slot, explanation.timing.zone)}: ${word}${why === '' ? '' : joint + why}`;
+  return `${momentText(outcome.slot, explanation.timing.zone)}: ${word}${why === '' ? '' : joint + why}`;
 }

@@ -6,7 +6,7 @@ import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
 
-const MOST_BY_HAND = 5;
+const MAX_MANUAL_RUNS = 5;
 
 /** Uses the phase name of the run's own API. */
 export function runPhaseText({ phase, phaseText, terminating }: RunSummary): string {
@@ -39,9 +39,9 @@ function manualRunText({ finishedAt, madeAt, ...run }: ManualRun, { now, timing 
 
 function manualFacts(explanation: Explanation): readonly Fact[] {
   const { byHand } = explanation;
-  const older = byHand.length - MOST_BY_HAND;
+  const older = byHand.length - MAX_MANUAL_RUNS;
   return [
-    ...byHand.slice(0, MOST_BY_HAND).map((run, index) => ({
+    ...byHand.slice(0, MAX_MANUAL_RUNS).map((run, index) => ({
       label: index === 0 ? 'manual' : '',
       text: manualRunText(run, explanation),
     })),

@@ -27,7 +27,7 @@ function levelOf(state: AppliedChange['state']): Level {
 }
 
 /** Describes a change. Events are shown by reason, because their names are generated. */
-function deedOf({ change }: AppliedChange): string {
+function describeChange({ change }: AppliedChange): string {
   switch (change.verb) {
     case 'create':
     case 'delete':
@@ -49,11 +49,11 @@ function changeLine(applied: AppliedChange, owner: Owner): LogLine<'change'> {
   const { change, state, message } = applied;
   const type = change.verb === 'event' ? EVENT : change.type;
   const slot = 'slot' in change ? change.slot : undefined;
-  const said = message === undefined ? undefined : maskText(message, newMask());
-  const why = said === undefined ? '' : `, ${said}`;
+  const masked = message === undefined ? undefined : maskText(message, newMask());
+  const why = masked === undefined ? '' : `, ${masked}`;
   return {
     level: levelOf(state),
-    msg: `${deedOf(applied)}: ${state}${why}`,
+    msg: `${describeChange(applied)}: ${state}${why}`,
     type: 'change',
     ...owner,
     ...(slot === undefined ? {} : { slot: formatInstant(slot) }),
@@ -61,7 +61,7 @@ function changeLine(applied: AppliedChange, owner: Owner): LogLine<'change'> {
     because: change.reason,
     object: documentOf({ type, key: change.key }),
     outcome: state,
-    ...(said === undefined ? {} : { message: said }),
+    ...(masked === undefined ? {} : { message: masked }),
   };
 }
 

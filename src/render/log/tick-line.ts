@@ -98,12 +98,12 @@ function sentence(
   if (changes === undefined) return end;
   const sums = verdicts.length === 0 ? '' : `: ${verdictCounts(verdicts)}`;
   const written = Object.entries(changes.outcomes).map(([word, count]) => `${grouped(count)} ${word}`);
-  const told = orders === undefined ? undefined : stateCountsText(orders.states);
+  const orderSummary = orders === undefined ? undefined : stateCountsText(orders.states);
   const writes = written.length === 0 ? 'no changes' : `changes: ${written.join(', ')}`;
   return [
     end,
     `${plural(verdicts.length, 'schedule')}${sums}`,
-    ...(told === undefined ? [] : [told]),
+    ...(orderSummary === undefined ? [] : [orderSummary]),
     writes,
   ].join('; ');
 }

@@ -89,10 +89,10 @@ function sum(sizes: readonly number[]): number {
  */
 function chooseForms(
   sizes: readonly { readonly [form in Form]: number }[],
-  room: number,
+  available: number,
 ): readonly (Form | undefined)[] {
-  const names = Math.floor(room / 2);
-  let left = room;
+  const names = Math.floor(available / 2);
+  let left = available;
   let waiting = sum(sizes.map(({ brief }) => brief));
   const inFull = sizes.map(({ full, brief }) => {
     const fits = full <= left - Math.min(waiting - brief, names);
@@ -148,12 +148,12 @@ export function fitMarkdown(comment: MarkdownComment, options: FitOptions = {}):
   const frame = (startOf('') + longestNote + folded(BY_NAME)).length;
   if (frame > limit) throw new RangeError(`a comment limit of ${limit} characters is too small`);
   const start = startOf(fittingLines(comment.head, limit - frame));
-  const room = limit - (start + longestNote + folded(BY_NAME)).length;
+  const available = limit - (start + longestNote + folded(BY_NAME)).length;
   const sizes = pieces.map(({ full, brief }) => ({
     full: full?.length ?? Number.POSITIVE_INFINITY,
     brief: brief.length,
   }));
-  const { text, shown } = written(pieces, chooseForms(sizes, room));
+  const { text, shown } = written(pieces, chooseForms(sizes, available));
   return { body: finish(start + noteOf(shown, fullReport) + folded(text)), shown };
 }
 

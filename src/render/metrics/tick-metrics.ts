@@ -132,8 +132,8 @@ function requestFamilies(requests: Requests): readonly MetricFamily[] {
 
 /** There is no lag before the first completed tick. */
 function lagFamilies(now: number, { lastCompleted, missedMinutes }: Lag): readonly MetricFamily[] {
-  const behind = lastCompleted === undefined ? [] : [single(METRICS.lag, Math.max(0, now - lastCompleted))];
-  return [...behind, single(METRICS.missedMinutes, missedMinutes)];
+  const lag = lastCompleted === undefined ? [] : [single(METRICS.lag, Math.max(0, now - lastCompleted))];
+  return [...lag, single(METRICS.missedMinutes, missedMinutes)];
 }
 
 /**

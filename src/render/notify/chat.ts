@@ -12,7 +12,7 @@ import {
   untrackedText,
 } from './notification.ts';
 
-/** Leaves room for the summary and the last lines. ntfy turns a message over 4,096 bytes into an attachment. */
+/** Bytes for events, without the summary and footer. ntfy turns a message over 4,096 bytes into an attachment. */
 const EVENTS_BYTES = 3200;
 
 const ENDINGS: Readonly<Record<Ending, string>> = {

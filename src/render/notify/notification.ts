@@ -21,7 +21,7 @@ export function jsonRequest(url: string, body: unknown): SinkRequest {
 
 /** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
 function inert(escaped: string): string {
-  // A cause names its container at the start, and a log has its error at the end.
+  // Truncate in the middle: a cause starts with the container name, and a log ends with the error.
   const short =
     escaped.length > 300 ? `${escaped.slice(0, 99)}…${escaped.slice(-200)}`.toWellFormed() : escaped;
   return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');

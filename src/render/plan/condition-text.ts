@@ -7,7 +7,7 @@ function conditionsOf(status: JsonObject): readonly JsonObject[] {
   return Array.isArray(conditions) ? (conditions as readonly Json[]).filter(isObject) : [];
 }
 
-function standing(condition: JsonObject): string {
+function statusText(condition: JsonObject): string {
   const reason = textMember(condition, 'reason') ?? '';
   return `${textMember(condition, 'status') ?? '?'}${reason === '' ? '' : ` (${reason})`}`;
 }
@@ -20,11 +20,11 @@ function message(condition: JsonObject): string {
 /** Returns undefined if only the observed generation changed. */
 function changeLine(before: JsonObject | undefined, after: JsonObject): string | undefined {
   const type = textMember(after, 'type') ?? '?';
-  if (before === undefined) return `${type}: ${standing(after)}${message(after)}`;
-  if (standing(before) !== standing(after)) {
-    return `${type}: ${standing(before)} → ${standing(after)}${message(after)}`;
+  if (before === undefined) return `${type}: ${statusText(after)}${message(after)}`;
+  if (statusText(before) !== statusText(after)) {
+    return `${type}: ${statusText(before)} → ${statusText(after)}${message(after)}`;
   }
-  return before.message === after.message ? undefined : `${type}: ${standing(after)}${message(after)}`;
+  return before.message === after.message ? undefined : `${type}: ${statusText(after)}${message(after)}`;
 }
 
 /** Returns one line per changed condition, or a single line if there were no conditions before. */
@@ -43,12 +43,12 @@ export function conditionLines(before: JsonObject, after: JsonObject): readonly 
     const same = known.find((one) => textMember(one, 'type') === type);
     if (same !== undefined && sameValue(same, condition)) continue;
     const line = changeLine(same, condition);
-    if (line === undefined) seen.push(escapeText(`${type ?? '?'}=${standing(condition)}`));
+    if (line === undefined) seen.push(escapeText(`${type ?? '?'}=${statusText(condition)}`));
     else lines.push(escapeText(line));
   }
   const gone = known.filter((one) => !list.some(({ type }) => type === one.type));
   lines.push(
-    ...gone.map((one) => escapeText(`${textMember(one, 'type') ?? '?'}: ${standing(one)} → (none)`)),
+    ...gone.map((one) => escapeText(`${textMember(one, 'type') ?? '?'}: ${statusText(one)} → (none)`)),
   );
   if (seen.length > 0) lines.push(`observedGeneration updated: ${seen.join(', ')}`);
   return lines;

@@ -5,7 +5,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { cut } from '#render/text/wrap.ts';
 
-const MOST_SHOWN = 160;
+const MAX_SHOWN = 160;
 const NONE = '(none)';
 
 function conditionText(status: string, { reason, message }: JsonObject): string {
@@ -41,7 +41,7 @@ export function valueText(value: Json | undefined): string {
   if (value === undefined) return NONE;
   const isList = Array.isArray(value) && value.length > 0;
   const text = isList ? value.map(value.length > 1 ? itemText : shortText).join(', ') : shortText(value);
-  return cut(escapeText(text), MOST_SHOWN);
+  return cut(escapeText(text), MAX_SHOWN);
 }
 
 function itemName(item: Json | undefined, key: string): string {

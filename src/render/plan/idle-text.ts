@@ -79,23 +79,23 @@ function nearest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
 }
 
 /** Schedules with these verdicts are listed by name, not just counted. */
-function isAmiss(code: VerdictCode): boolean {
+function needsAttention(code: VerdictCode): boolean {
   return ['warning', 'bad'].includes(toneOf(code));
 }
 
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
-function amissText({ schedule: { key, verdict }, view }: IdleSchedule): string {
+function attentionText({ schedule: { key, verdict }, view }: IdleSchedule): string {
   const slot = verdict.slot === undefined ? '' : `, slot ${momentText(verdict.slot, view.zone)}`;
   return `${objectText(key)}: ${verdict.code}${slot}`;
 }
 
 /** `Not run: CronJob a/b: held, slot …; CronJob a/c: expired, slot …; and 3 more.` */
-function amissLine(idle: readonly IdleSchedule[]): readonly string[] {
-  const amiss = idle.filter(({ schedule }) => isAmiss(schedule.verdict.code));
-  if (amiss.length === 0) return [];
-  const more = amiss.length > MOST_NAMED ? [`and ${grouped(amiss.length - MOST_NAMED)} more`] : [];
-  return [`Not run: ${[...amiss.slice(0, MOST_NAMED).map(amissText), ...more].join('; ')}.`];
+function attentionLine(idle: readonly IdleSchedule[]): readonly string[] {
+  const notable = idle.filter(({ schedule }) => needsAttention(schedule.verdict.code));
+  if (notable.length === 0) return [];
+  const more = notable.length > MAX_NAMED ? [`and ${grouped(notable.length - MAX_NAMED)} more`] : [];
+  return [`Not run: ${[...notable.slice(0, MAX_NAMED).map(attentionText), ...more].join('; ')}.`];
 }
 
 /** Returns lines for the totals, the schedules that did not run and the next slot. */
@@ -108,7 +108,11 @@ export function idleCountLines(idle: readonly IdleSchedule[]): readonly string[]
       : [
           `The next slot is for ${objectText(first.schedule.key)}: ${nextText(first.schedule.verdict, first.view)}.`,
         ];
-  return [`Nothing to do for ${plural(idle.length, 'schedule')}: ${counts}.`, ...amissLine(idle), ...next];
+  return [
+    `Nothing to do for ${plural(idle.length, 'schedule')}: ${counts}.`,
+    ...attentionLine(idle),
+    ...next,
+  ];
 }
 
 /** Lists idle schedules, or only their totals if there are more than `limit`. */

@@ -104,7 +104,7 @@ function runsFact({ code, runs = [] }: Verdict): Fact[] {
   return runs.length === 0 ? [] : [{ label: runsLabel(code), text: listed(runs.map(escapeText)) }];
 }
 
-function foreseenFacts({ actor, foreseen }: Verdict, view: VerdictView): Fact[] {
+function forecastFacts({ actor, foreseen }: Verdict, view: VerdictView): Fact[] {
   if (foreseen === undefined) return [];
   const who = `${escapeText(actor ?? 'another controller')}; Minutehand only observes it`;
   return [
@@ -123,7 +123,7 @@ export function verdictFacts(verdict: Verdict, view: VerdictView): readonly Fact
     ...expiredFact(verdict, view),
     ...runsFact(verdict),
     ...(detail === undefined ? [] : [{ label: 'because', text: maskedText(detail) }]),
-    ...foreseenFacts(verdict, view),
+    ...forecastFacts(verdict, view),
   ];
 }
 

@@ -8,10 +8,10 @@ import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
 /** Maximum chart rows per Job. */
-const MOST_ROWS = 20;
+const MAX_ROWS = 20;
 const LONGEST_LABEL = 30;
 /** Width reserved for pod results after the chart. */
-const ROOM_FOR_ENDS = 26;
+const RESULTS_WIDTH = 26;
 const FEWEST_CELLS = 10;
 /** Possible scales, in seconds per character. */
 const STEPS = [1, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 28_800, 43_200, 86_400];
@@ -111,11 +111,11 @@ export function partRows(
   order: OrderAccount,
   { width, until, palette }: TextOptions & { readonly until: Instant },
 ): readonly string[] {
-  const rows = rowsOf(order.spans).slice(0, MOST_ROWS);
+  const rows = rowsOf(order.spans).slice(0, MAX_ROWS);
   if (rows.length === 0) return leftLines(order, 0, 0);
   const shown = rows.flatMap((row) => row.spans);
   const labels = rows.reduce((widest, row) => Math.max(widest, labelOf(row).length), 0);
-  const scale = scaleOf(shown, until, Math.max(FEWEST_CELLS, width - labels - ROOM_FOR_ENDS));
+  const scale = scaleOf(shown, until, Math.max(FEWEST_CELLS, width - labels - RESULTS_WIDTH));
   return [
     palette.faint(`from ${utcText(scale.from)}, ${spanText(scale.step)} per character`),
     ...rows.map((row) => {

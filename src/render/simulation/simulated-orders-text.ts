@@ -9,7 +9,7 @@ import type { TextOptions } from '#render/text/palette.ts';
 import { partRows } from './part-rows.ts';
 
 /** Maximum Jobs shown individually. */
-const MOST_ORDERS = 10;
+const MAX_ORDERS = 10;
 
 function countText({ parts, restarts, waits }: Pick<OrderAccount, 'parts' | 'restarts' | 'waits'>): string {
   const { started, succeeded, failed, stopped, running } = parts;
@@ -54,7 +54,7 @@ function headLine(order: OrderAccount, { palette }: TextOptions): string {
 function ordersToShow(orders: readonly OrderAccount[]): readonly OrderAccount[] {
   const rank = ({ schedule, outcome }: OrderAccount): number =>
     schedule === undefined ? 0 : outcome === 'failed' ? 1 : 2;
-  const first = new Set([...orders].sort((a, b) => rank(a) - rank(b)).slice(0, MOST_ORDERS));
+  const first = new Set([...orders].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_ORDERS));
   return orders.filter((order) => first.has(order));
 }
 

@@ -20,24 +20,24 @@ export interface SimulationTextOptions extends TextOptions, UnreadOptions {
 }
 
 /** Maximum reasons shown per schedule. JSON output lists every slot. */
-const MOST_REASONS = 3;
+const MAX_REASONS = 3;
 
 /** Display order. Other outcomes follow. */
 const OUTCOME_ORDER: readonly OutcomeCode[] = ['held', 'superseded', 'expired', 'suspended', 'empty', 'ran'];
 
-function outcomeWord(fate: string): string {
-  return fate === 'held' ? 'skipped during a run' : fate === 'ran' ? 'already ran' : fate;
+function outcomeWord(outcome: string): string {
+  return outcome === 'held' ? 'skipped during a run' : outcome === 'ran' ? 'already ran' : outcome;
 }
 
 function countWords({ fates, pending }: Pick<SimulationTotals, 'fates' | 'pending'>): readonly string[] {
   const others = Object.keys(fates).filter(
-    (fate) => fate !== 'fired' && !OUTCOME_ORDER.some((one) => one === fate),
+    (outcome) => outcome !== 'fired' && !OUTCOME_ORDER.some((one) => one === outcome),
   );
   const counts: Readonly<Partial<Record<string, number>>> = fates;
   return [
-    ...[...OUTCOME_ORDER, ...others.sort()].flatMap((fate) => {
-      const count = counts[fate] ?? 0;
-      return count === 0 ? [] : [`${grouped(count)} ${outcomeWord(fate)}`];
+    ...[...OUTCOME_ORDER, ...others.sort()].flatMap((outcome) => {
+      const count = counts[outcome] ?? 0;
+      return count === 0 ? [] : [`${grouped(count)} ${outcomeWord(outcome)}`];
     }),
     ...(pending === 0 ? [] : [`${grouped(pending)} waiting at the end`]),
   ];
@@ -118,7 +118,7 @@ function row(schedule: ScheduleSimulation): readonly string[] {
   const { key, zone, account } = schedule;
   const { starts, successes, held, replaced, fates } = account;
   const missed = Object.entries(fates).reduce(
-    (sum, [fate, count]) => sum + (fate === 'fired' || fate === 'ran' ? 0 : count),
+    (sum, [outcome, count]) => sum + (outcome === 'fired' || outcome === 'ran' ? 0 : count),
     0,
   );
   return [
@@ -198,10 +198,10 @@ function missedLines(schedule: ScheduleSimulation): readonly string[] {
   const { key, account } = schedule;
   const { missed, pending } = account;
   const groups = missedByReason(missed);
-  const rest = groups.slice(MOST_REASONS);
+  const rest = groups.slice(MAX_REASONS);
   const more = rest.reduce((sum, { count }) => sum + count, 0);
   return [
-    ...groups.slice(0, MOST_REASONS).map((group) => missedText(schedule, group)),
+    ...groups.slice(0, MAX_REASONS).map((group) => missedText(schedule, group)),
     ...(more === 0
       ? []
       : [`${objectText(key)}: ${plural(more, 'slot')} more, for ${plural(rest.length, 'other reason')}`]),

@@ -1,7 +1,7 @@
 import { isPlainText } from '#core/object/plain-text.ts';
 
 /** Control, line-separator, bidirectional and invisible characters. */
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 /** CI log commands: `::name` at the start of a word, or `##[name` anywhere. */
 const LOG_COMMAND = /(^|\s)::|##\[/g;
 
@@ -18,6 +18,6 @@ function escapeOne(character: string): string {
 
 /** Escapes untrusted text as one line that cannot inject terminal sequences or CI log commands. */
 export function escapeText(text: string): string {
-  const seen = isPlainText(text) ? text : text.replace(UNSEEN, escapeOne);
+  const seen = isPlainText(text) ? text : text.replace(INVISIBLE, escapeOne);
   return seen.replace(LOG_COMMAND, (match, before = '') => (match === '##[' ? '#\\x23[' : `${before}\\x3a:`));
 }

@@ -6,7 +6,7 @@ export function toJson(document: unknown): string {
 }
 
 /** Characters that are valid in JSON strings but unsafe for a terminal. */
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
 function escapeUnits(text: string): string {
   if (text === '\n') return text;
@@ -16,5 +16,5 @@ function escapeUnits(text: string): string {
 
 /** Escapes control and invisible characters in JSON, keeping its line breaks. */
 export function escapeJson(json: string): string {
-  return json.replace(UNSEEN, escapeUnits);
+  return json.replace(INVISIBLE, escapeUnits);
 }

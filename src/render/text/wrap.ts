@@ -20,8 +20,8 @@ export function wrap(text: string, width: number): readonly string[] {
 
 /** Wraps text after a label with a hanging indent. */
 export function hanging(label: string, text: string, width: number): string {
-  const room = Math.max(20, width - label.length);
-  return label + wrap(text, room).join(`\n${' '.repeat(label.length)}`);
+  const available = Math.max(20, width - label.length);
+  return label + wrap(text, available).join(`\n${' '.repeat(label.length)}`);
 }
 
 /** Truncates with an ellipsis. */

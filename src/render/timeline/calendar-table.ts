@@ -32,8 +32,8 @@ function rowHead(row: TimelineRow): string {
 /** Cells contain slot counts. The page's script draws the marks. */
 function cells(row: TimelineRow): string {
   if (row.why !== undefined) {
-    const said = [whyText(row), ...remarks(row)].map(markup).join('; ');
-    return `<td class="why" colspan="${row.days.length}">${said}</td>`;
+    const text = [whyText(row), ...remarks(row)].map(markup).join('; ');
+    return `<td class="why" colspan="${row.days.length}">${text}</td>`;
   }
   return row.days
     .map((pieces) => {

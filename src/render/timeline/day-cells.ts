@@ -15,7 +15,7 @@ export interface DayCell {
 
 const DAY = 86_400;
 const NOTHING: DayCell = { looks: [], count: 0, ranged: false };
-/** An outcome with a higher weight is shown even if its cell has other slots. */
+/** An outcome above this weight is shown as its letter, even if its cell has other slots. */
 const ORDINARY = 2;
 
 /** Spreads a band's slots evenly over its duration, which is exact for regular schedules. */

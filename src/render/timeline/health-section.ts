@@ -12,7 +12,7 @@ export function healthBadge({ state }: ScheduleHealth): string {
   return `<span class="badge health-${HEALTH_TONES[state]}">${state}</span>`;
 }
 
-/** The counts of `status`, and its rows for the unhealthy schedules. */
+/** Renders the health totals and a table of unhealthy schedules, as the `status` command shows them. */
 export function healthSection({ rows, now }: Timeline, { failedReads }: UnreadOptions): string {
   if (rows.length === 0) return '';
   const all = worstFirst(rows.map(({ health }) => health));

@@ -46,8 +46,8 @@ export function remarks(row: TimelineRow): readonly string[] {
 
 /** Why a schedule has no slot in the window, safe to print. */
 export function whyText({ why = '', verdict }: TimelineRow): string {
-  const said = escapeText(why);
-  if (verdict === 'invalid') return why === 'invalid' ? 'invalid' : `invalid: ${said}`;
-  if (verdict === 'unreadable') return why === 'unreadable' ? 'unreadable' : `unreadable: ${said}`;
-  return why === 'none within this time' ? 'no slot in this window' : said;
+  const escaped = escapeText(why);
+  if (verdict === 'invalid') return why === 'invalid' ? 'invalid' : `invalid: ${escaped}`;
+  if (verdict === 'unreadable') return why === 'unreadable' ? 'unreadable' : `unreadable: ${escaped}`;
+  return why === 'none within this time' ? 'no slot in this window' : escaped;
 }

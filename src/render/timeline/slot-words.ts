@@ -34,12 +34,12 @@ function look(id: string, letter: string, label: string, tone: Tone, weight: num
   return { id, letter, symbol: SYMBOLS[id] ?? '!', label, tone, weight };
 }
 
-const FORETOLD = look('foretold', 'o', 'upcoming', 'accent', 1);
+const UPCOMING = look('foretold', 'o', 'upcoming', 'accent', 1);
 const OBSERVED = look('observed', 'b', 'upcoming, managed by another controller', 'accent', 1);
 const SUSPENDED = look('suspended', 'P', 'suspended', 'faint', 2);
 const SETTLED = look('settled', '-', 'past, no run found', 'faint', 0);
 const RAN = look('ran', 'R', 'ran', 'good', 3);
-const WORKS = look('works', 'W', 'running', 'accent', 4);
+const RUNNING = look('works', 'W', 'running', 'accent', 4);
 const ENDED = look('ended-badly', 'X', 'its run failed', 'bad', 9);
 const FIRED = look('fired', 'F', 'fires now', 'accent', 5);
 const EMPTY = look('empty', 'N', 'nothing to start', 'warning', 5);
@@ -52,11 +52,11 @@ const BLOCKED = look('blocked', 'U', 'cannot be started', 'bad', 8);
 
 /** In legend order. */
 export const LOOKS: readonly SlotLook[] = [
-  FORETOLD,
+  UPCOMING,
   OBSERVED,
   SUSPENDED,
   RAN,
-  WORKS,
+  RUNNING,
   ENDED,
   FIRED,
   HELD,
@@ -76,7 +76,7 @@ function ranLook(phase: RunPhase | undefined): SlotLook {
     case 'pending':
     case 'running':
     case 'unknown':
-      return WORKS;
+      return RUNNING;
     case 'succeeded':
       return RAN;
     case 'inert':
@@ -88,7 +88,7 @@ function ranLook(phase: RunPhase | undefined): SlotLook {
 export function lookOf(code: SlotCode, phase?: RunPhase): SlotLook {
   switch (code) {
     case 'foretold':
-      return FORETOLD;
+      return UPCOMING;
     case 'observed':
       return OBSERVED;
     case 'suspended':

@@ -32,8 +32,8 @@ function titleOf(piece: Piece, row: TimelineRow): string {
   if (piece.shape === 'rest') return '';
   const last = piece.shape === 'band' ? ` to ${momentText(piece.last, row.zone)}` : '';
   const detail = pieceDetail(piece, row);
-  const said = `${momentText(piece.slot, row.zone)}${last}: ${pieceLook(piece).label}`;
-  return `<title>${markup(detail === '' ? said : `${said}; ${detail}`)}</title>`;
+  const text = `${momentText(piece.slot, row.zone)}${last}: ${pieceLook(piece).label}`;
+  return `<title>${markup(detail === '' ? text : `${text}; ${detail}`)}</title>`;
 }
 
 function isHollow({ id }: SlotLook): boolean {
@@ -75,7 +75,7 @@ export function svgPiece(piece: Piece, row: TimelineRow, box: DayBox, timeline: 
   return `<g data-slot="${formatInstant(piece.slot)}">${title}${bandShape(piece, look, [from, at(box, ends(piece.last, box, timeline))], box.y)}</g>`;
 }
 
-/** A bar with the number of slots, and their symbol where there is room. */
+/** Draws a bar with the number of slots, and their symbol if it fits. */
 function bandShape(
   { count, provisional }: SlotBand,
   look: SlotLook,
@@ -87,7 +87,7 @@ function bandShape(
   const hollow = id !== 'foretold' && isHollow(look);
   const kind = provisional ? 'range' : hollow ? `mark hollow look-${id} tone-${tone}` : `mark tone-${tone}`;
   const ink = provisional || hollow ? `letter on-hollow tone-${tone}` : 'letter';
-  const said = id === 'foretold' || to - from < 36 ? String(count) : `${symbol} ${count}`;
+  const text = id === 'foretold' || to - from < 36 ? String(count) : `${symbol} ${count}`;
   const middle = Math.round((from + to) * 5) / 10;
-  return `${bar(kind, from, to, y)}<text class="${ink}" x="${middle}" y="${y + 3.5}">${said}</text>`;
+  return `${bar(kind, from, to, y)}<text class="${ink}" x="${middle}" y="${y + 3.5}">${text}</text>`;
 }

@@ -21,8 +21,8 @@ function facts(timeline: Timeline, options: UnreadOptions): string {
   const sentences = [`${countsText(timeline)}.`, startsSentence(timeline), `As of ${local}.`];
   const missing = rows.length === 0 ? noneText(options) : partText(options);
   const warning = missing === undefined ? '' : `\n<p class="warning">${missing}</p>`;
-  const said = escapeMarkup(sentences.join(' '));
-  return `<p>${said.replace(DATE, '<span class="date">$&</span>')}</p>${warning}`;
+  const text = escapeMarkup(sentences.join(' '));
+  return `<p>${text.replace(DATE, '<span class="date">$&</span>')}</p>${warning}`;
 }
 
 function legend(timeline: Timeline): string {

@@ -61,8 +61,8 @@ function head(timeline: Timeline, y: number): string {
   return dayBoxes(timeline)
     .map(({ day, x, width }) => {
       const { weekday, day: number, month } = dayParts(day);
-      const said = width > 70 ? `${weekday} ${number} ${month}` : String(number);
-      return `<text class="head" x="${x + 4}" y="${y}">${said}</text>`;
+      const lines = width > 70 ? `${weekday} ${number} ${month}` : String(number);
+      return `<text class="head" x="${x + 4}" y="${y}">${lines}</text>`;
     })
     .join('');
 }
@@ -72,9 +72,9 @@ function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
   const below = [timingText(row), ...(row.why === undefined ? remarks(row) : [])]
     .filter((text) => text !== '')
     .flatMap((text) => chunks(text, NAME_CHARACTERS + 6));
-  const said =
+  const lines =
     row.why === undefined ? [] : chunks([whyText(row), ...remarks(row)].join('; '), LINE_CHARACTERS - 50);
-  const height = Math.max(names.length + below.length, said.length) * LINE + 8;
+  const height = Math.max(names.length + below.length, lines.length) * LINE + 8;
   const y = top + height / 2;
   const drawn = dayBoxes(timeline).flatMap((box, index) =>
     (row.days[index] ?? []).map((piece) => svgPiece(piece, row, { ...box, y }, timeline)),
@@ -84,7 +84,7 @@ function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
     `<line class="line" x1="${MARGIN}" x2="${WIDTH - MARGIN}" y1="${top}" y2="${top}"/>`,
     textLines(names, '', MARGIN, top + LINE),
     textLines(below, 'muted small', MARGIN, top + LINE * (names.length + 1)),
-    textLines(said, 'muted', MARGIN + NAMES + 4, top + LINE),
+    textLines(lines, 'muted', MARGIN + NAMES + 4, top + LINE),
     ...drawn,
     '</g>',
   ].join('');
@@ -151,8 +151,8 @@ export function timelineSvg(timeline: Timeline, options: UnreadOptions = {}): st
   const { rows, days, zone } = timeline;
   const title = `Timeline: ${daysText(days)}, ${zone.name}`;
   const missing = rows.length === 0 ? noneText(options) : partText(options);
-  const said = `${countsText(timeline)}. ${startsSentence(timeline)}`;
-  const description = missing === undefined ? said : `${said} ${missing}`;
+  const lines = `${countsText(timeline)}. ${startsSentence(timeline)}`;
+  const description = missing === undefined ? lines : `${lines} ${missing}`;
   const top = 92;
   const blocks: Block[] = [];
   let bottom = top;

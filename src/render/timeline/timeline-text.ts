@@ -40,9 +40,9 @@ function even(most: number): number {
 function layoutOf({ rows, days }: Timeline, { palette, width }: TextOptions): Layout {
   const longest = rows.reduce((most, { key }) => Math.max(most, objectText(key).length), 8);
   const name = Math.min(longest, Math.floor(width * NAME_PART));
-  const room = Math.max(days.length, width - name - 2);
-  const apart = Math.floor((room + 1) / Math.max(1, days.length)) - 1;
-  const together = Math.floor(room / Math.max(1, days.length));
+  const available = Math.max(days.length, width - name - 2);
+  const apart = Math.floor((available + 1) / Math.max(1, days.length)) - 1;
+  const together = Math.floor(available / Math.max(1, days.length));
   return apart >= 2
     ? { palette, width, name, day: even(apart), gap: ' ' }
     : { palette, width, name, day: even(together), gap: '' };
