@@ -50,7 +50,10 @@ export interface ListNarrowing {
    * scope, and no namespace then counts as fully read.
    */
   readonly without?: FieldValue;
-  /** Which managedFields the caller needs (default: all). `edits` adds the times of edits to `status`. A store may drop the rest. */
+  /**
+   * Which managedFields the caller needs (default: all). `status` means the status owners, and `edits` also the
+   * times of spec edits. A store may drop the rest.
+   */
   readonly records?: 'none' | 'status' | 'edits';
   /** The type is often not installed. A store reports it as absent, not as unreadable, if it can tell. */
   readonly optional?: boolean;
@@ -63,8 +66,8 @@ export interface ListNarrowing {
   /** A store may omit objects with other names. */
   readonly name?: string;
   /**
-   * A store may filter each page with this, and then also apply `without` within `namespaces`. The caller must not
-   * treat the result as complete.
+   * A filter that a store may apply to each page to save memory. If it is set, `without` also applies to lists of
+   * `namespaces`. The caller must not treat the result as complete.
    */
   readonly reduce?: (page: readonly KubeObject[]) => readonly KubeObject[];
   /** A store may replace each object with this smaller form as it reads. */
@@ -137,7 +140,7 @@ export interface Store {
     path: readonly string[],
     value: Json,
   ): Promise<WriteResult>;
-  /** Applies a JSON merge patch to any version of an object. Only a store with other controllers has it. */
+  /** Applies a JSON merge patch, whatever the resourceVersion. Only the cluster store implements it. */
   mergePatch?(type: ResourceType, key: ObjectKey, uid: string, patch: JsonObject): Promise<WriteResult>;
   /** Deletes an object and its dependents, with background or foreground propagation. */
   delete(
@@ -146,11 +149,11 @@ export interface Store {
     precondition: Precondition,
     propagation?: 'Foreground',
   ): Promise<WriteResult>;
-  /** Releases what `prepare` took. */
+  /** Releases the store's lock and connections. */
   close(): Promise<void>;
 }
 
-/** A lock whose expiry is implausibly far in the future. */
+/** Details of a Lease whose expiry is implausibly far in the future. */
 export interface Stuck {
   /** How far the last renewal is ahead of our clock. Zero if only the duration is too long. */
   readonly aheadSeconds: number;

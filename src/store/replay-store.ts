@@ -11,12 +11,12 @@ export interface ReplayStore extends Store {
 
 const READ_ONLY = 'a capture is read-only';
 
-async function refused(): Promise<WriteResult> {
+async function rejectWrite(): Promise<WriteResult> {
   return { ok: false, failure: { kind: 'invalid', message: READ_ONLY } };
 }
 
 /** Data that the capture lacks is unreadable, not empty. */
-function notAsked(what: string): string {
+function notCaptured(what: string): string {
   return `${what} not in the capture`;
 }
 
@@ -36,12 +36,12 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
     list: async (type, narrowing) => {
       const listing = lists.get(typeId(type));
       if (listing === undefined && narrowing?.optional) return { state: 'absent' };
-      if (listing === undefined) return { state: 'unreadable', reason: notAsked(`${type.plural} are`) };
+      if (listing === undefined) return { state: 'unreadable', reason: notCaptured(`${type.plural} are`) };
       return type.namespaced ? within(listing, narrowing?.namespaces) : listing;
     },
     get: async (type, key) => {
       const listing = lists.get(typeId(type));
-      if (listing === undefined) return { state: 'failed', message: notAsked(`${type.plural} are`) };
+      if (listing === undefined) return { state: 'failed', message: notCaptured(`${type.plural} are`) };
       if (listing.state === 'unreadable') return { state: 'failed', message: listing.reason };
       const objects = listing.state === 'read' ? listing.objects : [];
       const source = objects.find(({ object }) => keyId(keyOf(object)) === keyId(key));
@@ -50,7 +50,7 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
     find: async (reference) =>
       found.get(liveId(reference)) ?? {
         state: 'failed',
-        reason: notAsked(`${reference.kind} ${reference.namespace}/${reference.name} is`),
+        reason: notCaptured(`${reference.kind} ${reference.namespace}/${reference.name} is`),
       },
     listLabelled: async (reference) => {
       const { type, namespace, labels } = reference;
@@ -58,16 +58,16 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
       return (
         labelled.get(labelledId({ group, kind, namespace, labels })) ?? {
           state: 'unreadable',
-          reason: notAsked(`these ${type.plural} are`),
+          reason: notCaptured(`these ${type.plural} are`),
         }
       );
     },
-    create: refused,
-    applyStatus: refused,
-    annotate: refused,
-    removeFinalizers: refused,
-    setSpecField: refused,
-    delete: refused,
+    create: rejectWrite,
+    applyStatus: rejectWrite,
+    annotate: rejectWrite,
+    removeFinalizers: rejectWrite,
+    setSpecField: rejectWrite,
+    delete: rejectWrite,
     close: async () => undefined,
   };
 }

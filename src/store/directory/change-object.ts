@@ -135,7 +135,7 @@ export async function applyStatus(
     case 'applied': {
       const record = { ...target.found, object: applied.object };
       const isAnnotated = applied.object.metadata.annotations !== object.metadata.annotations;
-      const annotated = isAnnotated ? annotatedBeside(session, key, record) : record.annotated;
+      const annotated = isAnnotated ? overridesOf(session, key, record) : record.annotated;
       const [written] = await writer.put([{ ...record, annotated }]);
       return { ok: true, object: written ?? applied.object };
     }
@@ -143,7 +143,7 @@ export async function applyStatus(
 }
 
 /** Records which annotations override the manifest, so that they survive the next read. */
-function annotatedBeside(
+function overridesOf(
   session: Session,
   key: ObjectKey,
   { origin, object }: StateRecord,
@@ -168,7 +168,7 @@ export async function annotateObject(
   const { found } = target;
   const object = withAnnotations(found.object, annotations);
   if (object === undefined) return { ok: true, object: found.object };
-  const annotated = annotatedBeside(session, key, { ...found, object });
+  const annotated = overridesOf(session, key, { ...found, object });
   const [written] = await writer.put([{ ...found, object, annotated }]);
   return { ok: true, object: written ?? object };
 }
@@ -197,9 +197,9 @@ export async function removeFinalizers(
   if (!target.ok) return target.result;
   const { found } = target;
   const { metadata } = found.object;
-  const standing = metadata.finalizers ?? [];
-  const left = standing.filter((one) => !finalizers.includes(one));
-  if (left.length === standing.length) return { ok: true, object: found.object };
+  const existing = metadata.finalizers ?? [];
+  const left = existing.filter((one) => !finalizers.includes(one));
+  if (left.length === existing.length) return { ok: true, object: found.object };
   const { finalizers: _standing, ...kept } = metadata;
   const object = {
     ...found.object,

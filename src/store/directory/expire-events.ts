@@ -7,7 +7,7 @@ import type { Session } from './session.ts';
 
 const MAX_AGE_SECONDS = 7 * 24 * 3600;
 /** Events checked per tick. One schedule can leave 10,000 in a week, too many to check each time. */
-const LOOKS = 256;
+const EVENTS_PER_TICK = 256;
 
 function isExpired(object: KubeObject, now: number): boolean {
   const times = [object.eventTime, object.metadata.creationTimestamp];
@@ -17,8 +17,8 @@ function isExpired(object: KubeObject, now: number): boolean {
 }
 
 /** Selects a rotating subset, so that successive ticks cover all paths. */
-function share(paths: readonly string[], turn: number): readonly string[] {
-  const turns = Math.ceil(paths.length / LOOKS);
+function subsetForTurn(paths: readonly string[], turn: number): readonly string[] {
+  const turns = Math.ceil(paths.length / EVENTS_PER_TICK);
   return turns <= 1 ? paths : paths.filter((_path, index) => index % turns === turn % turns);
 }
 
@@ -30,7 +30,7 @@ export async function expireEvents(session: Session, turn: number): Promise<void
   const { reader, writer } = session;
   if (writer === undefined) return;
   try {
-    const paths = share(await reader.pathsOfKind(kindDirectory(EVENT.group, EVENT.kind)), turn);
+    const paths = subsetForTurn(await reader.pathsOfKind(kindDirectory(EVENT.group, EVENT.kind)), turn);
     const stored = await reader.storedAt(paths);
     const expired = [...stored].flatMap(([path, file]) =>
       file.state === 'stored' && file.record.origin === 'store' && isExpired(file.record.object, session.now)

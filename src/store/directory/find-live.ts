@@ -12,8 +12,8 @@ export async function findLive(session: Session, reference: LiveReference): Prom
   if (read.state === 'failed') return { state: 'failed', reason: read.message };
   // Directory names are lower case, but kinds are case-sensitive.
   if (read.state === 'found' && read.object.kind === reference.kind) return read;
-  const spoiled = unusableAt(session, reference);
-  if (spoiled !== undefined) return { state: 'failed', reason: spoiled };
+  const invalidReason = unusableAt(session, reference);
+  if (invalidReason !== undefined) return { state: 'failed', reason: invalidReason };
   return session.complete
     ? { state: 'missing' }
     : { state: 'failed', reason: 'some manifests could not be read, and it may be among them' };

@@ -38,7 +38,7 @@ function toReadResult(session: Session, key: ObjectKey, found: Resolved): ReadRe
 
 /** Reads the object again, ignoring earlier lists. */
 export async function getObject(session: Session, key: ObjectKey): Promise<ReadResult> {
-  if (session.refusal !== undefined) return { state: 'failed', message: session.refusal.what };
+  if (session.openError !== undefined) return { state: 'failed', message: session.openError.what };
   try {
     return toReadResult(session, key, await find(session, key));
   } catch (error) {

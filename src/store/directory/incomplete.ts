@@ -80,13 +80,13 @@ export function noteDamage(
 export function noteUnread(
   session: Session,
   type: ResourceType,
-  { folder, reason }: UnreadDirectory,
+  { directory, reason }: UnreadDirectory,
   incomplete: Incomplete,
 ): void {
   const fix = 'make the directory readable for this user, or restore it from a backup';
-  const what = `The directory ${join(session.place?.root ?? '', folder)} cannot be read: ${reason}.`;
+  const what = `The directory ${join(session.place?.root ?? '', directory)} cannot be read: ${reason}.`;
   const failure = new StoreFailure('transient', what, fix);
-  const namespace = namespaceOf(type, `${folder}/`);
+  const namespace = namespaceOf(type, `${directory}/`);
   if (namespace === undefined) throw failure;
   note(incomplete, namespace, failure.what);
   const why = 'the stored state of that namespace is unknown, so nothing is done that depends on it';

@@ -20,9 +20,9 @@ interface Present {
   readonly found: Extract<Resolved, { state: 'present' }>;
 }
 
-interface Sorted {
+interface Classified {
   readonly present: readonly Present[];
-  /** Stored, but the manifest was removed. */
+  /** Objects that have stored state but no longer have a manifest. */
   readonly gone: readonly ObjectKey[];
   readonly incomplete: Incomplete;
   /** Objects with a manifest whose state file is unreadable. */
@@ -43,12 +43,12 @@ function isOrphan({ orphans: prunable }: Session, object: KubeObject): boolean {
   return prunable.size > 0 && prunable.has(keyId(keyOf(object)));
 }
 
-function sortOut(session: Session, type: ResourceType, { entries, unread }: Entries): Sorted {
+function classifyEntries(session: Session, type: ResourceType, { entries, unread }: Entries): Classified {
   const present: Present[] = [];
   const gone: ObjectKey[] = [];
   const incomplete: Incomplete = new Map();
   const unreadable: UnreadableObject[] = [];
-  for (const folder of unread) noteUnread(session, type, folder, incomplete);
+  for (const directory of unread) noteUnread(session, type, directory, incomplete);
   for (const entry of entries) {
     const found = resolve(entry.known, session.now);
     if (found.state === 'present' && !isOrphan(session, found.object)) present.push({ entry, found });
@@ -80,7 +80,7 @@ async function recordChanges(
     )
     .map((entry) => entry.path);
   await writer.drop(leftovers);
-  await writer.unbury(obsolete);
+  await writer.removeTombstones(obsolete);
   const written = await writer.put(pending.map(({ found }) => found));
   return new Map(
     pending.flatMap(({ entry }, index) => {
@@ -141,10 +141,10 @@ function isProvisional({ place }: Session, { entry, found }: Present): boolean {
  */
 export async function listKind(session: Session, type: ResourceType): Promise<Listing> {
   session.listed.set(kindDirectory(type.group, type.kind), type);
-  if (session.refusal !== undefined) return { state: 'unreadable', reason: session.refusal.what };
+  if (session.openError !== undefined) return { state: 'unreadable', reason: session.openError.what };
   try {
     const read = await readEntries(session, type);
-    const { present, gone, incomplete, unreadable } = sortOut(session, type, read);
+    const { present, gone, incomplete, unreadable } = classifyEntries(session, type, read);
     session.gone.set(kindDirectory(type.group, type.kind), gone);
     const written = await session.inTurn(() => recordChanges(session, read.entries, present));
     const objects = present.map((item) => toSourced(session, item, written.get(item.entry.path)));

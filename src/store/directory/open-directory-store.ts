@@ -98,7 +98,7 @@ function newSession(options: DirectoryOptions): Session {
     inTurn: oneAtATime(),
     listed: new Map(),
     gone: new Map(),
-    refusal: undefined,
+    openError: undefined,
     writer: undefined,
     dependents: undefined,
   };

@@ -13,8 +13,8 @@ const EVENTS = kindDirectory(EVENT.group, EVENT.kind);
 
 /** Reads all stored objects except events, which have no owner relations. Skips damaged files. */
 export async function readRecords(session: Session): Promise<readonly StateRecord[]> {
-  const kinds = (await session.reader.kinds()).filter((folder) => folder !== EVENTS);
-  const paths = (await Promise.all(kinds.map((folder) => session.reader.pathsOfKind(folder)))).flat();
+  const kinds = (await session.reader.kinds()).filter((directory) => directory !== EVENTS);
+  const paths = (await Promise.all(kinds.map((directory) => session.reader.pathsOfKind(directory)))).flat();
   const stored = await session.reader.storedAt(paths);
   return [...stored.values()].flatMap((file) => (file.state === 'stored' ? [file.record] : []));
 }
@@ -85,7 +85,7 @@ async function drop(session: Session, { object, origin }: StateRecord): Promise<
   const writer = requireWriter(session);
   const path = objectPath(keyOf(object));
   if (origin === 'manifest' && session.manifests.at(keyOf(object)) !== undefined)
-    await writer.bury(path, object.metadata.uid ?? '');
+    await writer.writeTombstone(path, object.metadata.uid ?? '');
   await writer.drop([path]);
 }
 

@@ -39,7 +39,7 @@ export interface Session {
   /** Listed objects whose manifest was removed, by kind directory. */
   readonly gone: Map<string, readonly ObjectKey[]>;
   /** Why the state directory must not be used. */
-  refusal: Diagnostic | undefined;
+  openError: Diagnostic | undefined;
   /** Set between `prepare` and `close`. */
   writer: StateWriter | undefined;
   /** Keys of recorded objects by the uid of their controller, read before the first delete. */

@@ -101,10 +101,10 @@ export async function kubeconfigConnection(
     namespace,
     tls,
     ...(proxy === undefined ? {} : { agent: await proxyAgent(proxy, server, POOL) }),
-    credentials: async (refused) => {
-      if (!refused && context.clock() < expires) return headers;
+    credentials: async (rejected) => {
+      if (!rejected && context.clock() < expires) return headers;
       renewal ??= renew();
-      await (refused ? renewal : renewal.catch(() => undefined));
+      await (rejected ? renewal : renewal.catch(() => undefined));
       return headers;
     },
   };

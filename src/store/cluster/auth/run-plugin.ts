@@ -17,7 +17,7 @@ interface Plugin extends Exec {
   readonly interactive: boolean;
 }
 
-/** Characters; credentials are much shorter. */
+/** The limit on a plugin's output, in characters. Credentials are much shorter. */
 const MAX_OUTPUT = 1024 * 1024;
 
 const RELAY_MS = 2000;

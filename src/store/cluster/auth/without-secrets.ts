@@ -1,5 +1,5 @@
 /** Shorter fragments would match ordinary text. */
-const SHORTEST_PIECE = 6;
+const MIN_FRAGMENT_LENGTH = 6;
 const LONGEST = 300;
 
 /** Matches keys and token parts. Ordinary words are shorter or have no digits. */
@@ -7,9 +7,9 @@ const KEY_LIKE = /[\w+=-]{20,}/g;
 
 const MASK = '***';
 
-function sharesPiece(word: string, secret: string): boolean {
-  for (let at = 0; at + SHORTEST_PIECE <= word.length; at += 1) {
-    if (secret.includes(word.slice(at, at + SHORTEST_PIECE))) return true;
+function sharesFragment(word: string, secret: string): boolean {
+  for (let at = 0; at + MIN_FRAGMENT_LENGTH <= word.length; at += 1) {
+    if (secret.includes(word.slice(at, at + MIN_FRAGMENT_LENGTH))) return true;
   }
   return false;
 }
@@ -18,7 +18,7 @@ function sharesPiece(word: string, secret: string): boolean {
 export function withoutSecrets(text: string, secrets: readonly string[]): string {
   const words = text.split(/\s+/).filter((word) => word !== '');
   const masked = words.map((word) => {
-    if (secrets.some((secret) => sharesPiece(word, secret))) return MASK;
+    if (secrets.some((secret) => sharesFragment(word, secret))) return MASK;
     return word.replace(KEY_LIKE, (run) => (/\d/.test(run) && /[a-z]/i.test(run) ? MASK : run));
   });
   const line = masked.join(' ');

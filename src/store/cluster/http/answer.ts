@@ -42,7 +42,7 @@ function causesOf(details: unknown): readonly Cause[] {
 }
 
 /** Describes a non-JSON response, typically from a proxy or load balancer. */
-function strange(status: number, contentType: string | undefined): string {
+function nonJsonMessage(status: number, contentType: string | undefined): string {
   const type = contentType?.split(';')[0] ?? 'an unknown content type';
   return `the server answered ${status} with ${type} instead of JSON; is this the address of an API server?`;
 }
@@ -75,5 +75,5 @@ export function readReply(reply: HttpReply): Answer {
     const message = text.length < 200 && !text.includes('<') ? text.trim() : `the server answered ${status}`;
     return { state: 'refused', status, reason: '', message, causes: [] };
   }
-  return { state: 'failed', message: strange(status, headers['content-type']) };
+  return { state: 'failed', message: nonJsonMessage(status, headers['content-type']) };
 }

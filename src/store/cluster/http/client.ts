@@ -22,7 +22,7 @@ export interface ClientOptions {
   readonly onUnanswered?: ((server: string, reason: string) => void) | undefined;
 }
 
-/** `mayHaveArrived`: an earlier attempt may have succeeded without a response. */
+/** The final response after retries. If `mayHaveArrived` is set, an earlier attempt may have succeeded. */
 export type Attempted = Answer & { readonly mayHaveArrived: boolean };
 
 export interface Client {

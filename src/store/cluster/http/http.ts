@@ -144,27 +144,27 @@ export function httpClient(
       },
     };
     return new Promise((resolve) => {
-      const give = (error: Error): void =>
+      const fail = (error: Error): void =>
         resolve(failure(error, timeoutMs, proxy !== undefined, hasConnected));
       const receive = (reply: IncomingMessage): void => {
         const chunks: Buffer[] = [];
         reply.on('data', (chunk: Buffer) => chunks.push(chunk));
-        reply.on('error', give);
+        reply.on('error', fail);
         reply.on('end', () => {
           // `end` is also emitted if the connection breaks during the body.
-          if (!reply.complete) return give(new Error('the response was truncated'));
+          if (!reply.complete) return fail(new Error('the response was truncated'));
           const { statusCode = 0, headers } = reply;
           try {
             resolve({ state: 'reply', status: statusCode, headers, text: textOf(chunks, headers) });
           } catch {
-            give(new Error('the response cannot be decompressed'));
+            fail(new Error('the response cannot be decompressed'));
           }
         });
       };
       try {
         if (secure) secureContext ??= secureContextOf(tls);
         const out = sendRequest({ ...options, ...(secure && { secureContext }) }, receive);
-        out.on('error', give);
+        out.on('error', fail);
         // A request is flushed only on an established connection.
         out.on('finish', () => {
           hasConnected ||= !signal.aborted;

@@ -83,7 +83,7 @@ export async function servedKind(session: Session, group: string, kind: string):
   return { state: 'unserved' };
 }
 
-/** A server answers 403 even for a type that it does not serve. Discovery, which every user may read, tells the two apart. */
+/** Whether the server lacks the API group. This uses discovery, because a list answers 403 either way. */
 export async function isGroupAbsent(session: Session, { group }: ResourceType): Promise<boolean> {
   const found = await versionsServed(session, group);
   return 'state' in found && found.state === 'unserved';

@@ -28,7 +28,7 @@ export type Discovered =
 
 /** The namespaces that a store reads. */
 export interface Reach {
-  /** Listed individually. Empty means the whole cluster. */
+  /** The namespaces to list, one request each. An empty list means the whole cluster. */
   readonly namespaces: readonly string[];
   /** Listed instead if a cluster-wide list is forbidden. */
   readonly fallback: readonly string[];

@@ -40,9 +40,14 @@ export function patchLease(
   { session, key }: LeaseRequest,
   lease: KubeObject,
   operations: readonly PatchOperation[],
-  stands: (live: KubeObject) => boolean,
+  isApplied: (live: KubeObject) => boolean,
 ): Promise<WriteResult> {
-  return patchObject(session, { type: LEASE, key, precondition: preconditionOf(lease) }, operations, stands);
+  return patchObject(
+    session,
+    { type: LEASE, key, precondition: preconditionOf(lease) },
+    operations,
+    isApplied,
+  );
 }
 
 /** Renews the Lease until it is released. */
@@ -54,7 +59,7 @@ export function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLea
   let ended = false;
 
   /** Reads the Lease again and returns whether this process still holds it. */
-  async function look(): Promise<boolean> {
+  async function isStillHeld(): Promise<boolean> {
     const read = await getObject(session, LEASE, key);
     if (read.state === 'found' && holdsLease(read.object, holder)) {
       lease = read.object;
@@ -71,11 +76,11 @@ export function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLea
 
   async function write(
     operations: () => readonly PatchOperation[],
-    stands: (live: KubeObject) => boolean,
+    isApplied: (live: KubeObject) => boolean,
   ): Promise<WriteResult> {
-    const first = await patchLease(request, lease, operations(), stands);
+    const first = await patchLease(request, lease, operations(), isApplied);
     if (first.ok || !['conflict', 'gone'].includes(first.failure.kind)) return first;
-    return (await look()) ? patchLease(request, lease, operations(), stands) : first;
+    return (await isStillHeld()) ? patchLease(request, lease, operations(), isApplied) : first;
   }
 
   async function renew(): Promise<void> {

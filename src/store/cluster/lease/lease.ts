@@ -11,11 +11,11 @@ export { LEASE };
 /** Long enough for a brief API outage, and short enough to expire before the tick after a crash. */
 export const LEASE_SECONDS = 15;
 /** The longest plausible wait, allowing clock skew of one lease duration. */
-const MOST_WAIT_MS = 2 * LEASE_SECONDS * 1000;
+const MAX_WAIT_MS = 2 * LEASE_SECONDS * 1000;
 /** The last time with a four-digit year. */
 const LAST_MS = Date.parse('9999-12-31T23:59:59Z');
 /** `leaseTransitions` is an int32. */
-const MOST_TRANSITIONS = 2 ** 31 - 1;
+const MAX_TRANSITIONS = 2 ** 31 - 1;
 /** Only Leases with this label are acquired. */
 const OURS = { 'app.kubernetes.io/managed-by': 'minutehand' } as const;
 
@@ -68,7 +68,7 @@ export function holderOf(
   { holder, since, renewed, until }: Extract<LeaseRecord, { state: 'held' }>,
   nowMs: number,
 ): Holder {
-  const isStuck = until - nowMs > MOST_WAIT_MS;
+  const isStuck = until - nowMs > MAX_WAIT_MS;
   const ahead = Math.floor((renewed - nowMs) / 1000);
   return {
     name: holderText(holder),
@@ -96,7 +96,7 @@ export function takenSpec(before: KubeObject | undefined, holder: string, ms: nu
     renewTime: now,
     leaseTransitions: Math.min(
       (typeof leaseTransitions === 'number' ? leaseTransitions : 0) + 1,
-      MOST_TRANSITIONS,
+      MAX_TRANSITIONS,
     ),
   };
 }

@@ -24,30 +24,30 @@ export interface LeaseOptions extends Omit<LeaseRequest, 'session' | 'key'> {
   readonly name: string;
 }
 
-const MOST_TRIES = 3;
+const MAX_TRIES = 3;
 const RBAC_FIX = 'bind the Role in examples/cluster/lease to this account, or run without --lease';
 const SPEC = pointerOf(['spec']);
 
 /** `again`: another process won the race, or the Lease was deleted. */
-type Seized =
+type AcquireAttempt =
   | Exclude<Taking, { state: 'taken' }>
   | { readonly state: 'ours'; readonly lease: KubeObject }
   | { readonly state: 'again' };
 
-function settled(result: WriteResult): Seized {
+function toAttempt(result: WriteResult): AcquireAttempt {
   if (result.ok) return { state: 'ours', lease: result.object };
   const { kind, message } = result.failure;
   if (kind === 'conflict' || kind === 'exists') return { state: 'again' };
   return { state: 'failed', message, ...(kind === 'forbidden' ? { fix: RBAC_FIX } : {}) };
 }
 
-async function seize(request: LeaseRequest): Promise<Seized> {
+async function tryAcquire(request: LeaseRequest): Promise<AcquireAttempt> {
   const { session, key, holder, clock } = request;
   const read = await getObject(session, LEASE, key);
   if (read.state === 'failed')
     return { state: 'failed', message: read.message, ...(permissionFix(read.message) && { fix: RBAC_FIX }) };
   if (read.state === 'missing')
-    return settled(await createObject(session, LEASE, newLease(key, holder, clock())));
+    return toAttempt(await createObject(session, LEASE, newLease(key, holder, clock())));
   const lease = read.object;
   if (!isOurs(lease)) {
     const fix =
@@ -63,12 +63,12 @@ async function seize(request: LeaseRequest): Promise<Seized> {
     return { state: 'held', by: holderOf(record, clock()) };
   const spec = takenSpec(lease, holder, clock());
   const isTaken = (live: KubeObject): boolean => holdsLease(live, holder);
-  return settled(await patchLease(request, lease, [{ op: 'add', path: SPEC, value: spec }], isTaken));
+  return toAttempt(await patchLease(request, lease, [{ op: 'add', path: SPEC, value: spec }], isTaken));
 }
 
 /**
- * A Watermark backed by a Lease. Expiry compares `renewTime` with the local clock. If clock skew exceeds the
- * lease duration, ticks can overlap and rely on run names and preconditions instead.
+ * Implements the tick lock with a Lease. Expiry compares `renewTime` with the local clock. If clock skew exceeds
+ * the lease duration, ticks can overlap and rely on run names and preconditions instead.
  */
 export function leaseWatermark(session: Session, { namespace, name, ...options }: LeaseOptions): Watermark {
   const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
@@ -76,12 +76,12 @@ export function leaseWatermark(session: Session, { namespace, name, ...options }
   return {
     description: keyText(key),
     take: async () => {
-      for (let tries = 0; tries < MOST_TRIES; tries += 1) {
-        const seized = await seize(request);
-        if (seized.state === 'again') continue;
-        return seized.state === 'ours'
-          ? { state: 'taken', tenure: holdLease(request, seized.lease) }
-          : seized;
+      for (let tries = 0; tries < MAX_TRIES; tries += 1) {
+        const attempt = await tryAcquire(request);
+        if (attempt.state === 'again') continue;
+        return attempt.state === 'ours'
+          ? { state: 'taken', tenure: holdLease(request, attempt.lease) }
+          : attempt;
       }
       const until = instant(request.clock() / 1000 + LEASE_SECONDS);
       return { state: 'held', by: { name: 'several processes at once', since: undefined, until } };

@@ -10,7 +10,7 @@ function isSegment(text: string): boolean {
   return text !== '' && text !== '.' && text !== '..' && !/[/%]/.test(text);
 }
 
-function missingRight({ group, plural }: ResourceType, namespace: string, message: string): string {
+function missingPermissionText({ group, plural }: ResourceType, namespace: string, message: string): string {
   const resource = group === '' ? plural : `${plural}.${group}`;
   return `this account lacks permission to get ${resource} in the namespace ${namespace} (${message}); bind the ClusterRole minutehand-applications, which aggregates the roles labelled minutehand.dev/aggregate-to-applications`;
 }
@@ -34,7 +34,7 @@ export async function findObject(session: Session, reference: LiveReference): Pr
     case 'refused':
       if (answer.status === 404) return { state: 'missing' };
       if (answer.status !== 403) return { state: 'failed', reason: answer.message };
-      return { state: 'failed', reason: missingRight(type, namespace, answer.message) };
+      return { state: 'failed', reason: missingPermissionText(type, namespace, answer.message) };
     case 'failed':
       return { state: 'failed', reason: answer.message };
   }

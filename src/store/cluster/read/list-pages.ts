@@ -16,7 +16,7 @@ import { shareValues } from './share-values.ts';
 const PAGE = 500;
 const EDIT = { 'f:spec': {} };
 /** The number of times to restart an expired list. */
-const MOST_RESTARTS = 3;
+const MAX_RESTARTS = 3;
 
 export type Pages =
   /** `without`: the filter that the server applied. */
@@ -59,7 +59,7 @@ function labelSelectorOf({ labels, anyOf }: PagesRequest): string | undefined {
     .join(',');
 }
 
-const ELSEWHERE = 'the server does not serve this resource; is this the address of an API server?';
+const NOT_AN_API_SERVER = 'the server does not serve this resource; is this the address of an API server?';
 
 /** If a built-in type is not served, the address is not an API server. */
 function isBuiltIn({ group }: ResourceType): boolean {
@@ -67,14 +67,17 @@ function isBuiltIn({ group }: ResourceType): boolean {
   return !group.includes('.') || (group.endsWith('.k8s.io') && group !== 'snapshot.storage.k8s.io');
 }
 
-function refused(answer: Extract<Attempted, { state: 'refused' | 'failed' }>, type: ResourceType): Pages {
+function toListFailure(
+  answer: Extract<Attempted, { state: 'refused' | 'failed' }>,
+  type: ResourceType,
+): Pages {
   if (answer.state === 'failed') {
     const { message, cause } = answer;
     return { state: 'unreadable', reason: message, ...(cause === undefined ? {} : { cause }) };
   }
   switch (answer.status) {
     case 404:
-      return isBuiltIn(type) ? { state: 'unreadable', reason: ELSEWHERE } : { state: 'absent' };
+      return isBuiltIn(type) ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : { state: 'absent' };
     case 403:
       return { state: 'forbidden', message: answer.message };
     case 401:
@@ -87,7 +90,7 @@ function refused(answer: Extract<Attempted, { state: 'refused' | 'failed' }>, ty
   }
 }
 
-/** managedFields make up most of a small object. Trimming in place keeps the compact layout of parsed JSON. */
+/** Drops the managedFields that the caller does not need. Mutating the object saves memory. */
 function trimRecords(object: KubeObject, records: PagesRequest['records']): KubeObject {
   const { managedFields } = object.metadata;
   if (records && managedFields)
@@ -149,7 +152,7 @@ async function readPage(
   if (answer.state === 'refused' && answer.status === 410) return 'expired';
   if (answer.state === 'refused' && answer.status === 400 && without !== undefined)
     return { state: 'unselectable' };
-  if (answer.state !== 'ok') return refused(answer, type);
+  if (answer.state !== 'ok') return toListFailure(answer, type);
   const { items, metadata } = answer.body;
   if (!Array.isArray(items)) return { state: 'unreadable', reason: 'the response is not a list' };
   if (isExceeded(allowance, items.length, metadata)) return TOO_LARGE;
@@ -165,9 +168,9 @@ async function readPage(
 }
 
 /** Converts a failed page to the outcome of the list. */
-function brokenOff(page: Outcome, isFirst: boolean): Outcome {
+function failedListOutcome(page: Outcome, isFirst: boolean): Outcome {
   // The type cannot be absent if earlier pages were served.
-  return page.state === 'absent' && !isFirst ? { state: 'unreadable', reason: ELSEWHERE } : page;
+  return page.state === 'absent' && !isFirst ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : page;
 }
 
 /**
@@ -181,7 +184,7 @@ export async function listPages(client: Client, request: PagesRequest): Promise<
   if (pages.state !== 'unselectable') return pages;
   // Fall back to a full list if the CRD does not make the field selectable.
   const all = await listOnce(client, whole);
-  return all.state === 'unselectable' ? { state: 'unreadable', reason: ELSEWHERE } : all;
+  return all.state === 'unselectable' ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : all;
 }
 
 async function listOnce(client: Client, request: PagesRequest): Promise<Outcome> {
@@ -199,7 +202,7 @@ async function readPages(reading: ListReading, request: PagesRequest): Promise<O
   let objects: KubeObject[] = [];
   const tokens = new Set<string>();
   let sent = sendPage(reading, undefined);
-  for (let restarts = 0; restarts <= MOST_RESTARTS; ) {
+  for (let restarts = 0; restarts <= MAX_RESTARTS; ) {
     const page = await readPage(sent, request);
     if (page === 'expired') {
       restarts += 1;
@@ -208,7 +211,7 @@ async function readPages(reading: ListReading, request: PagesRequest): Promise<O
       sent = sendPage(reading, undefined);
       continue;
     }
-    if ('state' in page) return brokenOff(page, sent.token === undefined);
+    if ('state' in page) return failedListOutcome(page, sent.token === undefined);
     for (const object of page.objects) objects.push(object);
     const { next } = page;
     if (next === undefined) return { state: 'read', objects };

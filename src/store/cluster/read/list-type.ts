@@ -90,7 +90,7 @@ function pagesRequest(request: PartRequest, namespace: string): PagesRequest {
   return { ...narrowing, type, namespace, labels, without, allowance, onLargeList };
 }
 
-/** The first list shows whether the server supports the filter, and whether the type is too large. */
+/** Lists one namespace first, to learn whether the server supports the field selector and how long the lists are. */
 async function listEach(
   client: Client,
   request: PartRequest,
@@ -102,10 +102,11 @@ async function listEach(
   if (first === undefined || (request.without ?? request.allowance) === undefined)
     return inLanes(namespaces, request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(request));
   const pages = await list(request)(first);
-  const isRefused = pages.state === 'read' && pages.without === undefined;
-  const asked = isRefused ? { ...request, without: undefined } : request;
+  const isRejected = pages.state === 'read' && pages.without === undefined;
+  const asked = isRejected ? { ...request, without: undefined } : request;
   const expected = pages.state === 'read' ? pages.objects.length * others.length : 0;
-  const isLong = expected > (request.allowance?.left ?? Infinity) || (isRefused && request.narrowing?.reduce);
+  const isLong =
+    expected > (request.allowance?.left ?? Infinity) || (isRejected && request.narrowing?.reduce);
   return [pages, ...(await inLanes(others, isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(asked)))];
 }
 

@@ -19,7 +19,7 @@ function present(live: KubeObject): Readonly<Record<string, string>> {
   return live.metadata.annotations ?? {};
 }
 
-function stands(live: KubeObject, annotations: Annotations): boolean {
+function hasAnnotations(live: KubeObject, annotations: Annotations): boolean {
   const now = present(live);
   return Object.entries(annotations).every(([name, value]) =>
     value === null ? !Object.hasOwn(now, name) : Object.hasOwn(now, name) && now[name] === value,
@@ -40,14 +40,11 @@ export function annotating(live: KubeObject, annotations: Annotations): readonly
   ];
 }
 
-/**
- * The patch targets one version, because it depends on whether the object has annotations. No-op patches are
- * skipped.
- */
+/** Patches annotations, unless they already match. The patch depends on whether the object has any. */
 export async function annotateObject(session: Session, write: AnnotationWrite): Promise<WriteResult> {
   const { annotations } = write;
   const read = await readMeant(session, write);
-  if (!read.ok || stands(read.object, annotations)) return read;
-  const isDone = (live: KubeObject): boolean => stands(live, annotations);
+  if (!read.ok || hasAnnotations(read.object, annotations)) return read;
+  const isDone = (live: KubeObject): boolean => hasAnnotations(live, annotations);
   return patchObject(session, write, annotating(read.object, annotations), isDone);
 }

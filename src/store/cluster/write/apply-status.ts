@@ -43,7 +43,7 @@ function send({ client, dryRun }: Session, write: StatusWrite): Promise<Attempte
 }
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
-async function ownEarlierTry(
+async function findEarlierSuccess(
   session: Session,
   { type, key, precondition, fields }: StatusWrite,
   answer: Attempted,
@@ -53,8 +53,8 @@ async function ownEarlierTry(
   const read = await getObject(session, type, key);
   if (read.state !== 'found' || read.object.metadata.uid !== precondition.uid) return undefined;
   const status = isObject(read.object.status) ? read.object.status : {};
-  const stands = Object.keys(fields).every((field) => sameValue(status[field], fields[field]));
-  return stands ? read.object : undefined;
+  const isStored = Object.keys(fields).every((field) => sameValue(status[field], fields[field]));
+  return isStored ? read.object : undefined;
 }
 
 /**
@@ -63,8 +63,8 @@ async function ownEarlierTry(
  */
 export async function applyStatus(session: Session, wanted: StatusWrite): Promise<WriteResult> {
   const { type, key } = wanted;
-  const standing = await onlyAddsUndeclared(session, type, key, wanted.fields);
-  if (standing !== undefined) return { ok: true, object: standing };
+  const existing = await onlyAddsUndeclared(session, type, key, wanted.fields);
+  if (existing !== undefined) return { ok: true, object: existing };
   let fields = withoutUndeclared(session, type, wanted.fields);
   // Each attempt drops the fields that the previous one was rejected for.
   for (;;) {
@@ -74,7 +74,7 @@ export async function applyStatus(session: Session, wanted: StatusWrite): Promis
     for (const path of undeclaredFields(answer)) session.noteUndeclared(type, path);
     fields = withoutUndeclared(session, type, wanted.fields);
     if (!sameValue(fields, write.fields)) continue;
-    const earlier = await ownEarlierTry(session, write, answer);
+    const earlier = await findEarlierSuccess(session, write, answer);
     if (earlier !== undefined) return { ok: true, object: earlier };
     return { ok: false, failure: writeFailure(answer) };
   }

@@ -33,8 +33,8 @@ function holds(live: unknown, sent: unknown): boolean {
 }
 
 /**
- * Compares the owner and slot annotations and the spec. Runs of one slot differ only in their spec, and a
- * driver's objects have no slot.
+ * Whether the live object is the one that was sent. The spec is compared too, because runs of one slot share their
+ * annotations.
  */
 function isSame(live: KubeObject, wanted: KubeObject): boolean {
   const marks = wanted.metadata.annotations;
@@ -47,7 +47,7 @@ function isSame(live: KubeObject, wanted: KubeObject): boolean {
 }
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
-async function ownEarlierTry(
+async function findEarlierSuccess(
   session: Session,
   type: ResourceType,
   object: KubeObject,
@@ -72,7 +72,7 @@ export async function createObject(
   const path = resourcePath(type, { namespace }, query);
   const answer = await client.send({ method: 'POST', path, body: bodyOf(object) });
   if (answer.state === 'ok') return writtenObject(answer.body, type, dryRun === undefined);
-  const earlier = await ownEarlierTry(session, type, object, answer);
+  const earlier = await findEarlierSuccess(session, type, object, answer);
   if (earlier !== undefined) return { ok: true, object: earlier };
   return { ok: false, failure: writeFailure(answer) };
 }

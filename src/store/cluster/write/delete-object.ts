@@ -10,7 +10,7 @@ import type { WriteResult } from '#store/port.ts';
 import { writeFailure } from './write-failure.ts';
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
-async function ownEarlierTry(
+async function findEarlierSuccess(
   session: Session,
   type: ResourceType,
   key: ObjectKey,
@@ -54,6 +54,7 @@ export async function deleteObject(
   };
   // If a finalizer delays the deletion, the response is the current object.
   if (answer.state === 'ok') return { ok: true, object: readObject(answer.body, type) ?? deleted };
-  if (await ownEarlierTry(session, type, key, precondition.uid, answer)) return { ok: true, object: deleted };
+  if (await findEarlierSuccess(session, type, key, precondition.uid, answer))
+    return { ok: true, object: deleted };
   return { ok: false, failure: writeFailure(answer) };
 }

@@ -37,20 +37,20 @@ export function sendPatch(
 
 /**
  * Sends the patch and interprets the response.
- * @param stands whether an object already has the patch's effect
+ * @param isApplied whether an object already has the patch's effect
  */
 export async function patchObject(
   session: Session,
-  meant: Meant,
+  target: Meant,
   operations: readonly PatchOperation[],
-  stands: (live: KubeObject) => boolean,
+  isApplied: (live: KubeObject) => boolean,
 ): Promise<WriteResult> {
-  const { type, key, precondition } = meant;
-  const answer = await sendPatch(session, meant, operations);
+  const { type, key, precondition } = target;
+  const answer = await sendPatch(session, target, operations);
   if (answer.state === 'ok') return writtenObject(answer.body, type);
   // An earlier attempt may have succeeded without a response.
   const again = answer.mayHaveArrived ? await getObject(session, type, key) : undefined;
-  if (again?.state === 'found' && again.object.metadata.uid === precondition.uid && stands(again.object))
+  if (again?.state === 'found' && again.object.metadata.uid === precondition.uid && isApplied(again.object))
     return { ok: true, object: again.object };
   return { ok: false, failure: patchFailure(answer) };
 }

@@ -12,30 +12,30 @@ export interface Meant {
   readonly precondition: Precondition;
 }
 
-type MeantObject =
+type TargetRead =
   | { readonly ok: true; readonly object: KubeObject }
   | { readonly ok: false; readonly failure: WriteFailure };
 
-function failed(kind: FailureKind, message: string): MeantObject {
+function failed(kind: FailureKind, message: string): TargetRead {
   return { ok: false, failure: { kind, message } };
 }
 
 /** Returns the object if it matches the precondition. */
-export function asMeant(read: ReadResult, { key, precondition }: Meant): MeantObject {
+export function asMeant(read: ReadResult, { key, precondition }: Meant): TargetRead {
   const what = `${key.kind} ${key.name}`;
   if (read.state === 'failed') return failed('transient', read.message);
   if (read.state === 'missing') return failed('gone', `${what} no longer exists`);
   const { uid, resourceVersion } = read.object.metadata;
-  const isMeant = uid === precondition.uid && resourceVersion === precondition.resourceVersion;
-  return isMeant
+  const isTarget = uid === precondition.uid && resourceVersion === precondition.resourceVersion;
+  return isTarget
     ? { ok: true, object: read.object }
     : failed('conflict', `${what} changed since it was read`);
 }
 
 /** Returns the target version from the list cache, or else from the server. */
-export async function readMeant(session: Session, meant: Meant): Promise<MeantObject> {
-  const { type, key, precondition } = meant;
+export async function readMeant(session: Session, target: Meant): Promise<TargetRead> {
+  const { type, key, precondition } = target;
   const seen = session.lastSeen(type, key);
   const isSeen = seen?.metadata.resourceVersion === precondition.resourceVersion;
-  return asMeant(isSeen ? { state: 'found', object: seen } : await getObject(session, type, key), meant);
+  return asMeant(isSeen ? { state: 'found', object: seen } : await getObject(session, type, key), target);
 }

@@ -12,22 +12,22 @@ interface FinalizerWrite extends Meant {
   readonly finalizers: readonly string[];
 }
 
-function standing(live: KubeObject): readonly string[] {
+function existing(live: KubeObject): readonly string[] {
   return live.metadata.finalizers ?? [];
 }
 
 function holdsAny(live: KubeObject, finalizers: readonly string[]): boolean {
-  return standing(live).some((one) => finalizers.includes(one));
+  return existing(live).some((one) => finalizers.includes(one));
 }
 
 /** Replaces the list with the remaining finalizers. The patch's tests ensure that it has not changed. */
 function operation(live: KubeObject, finalizers: readonly string[]): PatchOperation {
-  const left = standing(live).filter((one) => !finalizers.includes(one));
+  const left = existing(live).filter((one) => !finalizers.includes(one));
   return { op: 'replace', path: '/metadata/finalizers', value: left };
 }
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
-async function ownEarlierTry(
+async function findEarlierSuccess(
   session: Session,
   { type, key, precondition, finalizers }: FinalizerWrite,
   before: KubeObject,
@@ -40,7 +40,7 @@ async function ownEarlierTry(
   return holdsAny(read.object, finalizers) ? undefined : read.object;
 }
 
-/** No-op patches are skipped. */
+/** Removes the finalizers. Sends nothing if the object has none of them. */
 export async function removeFinalizers(session: Session, write: FinalizerWrite): Promise<WriteResult> {
   const { type, finalizers } = write;
   const read = await readMeant(session, write);
@@ -50,6 +50,6 @@ export async function removeFinalizers(session: Session, write: FinalizerWrite):
   const answer = await sendPatch(session, write, [operation(before, finalizers)]);
   // If removing the last finalizer deletes the object, some servers return only a Status.
   if (answer.state === 'ok') return { ok: true, object: readObject(answer.body, type) ?? before };
-  const earlier = await ownEarlierTry(session, write, before, answer);
+  const earlier = await findEarlierSuccess(session, write, before, answer);
   return earlier === undefined ? { ok: false, failure: patchFailure(answer) } : { ok: true, object: earlier };
 }

@@ -30,7 +30,7 @@ function withoutFields(entry: ManagedFieldsEntry, fields: readonly string[]): Ma
 }
 
 /** Force-applies the current values, which only adds Minutehand as a co-owner. */
-async function join(
+async function addAsCoOwner(
   session: Session,
   live: KubeObject,
   { type, key, fields }: TakeOver,
@@ -38,7 +38,7 @@ async function join(
   const { namespace, name } = key;
   const { uid, resourceVersion } = live.metadata;
   const status = isObject(live.status) ? live.status : {};
-  const standing = fields.flatMap((field) => {
+  const existing = fields.flatMap((field) => {
     const value = status[field];
     return value === undefined ? [] : [[field, value] as const];
   });
@@ -54,7 +54,7 @@ async function join(
       apiVersion: apiVersionOf(type),
       kind: type.kind,
       metadata: { name, ...(namespace === '' ? {} : { namespace }), uid, resourceVersion },
-      status: Object.fromEntries(standing),
+      status: Object.fromEntries(existing),
     }),
   });
   if (answer.state !== 'ok') return { ok: false, failure: writeFailure(answer) };
@@ -82,7 +82,8 @@ async function removeOthers(
 
 /**
  * Takes sole ownership of status fields. A forced apply transfers only fields whose values differ, so
- * managedFields is patched afterwards. Between the two steps the object is still observed.
+ * managedFields is patched afterwards. If only the first step succeeds, ticks still treat the schedule as
+ * observed.
  */
 export async function takeStatus(session: Session, wanted: TakeOver): Promise<WriteResult> {
   const { type, key } = wanted;
@@ -90,7 +91,7 @@ export async function takeStatus(session: Session, wanted: TakeOver): Promise<Wr
   const read = asMeant(await getObject(session, type, key), wanted);
   if (!read.ok) return read;
   const { resourceVersion } = wanted.precondition;
-  const joined = await join(session, read.object, wanted);
+  const joined = await addAsCoOwner(session, read.object, wanted);
   if (!joined.ok) return joined;
   const version = session.dryRun === undefined ? joined.object.metadata.resourceVersion : resourceVersion;
   return removeOthers(session, joined.object, version ?? resourceVersion, wanted);

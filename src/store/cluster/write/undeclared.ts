@@ -52,11 +52,8 @@ function isPartOf(stored: Json | undefined, wanted: Json | undefined): boolean {
   );
 }
 
-/**
- * Whether the stored status lacks only unowned fields, which suggests that the CRD rejected them and is worth
- * looking up.
- */
-function mayBeRefused(live: KubeObject, fields: JsonObject): boolean {
+/** Whether the stored status lacks only fields that Minutehand does not own, as if the CRD had rejected them. */
+function mayHaveBeenRejected(live: KubeObject, fields: JsonObject): boolean {
   const owned = ownedFields(live);
   if (owned === undefined) return false;
   const status = isObject(live.status) ? live.status : {};
@@ -69,7 +66,7 @@ function mayBeRefused(live: KubeObject, fields: JsonObject): boolean {
   );
 }
 
-/** Whether an apply would add only fields that the CRD lacks. This avoids repeating a rejected write in every tick. */
+/** Returns the live object if an apply would add only fields that the CRD lacks. That write can be skipped. */
 export async function onlyAddsUndeclared(
   session: Session,
   type: ResourceType,
@@ -77,7 +74,7 @@ export async function onlyAddsUndeclared(
   fields: JsonObject,
 ): Promise<KubeObject | undefined> {
   const live = session.lastSeen(type, key);
-  if (live === undefined || !mayBeRefused(live, fields)) return undefined;
+  if (live === undefined || !mayHaveBeenRejected(live, fields)) return undefined;
   for (const path of undeclaredIn(await statusSchema(session, type), fields))
     session.noteUndeclared(type, path);
   const left = withoutUndeclared(session, type, fields);

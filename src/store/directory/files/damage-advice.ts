@@ -16,7 +16,7 @@ const OWN_UID =
 const RUN =
   `${BACKUP} Without one, make sure that the run has ended before you remove the file: removing it makes the run unknown, ` +
   'so it no longer blocks other runs, and its slot may be run again if it was not recorded.';
-const NOBODY =
+const NO_MANIFEST =
   `${RUN} If the file belongs to a schedule whose manifest was removed, its unfinished ` +
   'runs lose their owner.';
 const EVENT_ONLY = `${BACKUP} Without one, remove the file: only this event is lost.`;
@@ -32,7 +32,7 @@ export function isHarmlessToMiss(known: Known): boolean {
 /** Explains how to repair a damaged state file and what removing it would lose. */
 export function damageAdvice(path: string, known: Known): string {
   if (path.startsWith(EVENTS)) return EVENT_ONLY;
-  if (known.declared === undefined) return NOBODY;
+  if (known.declared === undefined) return NO_MANIFEST;
   if (!isHarmlessToMiss(known)) return RUN;
   return declaredUid(known.declared.manifest, known.declared.key) === undefined ? NO_UID : OWN_UID;
 }

@@ -20,7 +20,7 @@ import { stateWriter } from './state-writer.ts';
 
 async function highestVersion(session: Session): Promise<number> {
   const kinds = await session.reader.kinds();
-  const paths = (await Promise.all(kinds.map((folder) => session.reader.pathsOfKind(folder)))).flat();
+  const paths = (await Promise.all(kinds.map((directory) => session.reader.pathsOfKind(directory)))).flat();
   let highest = 0;
   for (const file of (await session.reader.storedAt(paths)).values()) {
     if (file.state !== 'stored') continue;
@@ -31,7 +31,7 @@ async function highestVersion(session: Session): Promise<number> {
 
 const OVERLAP = 'the next tick would read the state files as duplicate manifests';
 
-async function openApart(session: Session, place: LockPlace): Promise<Opening> {
+async function openUnlessOverlapping(session: Session, place: LockPlace): Promise<Opening> {
   const overlap = await overlapOf(place.files, place.root, session.sources);
   if (overlap === undefined) return openStateDirectory(place);
   const fix = 'pass --state a directory that contains no manifests';
@@ -40,8 +40,8 @@ async function openApart(session: Session, place: LockPlace): Promise<Opening> {
 
 /** Checks the directory again, because it may have been repaired or upgraded since the store was opened. */
 export async function checkDirectory(session: Session, place: LockPlace): Promise<Opening> {
-  const opening = await openApart(session, place);
-  session.refusal = opening.ok ? undefined : opening.diagnostic;
+  const opening = await openUnlessOverlapping(session, place);
+  session.openError = opening.ok ? undefined : opening.diagnostic;
   if (!opening.ok) session.report(opening.diagnostic);
   return opening;
 }
@@ -57,7 +57,7 @@ async function prepareLocked(session: Session, place: LockPlace): Promise<Prepar
   return { ok: true, diagnostics: session.diagnostics() };
 }
 
-async function giveUp(session: Session, place: LockPlace): Promise<void> {
+async function releaseAfterFailure(session: Session, place: LockPlace): Promise<void> {
   session.writer = undefined;
   try {
     await releaseLock(place);
@@ -99,10 +99,10 @@ export async function prepareState(session: Session): Promise<Preparation> {
     const locked = await lockDirectory(session, place);
     if (!locked.ok) return locked;
     const prepared = await prepareLocked(session, place);
-    if (!prepared.ok) await giveUp(session, place);
+    if (!prepared.ok) await releaseAfterFailure(session, place);
     return prepared;
   } catch (error) {
-    await giveUp(session, place);
+    await releaseAfterFailure(session, place);
     return { ok: false, diagnostic: unusableBecause(place.root, error) };
   }
 }

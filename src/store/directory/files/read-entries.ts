@@ -16,7 +16,7 @@ export interface Entry {
 
 export interface UnreadDirectory {
   /** Relative to the state directory. */
-  readonly folder: string;
+  readonly directory: string;
   readonly reason: string;
 }
 
@@ -31,12 +31,12 @@ interface Tombstones {
   readonly read: ReadonlyMap<string, Tombstone>;
   /** Unreadable tombstones, by object path. */
   readonly damaged: ReadonlyMap<string, Damaged>;
-  readonly folders: readonly NamespaceDirectory[];
+  readonly directories: readonly NamespaceDirectory[];
 }
 
-async function readTombstones(session: Session, folder: string): Promise<Tombstones> {
-  const folders = await session.reader.namespacesOfKind(`${TOMBSTONES}/${folder}`);
-  const paths = folders.flatMap((one) => one.paths).map((path) => path.slice(TOMBSTONES.length + 1));
+async function readTombstones(session: Session, directory: string): Promise<Tombstones> {
+  const directories = await session.reader.namespacesOfKind(`${TOMBSTONES}/${directory}`);
+  const paths = directories.flatMap((one) => one.paths).map((path) => path.slice(TOMBSTONES.length + 1));
   const read = new Map<string, Tombstone>();
   const damaged = new Map<string, Damaged>();
   await mapBounded(paths, 16, async (path) => {
@@ -48,7 +48,7 @@ async function readTombstones(session: Session, folder: string): Promise<Tombsto
       damaged.set(path, { state: 'damaged', reason, file: tombstonePath(path) });
     }
   });
-  return { read, damaged, folders };
+  return { read, damaged, directories };
 }
 
 function declaredOf(
@@ -64,16 +64,16 @@ function declaredOf(
 }
 
 export async function readEntries(session: Session, type: ResourceType): Promise<Entries> {
-  const folder = kindDirectory(type.group, type.kind);
-  const [folders, tombstones] = await Promise.all([
-    session.reader.namespacesOfKind(folder),
-    readTombstones(session, folder),
+  const directory = kindDirectory(type.group, type.kind);
+  const [directories, tombstones] = await Promise.all([
+    session.reader.namespacesOfKind(directory),
+    readTombstones(session, directory),
   ]);
-  const unread = [...folders, ...tombstones.folders].flatMap((one): readonly UnreadDirectory[] =>
-    one.fault === undefined ? [] : [{ folder: one.folder, reason: one.fault }],
+  const unread = [...directories, ...tombstones.directories].flatMap((one): readonly UnreadDirectory[] =>
+    one.fault === undefined ? [] : [{ directory: one.directory, reason: one.fault }],
   );
-  const reasons = new Map(unread.map((one) => [one.folder.replace(`${TOMBSTONES}/`, ''), one.reason]));
-  const stored = await session.reader.storedAt(folders.flatMap((one) => one.paths));
+  const reasons = new Map(unread.map((one) => [one.directory.replace(`${TOMBSTONES}/`, ''), one.reason]));
+  const stored = await session.reader.storedAt(directories.flatMap((one) => one.paths));
   const declared = declaredOf(session, type);
   const all = new Set([
     ...declared.keys(),

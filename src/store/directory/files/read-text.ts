@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, open, readlink } from 'node:fs/promises';
 
 /** Well above the API server's object size limit of 1.5 MiB. */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_BYTES = 16 * 1024 * 1024;
 const FLAGS = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
 
 function fault(code: string, path: string): Error {
@@ -31,7 +31,7 @@ async function readUpTo(file: FileHandle, size: number, path: string): Promise<U
     const { bytesRead } = await file.read(buffer, length, buffer.length - length, null);
     if (bytesRead === 0) return buffer.subarray(0, length);
     length += bytesRead;
-    if (length > MOST_BYTES) throw fault('EFBIG', path);
+    if (length > MAX_BYTES) throw fault('EFBIG', path);
     if (length === buffer.length) buffer = Buffer.concat([buffer], length * 2);
   }
 }
@@ -40,7 +40,7 @@ async function readRegular(file: FileHandle, path: string): Promise<Uint8Array> 
   const stats = await file.stat();
   if (stats.isDirectory()) throw fault('EISDIR', path);
   if (!stats.isFile()) throw fault('EFTYPE', path);
-  if (stats.size > MOST_BYTES) throw fault('EFBIG', path);
+  if (stats.size > MAX_BYTES) throw fault('EFBIG', path);
   return readUpTo(file, stats.size, path);
 }
 

@@ -60,9 +60,9 @@ function checkMeta(root: string, meta: Meta): Opening {
   }
 }
 
-function notOurs({ root }: LockPlace, strangers: string): Opening {
+function notAStateDirectory({ root }: LockPlace, unrelated: string): Opening {
   const fix = `Pass a new or empty directory to --state. If this state directory has lost its ${META}, restore that file.`;
-  const diagnostic = unusable(root, `it has no ${META} and contains unrelated files: ${strangers}`, fix);
+  const diagnostic = unusable(root, `it has no ${META} and contains unrelated files: ${unrelated}`, fix);
   const why = 'a tick writes and removes files there, which could damage unrelated files';
   return { ok: false, diagnostic: { ...diagnostic, why } };
 }
@@ -83,11 +83,13 @@ export async function openStateDirectory(place: LockPlace): Promise<Opening> {
   try {
     const text = await readMeta();
     if (text !== undefined) return checkMeta(place.root, parseMeta(text));
-    const strangers = await readIfThere(() => findUnrelatedFiles(place));
-    if (strangers === undefined) return { ok: true, resourceVersion: undefined };
+    const unrelated = await readIfThere(() => findUnrelatedFiles(place));
+    if (unrelated === undefined) return { ok: true, resourceVersion: undefined };
     // Another process may have initialised the directory since the first read.
     const begun = await readMeta();
-    return begun === undefined ? notOurs(place, strangers) : checkMeta(place.root, parseMeta(begun));
+    return begun === undefined
+      ? notAStateDirectory(place, unrelated)
+      : checkMeta(place.root, parseMeta(begun));
   } catch (error) {
     return { ok: false, diagnostic: unusableBecause(place.root, error) };
   }
@@ -112,7 +114,7 @@ const LEVELS = 3;
 export async function removeLeftovers(place: LockPlace, path = place.root, levels = LEVELS): Promise<void> {
   for (const entry of await place.files.list(path)) {
     const here = join(path, entry.name);
-    if (!entry.folder) {
+    if (!entry.isDirectory) {
       const isOurs = isTemporary(entry.name) || (path === place.root && isLockLeftover(entry.name));
       if (isOurs) await removeIfThere(place, here);
     } else if (path === place.root && entry.name === TOMBSTONES) {

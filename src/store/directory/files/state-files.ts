@@ -3,7 +3,7 @@ import { readText } from './read-text.ts';
 
 export interface DirectoryEntry {
   readonly name: string;
-  readonly folder: boolean;
+  readonly isDirectory: boolean;
 }
 
 /**
@@ -40,17 +40,17 @@ async function writeNew(path: string, text: string, durable: boolean): Promise<v
 }
 
 async function syncDirectory(path: string): Promise<void> {
-  const folder = await open(path, 'r');
+  const directory = await open(path, 'r');
   try {
-    await folder.sync();
+    await directory.sync();
   } finally {
-    await folder.close();
+    await directory.close();
   }
 }
 
 async function list(path: string): Promise<readonly DirectoryEntry[]> {
   const entries = await readdir(path, { withFileTypes: true });
-  return entries.map((entry) => ({ name: entry.name, folder: entry.isDirectory() }));
+  return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
 }
 
 export const machineFiles: StateFiles = {

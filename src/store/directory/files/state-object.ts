@@ -98,7 +98,7 @@ function isAnnotated(value: unknown): value is Annotated {
   return isObject(value) && Object.values(value).every((then) => then === null || typeof then === 'string');
 }
 
-/** An invalid value is an error. Ignoring it would silently revert the overrides. */
+/** Parses the stored annotation overrides. An invalid value is an error, because ignoring it would revert them. */
 function parseAnnotated(text: string | undefined): Annotated | undefined | 'unusable' {
   if (text === undefined) return undefined;
   const value = parseJson(text);

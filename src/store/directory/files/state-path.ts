@@ -1,7 +1,7 @@
 import type { ObjectKey } from '#core/object/object.ts';
 import { sha256 } from '#store/directory/digest.ts';
 
-/** Leaves room for `.json` within the file system's limit of 255 bytes. */
+/** Short enough for the name and `.json` to fit the file system's limit of 255 bytes. */
 const MAX_NAME_BYTES = 240;
 const KEPT_BYTES = 180;
 
@@ -27,19 +27,19 @@ function encodeSegment(text: string): string {
 }
 
 /** Also escapes text that equals a reserved directory name. */
-function encodeBeside(reserved: string, text: string): string {
+function encodeAvoiding(reserved: string, text: string): string {
   return text === reserved ? escapeCharacter(text.charAt(0)) + text.slice(1) : encodeSegment(text);
 }
 
 /** The directory of a kind, relative to the state directory, with `/`. */
 export function kindDirectory(group: string, kind: string): string {
-  const first = group === '' ? CORE_GROUP : encodeBeside(CORE_GROUP, group);
+  const first = group === '' ? CORE_GROUP : encodeAvoiding(CORE_GROUP, group);
   return `${first}/${encodeSegment(kind.toLowerCase())}`;
 }
 
 /** The object's file, relative to the state directory. */
 export function objectPath(key: ObjectKey): string {
-  const namespace = key.namespace === '' ? NO_NAMESPACE : encodeBeside(NO_NAMESPACE, key.namespace);
+  const namespace = key.namespace === '' ? NO_NAMESPACE : encodeAvoiding(NO_NAMESPACE, key.namespace);
   return `${kindDirectory(key.group, key.kind)}/${namespace}/${encodeSegment(key.name)}.json`;
 }
 
@@ -47,14 +47,14 @@ export function objectPath(key: ObjectKey): string {
  * Decodes a namespace directory's name. Returns '' for cluster scope, and undefined if the name was shortened
  * or is invalid.
  */
-export function namespaceOfDirectory(folder: string): string | undefined {
-  const name = folder.slice(folder.lastIndexOf('/') + 1);
+export function namespaceOfDirectory(directory: string): string | undefined {
+  const name = directory.slice(directory.lastIndexOf('/') + 1);
   if (name === NO_NAMESPACE) return '';
   const bytes = name.replace(/%[0-9A-F]{2}/g, (coded) =>
     String.fromCharCode(Number.parseInt(coded.slice(1), 16)),
   );
   const text = Buffer.from(bytes, 'latin1').toString();
-  return encodeBeside(NO_NAMESPACE, text) === name ? text : undefined;
+  return encodeAvoiding(NO_NAMESPACE, text) === name ? text : undefined;
 }
 
 /** A tombstone records that an object was deleted while its manifest still exists. */

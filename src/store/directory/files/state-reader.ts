@@ -15,8 +15,8 @@ const READS_IN_FLIGHT = 16;
 
 export interface NamespaceDirectory {
   /** Relative to the state directory. */
-  readonly folder: string;
-  /** Sorted paths with object file names. They are not necessarily regular files. */
+  readonly directory: string;
+  /** The sorted paths of the entries that are named like object files. They may not be regular files. */
   readonly paths: readonly string[];
   /** Why the directory could not be read. */
   readonly fault?: string;
@@ -26,9 +26,9 @@ export interface NamespaceDirectory {
 export interface StateReader {
   readonly stored: (path: string) => Promise<Stored>;
   readonly tombstone: (path: string) => Promise<Tombstone | undefined>;
-  readonly namespacesOfKind: (folder: string) => Promise<readonly NamespaceDirectory[]>;
+  readonly namespacesOfKind: (directory: string) => Promise<readonly NamespaceDirectory[]>;
   /** Returns the sorted object files of a kind. Rejects if any of its directories is unreadable. */
-  readonly pathsOfKind: (folder: string) => Promise<readonly string[]>;
+  readonly pathsOfKind: (directory: string) => Promise<readonly string[]>;
   readonly kinds: () => Promise<readonly string[]>;
   readonly storedAt: (paths: readonly string[]) => Promise<ReadonlyMap<string, Stored>>;
 }
@@ -56,9 +56,11 @@ async function entriesOf(files: StateFiles, path: string): Promise<readonly Dire
   }
 }
 
-async function foldersOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
+async function directoriesOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
   const entries = await onFile(join(root, path), 'read', () => entriesOf(files, join(root, path)));
-  return entries.filter((entry) => entry.folder && isObjectDirectory(entry.name)).map((entry) => entry.name);
+  return entries
+    .filter((entry) => entry.isDirectory && isObjectDirectory(entry.name))
+    .map((entry) => entry.name);
 }
 
 async function objectFilesOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
@@ -76,18 +78,18 @@ function mayBeNamespace(name: string): boolean {
 async function readNamespace(
   files: StateFiles,
   root: string,
-  folder: string,
+  directory: string,
   entry: DirectoryEntry,
 ): Promise<NamespaceDirectory | undefined> {
-  if (!entry.folder) {
+  if (!entry.isDirectory) {
     const fault = 'it is not a directory';
-    return mayBeNamespace(entry.name) ? { folder, paths: [], fault } : undefined;
+    return mayBeNamespace(entry.name) ? { directory, paths: [], fault } : undefined;
   }
   if (!isObjectDirectory(entry.name)) return undefined;
   try {
-    return { folder, paths: await objectFilesOf(files, root, folder) };
+    return { directory, paths: await objectFilesOf(files, root, directory) };
   } catch (error) {
-    if (error instanceof StoreFailure) return { folder, paths: [], fault: error.reason };
+    if (error instanceof StoreFailure) return { directory, paths: [], fault: error.reason };
     throw error;
   }
 }
@@ -101,7 +103,7 @@ async function readNamespaces(
   const read = await mapBounded(entries, READS_IN_FLIGHT, (entry) =>
     readNamespace(files, root, `${kind}/${entry.name}`, entry),
   );
-  return read.flatMap((folder) => folder ?? []);
+  return read.flatMap((directory) => directory ?? []);
 }
 
 async function readStored(files: StateFiles, root: string, path: string): Promise<Stored> {
@@ -127,9 +129,9 @@ async function readTombstone(files: StateFiles, root: string, path: string): Pro
 }
 
 async function listKinds(files: StateFiles, root: string): Promise<readonly string[]> {
-  const groups = await foldersOf(files, root, '.');
+  const groups = await directoriesOf(files, root, '.');
   const kinds = await mapBounded(groups, READS_IN_FLIGHT, async (group) =>
-    (await foldersOf(files, root, group)).map((kind) => `${group}/${kind}`),
+    (await directoriesOf(files, root, group)).map((kind) => `${group}/${kind}`),
   );
   return kinds.flat();
 }
@@ -148,12 +150,12 @@ export function stateReader(files: StateFiles, root: string | undefined): StateR
   return {
     stored: (path) => readStored(files, root, path),
     tombstone: (path) => readTombstone(files, root, path),
-    namespacesOfKind: (folder) => readNamespaces(files, root, folder),
-    pathsOfKind: async (folder) => {
-      const namespaces = await foldersOf(files, root, folder);
+    namespacesOfKind: (directory) => readNamespaces(files, root, directory),
+    pathsOfKind: async (directory) => {
+      const namespaces = await directoriesOf(files, root, directory);
       return (
         await mapBounded(namespaces, READS_IN_FLIGHT, (name) =>
-          objectFilesOf(files, root, `${folder}/${name}`),
+          objectFilesOf(files, root, `${directory}/${name}`),
         )
       ).flat();
     },

@@ -26,8 +26,8 @@ export interface StateWriter {
   /** Removes object files, ignoring missing ones. */
   readonly drop: (paths: readonly string[]) => Promise<void>;
   /** Writes the tombstone of an object. */
-  readonly bury: (path: string, uid: string) => Promise<void>;
-  readonly unbury: (paths: readonly string[]) => Promise<void>;
+  readonly writeTombstone: (path: string, uid: string) => Promise<void>;
+  readonly removeTombstones: (paths: readonly string[]) => Promise<void>;
   /** Reserves a unique number from the resource version counter. */
   readonly nextVersion: () => Promise<number>;
   readonly hasWritten: () => boolean;
@@ -38,7 +38,7 @@ export interface StateWriter {
 interface WriterState {
   readonly lock: LockPlace;
   readonly digest: string;
-  readonly folders: Set<string>;
+  readonly directories: Set<string>;
   last: number;
   limit: number;
   temporaries: number;
@@ -56,7 +56,7 @@ async function guard(state: WriterState): Promise<void> {
 }
 
 async function makeDirectory(state: WriterState, path: string): Promise<void> {
-  if (path === '' || path === '.' || state.folders.has(path)) return;
+  if (path === '' || path === '.' || state.directories.has(path)) return;
   const parent = path.includes('/') ? directoryOf(path) : '.';
   await makeDirectory(state, parent);
   const { files, root } = state.lock;
@@ -68,7 +68,7 @@ async function makeDirectory(state: WriterState, path: string): Promise<void> {
       if (codeOf(error) !== 'EEXIST') throw error;
     }
   });
-  state.folders.add(path);
+  state.directories.add(path);
 }
 
 async function removeQuietly(state: WriterState, path: string): Promise<void> {
@@ -80,9 +80,9 @@ async function removeQuietly(state: WriterState, path: string): Promise<void> {
   }
 }
 
-function temporaryIn(state: WriterState, folder: string): string {
+function temporaryIn(state: WriterState, directory: string): string {
   state.temporaries += 1;
-  return join(state.lock.root, folder, temporaryName(state.digest, state.temporaries));
+  return join(state.lock.root, directory, temporaryName(state.digest, state.temporaries));
 }
 
 interface TextFile {
@@ -94,10 +94,11 @@ interface TextFile {
 async function replaceFiles(state: WriterState, targets: readonly TextFile[]): Promise<void> {
   const { files, root } = state.lock;
   const staged = targets.map(({ path, text }) => {
-    const folder = path.includes('/') ? directoryOf(path) : '.';
-    return { path, text, folder, temporary: temporaryIn(state, folder) };
+    const directory = path.includes('/') ? directoryOf(path) : '.';
+    return { path, text, directory, temporary: temporaryIn(state, directory) };
   });
-  for (const folder of new Set(staged.map((file) => file.folder))) await makeDirectory(state, folder);
+  for (const directory of new Set(staged.map((file) => file.directory)))
+    await makeDirectory(state, directory);
   const failures = await mapBounded(staged, WRITES_IN_FLIGHT, (file) =>
     onFile(join(root, file.path), 'write', () => files.writeNew(file.temporary, file.text, true)).then(
       () => undefined,
@@ -112,8 +113,8 @@ async function replaceFiles(state: WriterState, targets: readonly TextFile[]): P
   for (const file of staged) {
     await onFile(join(root, file.path), 'write', () => files.rename(file.temporary, join(root, file.path)));
   }
-  for (const folder of new Set(staged.map((file) => file.folder))) {
-    await onFile(join(root, folder), 'write', () => files.syncDirectory(join(root, folder)));
+  for (const directory of new Set(staged.map((file) => file.directory))) {
+    await onFile(join(root, directory), 'write', () => files.syncDirectory(join(root, directory)));
   }
 }
 
@@ -149,19 +150,19 @@ async function putBatch(state: WriterState, records: readonly StateRecord[]): Pr
 
 async function removeFiles(state: WriterState, paths: readonly string[]): Promise<void> {
   const { files, root } = state.lock;
-  const folders = new Set<string>();
+  const directories = new Set<string>();
   for (const path of paths) {
     await onFile(join(root, path), 'remove', async () => {
       try {
         await files.remove(join(root, path));
-        folders.add(directoryOf(path));
+        directories.add(directoryOf(path));
       } catch (error) {
         if (codeOf(error) !== 'ENOENT') throw error;
       }
     });
   }
-  for (const folder of folders)
-    await onFile(join(root, folder), 'remove', () => files.syncDirectory(join(root, folder)));
+  for (const directory of directories)
+    await onFile(join(root, directory), 'remove', () => files.syncDirectory(join(root, directory)));
   state.written = true;
 }
 
@@ -182,7 +183,7 @@ export function stateWriter(lock: LockPlace, last: number): StateWriter {
   const state: WriterState = {
     lock,
     digest,
-    folders: new Set(),
+    directories: new Set(),
     last,
     limit: last,
     temporaries: 0,
@@ -197,11 +198,12 @@ export function stateWriter(lock: LockPlace, last: number): StateWriter {
       return written;
     },
     drop: (paths) => inBatches(state, paths, (batch) => removeFiles(state, batch)),
-    bury: (path, uid) =>
+    writeTombstone: (path, uid) =>
       inBatches(state, [{ path: tombstonePath(path), text: tombstoneText(uid) }], (batch) =>
         replaceFiles(state, batch),
       ),
-    unbury: (paths) => inBatches(state, paths.map(tombstonePath), (batch) => removeFiles(state, batch)),
+    removeTombstones: (paths) =>
+      inBatches(state, paths.map(tombstonePath), (batch) => removeFiles(state, batch)),
     nextVersion: async () => {
       await guard(state);
       return takeVersion(state, 0);

@@ -14,7 +14,7 @@ const VOLUME = 'lost+found';
 
 interface Survey {
   readonly objects: string[];
-  stranger: string | undefined;
+  unrelatedPath: string | undefined;
 }
 
 async function entriesOf(place: LockPlace, path: string): Promise<readonly DirectoryEntry[]> {
@@ -24,12 +24,12 @@ async function entriesOf(place: LockPlace, path: string): Promise<readonly Direc
 
 /** Searches until it finds an unrelated file. `levels` is the remaining directory depth. */
 async function survey(place: LockPlace, path: string, levels: number, found: Survey): Promise<void> {
-  for (const { name, folder } of await entriesOf(place, path)) {
-    if (found.stranger !== undefined) return;
+  for (const { name, isDirectory } of await entriesOf(place, path)) {
+    if (found.unrelatedPath !== undefined) return;
     const here = `${path}/${name}`;
-    if (folder && levels > 0 && isObjectDirectory(name)) await survey(place, here, levels - 1, found);
-    else if (!folder && levels === 0 && isObjectFile(name)) found.objects.push(here);
-    else if (folder || !isTemporary(name)) found.stranger = here;
+    if (isDirectory && levels > 0 && isObjectDirectory(name)) await survey(place, here, levels - 1, found);
+    else if (!isDirectory && levels === 0 && isObjectFile(name)) found.objects.push(here);
+    else if (isDirectory || !isTemporary(name)) found.unrelatedPath = here;
   }
 }
 
@@ -47,8 +47,8 @@ async function someIsOurs(place: LockPlace, paths: readonly string[]): Promise<b
   return false;
 }
 
-function isExpected({ name, folder }: DirectoryEntry): boolean {
-  if (folder) return name === VOLUME || name === TOMBSTONES || isObjectDirectory(name);
+function isExpected({ name, isDirectory }: DirectoryEntry): boolean {
+  if (isDirectory) return name === VOLUME || name === TOMBSTONES || isObjectDirectory(name);
   return isLockName(name) || isTemporary(name);
 }
 
@@ -63,11 +63,15 @@ function listText(names: readonly string[]): string {
  */
 export async function findUnrelatedFiles(place: LockPlace): Promise<string | undefined> {
   const entries = await entriesOf(place, '.');
-  const strange = entries.filter((entry) => !isExpected(entry)).map(({ name }) => name);
-  if (strange.length > 0) return listText(strange);
-  const folders = entries.filter(({ name, folder }) => folder && name !== VOLUME).map(({ name }) => name);
-  const found: Survey = { objects: [], stranger: undefined };
-  for (const name of folders) await survey(place, name, name === TOMBSTONES ? LEVELS : LEVELS - 1, found);
-  if (found.stranger !== undefined) return found.stranger;
-  return folders.length === 0 || (await someIsOurs(place, found.objects)) ? undefined : listText(folders);
+  const unexpected = entries.filter((entry) => !isExpected(entry)).map(({ name }) => name);
+  if (unexpected.length > 0) return listText(unexpected);
+  const directories = entries
+    .filter(({ name, isDirectory }) => isDirectory && name !== VOLUME)
+    .map(({ name }) => name);
+  const found: Survey = { objects: [], unrelatedPath: undefined };
+  for (const name of directories) await survey(place, name, name === TOMBSTONES ? LEVELS : LEVELS - 1, found);
+  if (found.unrelatedPath !== undefined) return found.unrelatedPath;
+  return directories.length === 0 || (await someIsOurs(place, found.objects))
+    ? undefined
+    : listText(directories);
 }

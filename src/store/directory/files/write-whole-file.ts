@@ -9,7 +9,7 @@ function isReplaceable(path: string): boolean {
   return found === undefined || found.isFile() || found.isSymbolicLink();
 }
 
-function refusal(path: string): Error {
+function notAFileError(path: string): Error {
   return Object.assign(new Error(`${path} is not a regular file`), { code: 'EFTYPE' });
 }
 
@@ -22,7 +22,7 @@ export async function writeWholeFile(
   text: string,
   files: StateFiles = machineFiles,
 ): Promise<void> {
-  if (!isReplaceable(path)) throw refusal(path);
+  if (!isReplaceable(path)) throw notAFileError(path);
   const temporary = join(dirname(path), `.minutehand-${randomDigits(6)}.tmp`);
   try {
     await files.writeNew(temporary, text, true);
