@@ -152,6 +152,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--backup NAME',
     '--target KIND/NAME',
     '--name NAME',
+    '--parameter NAME=VALUE',
     '--despite-running',
     '--dry-run client|server',
     ...INPUT,
