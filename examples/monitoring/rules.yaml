@@ -1,5 +1,5 @@
 # Rules for Prometheus 2.42 or later. `npm run gen` generates prometheus-rule.yaml, for the Prometheus
-# Operator, from this file. docs/guides/monitoring.md explains each alert.
+# Operator, from this file. docs/reference/metrics-and-alerts.md explains each alert.
 groups:
   # Recording rules give all schedule kinds the same metric names.
   - name: minutehand-figures

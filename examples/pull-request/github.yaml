@@ -44,9 +44,9 @@ jobs:
 
       - uses: OWNER/minutehand@main
         with:
-          fail-on: fires-now,cancels,invalid,never-fires,stops,unresolved-schedule,unprotected
+          fail-on: fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected
           reports: reports
-          # statuses: cluster
+          # statuses: cluster # then add cancels to fail-on
       # The remaining steps are optional.
       - name: Timeline
         if: ${{ !cancelled() }}

@@ -33,7 +33,7 @@ minutehand:
     - code=0
     - >-
       minutehand diff --repo . --fetch --base "git:origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME" --now "$now"
-      --fail-on fires-now,cancels,invalid,never-fires,stops,unresolved-schedule,unprotected
+      --fail-on fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected
       --full-report "$CI_JOB_URL/artifacts/browse/reports"
       --report markdown=reports/comment.md --report junit=reports/junit.xml
       --report sarif=reports/diff.sarif --report json=reports/diff.json

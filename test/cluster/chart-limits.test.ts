@@ -1,4 +1,4 @@
-/** The limits of the chart's ServiceAccount, as docs/reference/security.md states them, and the check before an uninstall. */
+/** The limits of the chart's ServiceAccount, as docs/reference/permissions.md states them, and the check before an uninstall. */
 
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';

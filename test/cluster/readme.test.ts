@@ -24,7 +24,10 @@ const STAND_INS = [
   'npm ci: the modules that are installed already',
 ];
 
-const section = sectionOf(readFileSync('docs/guides/installation.md', 'utf8'), 'With kustomize');
+const page = readFileSync('docs/guides/installation.md', 'utf8');
+const section = ['With kustomize', 'Create a schedule', 'Operate it', 'Uninstall the overlays']
+  .map((heading) => sectionOf(page, heading))
+  .join('\n');
 const blocks = blocksOf(section);
 const shell = blocks.filter(({ language }) => language === 'sh').map(({ text }) => text);
 const shown = blocks.filter(({ language }) => language === 'text').map(({ text }) => text);

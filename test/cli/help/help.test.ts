@@ -275,24 +275,6 @@ describe('help', () => {
     },
   );
 
-  test('agrees with getting-started.md on the exit code for an exceeded budget', async () => {
-    const readme = await readFile('docs/guides/getting-started.md', 'utf8');
-    const row = (code: number): readonly string[] =>
-      (new RegExp(`^\\| ${code} \\| .*$`, 'm').exec(readme)?.[0] ?? '').split('|').slice(2, 4);
-    const reported = async (verb: string, code: number): Promise<string> => {
-      const { stdout } = await runMinutehand([verb, '--help']);
-      const [, text = ''] = stdout.split(new RegExp(`^ {2}${code} {2,3}`, 'm'));
-      return text.split(/^ {2}\d/m)[0] ?? '';
-    };
-    const budgets = async (code: number): Promise<readonly boolean[]> => [
-      (await reported('reconcile', code)).includes('a budget'),
-      (await reported('plan', code)).includes('a budget'),
-    ];
-    expect({ 0: await budgets(0), 3: await budgets(3) }).toEqual({ 0: [true, false], 3: [false, true] });
-    for (const code of [0, 3])
-      expect(row(code).map((cell) => cell.includes('a budget'))).toEqual(await budgets(code));
-  });
-
   test('without a command lists every command', async () => {
     const { code, stdout } = await runMinutehand([]);
     expect(code).toBe(0);

@@ -46,7 +46,7 @@ describe('each alert', () => {
   });
 
   test('has a heading of its own in the monitoring page, in the order of the rules', () => {
-    const headings = [...readFileSync(PAGE, 'utf8').matchAll(/^### (Minutehand\w+)$/gm)].map(
+    const headings = [...readFileSync(PAGE, 'utf8').matchAll(/^\| `(Minutehand\w+)` \|/gm)].map(
       ([, name]) => name,
     );
     expect(headings).toEqual(alerts.map(({ alert }) => alert));

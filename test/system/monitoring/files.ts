@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 const FOLDER = 'examples/monitoring';
 export const RULES = resolve(FOLDER, 'rules.yaml');
 export const TRIAL = resolve(FOLDER, 'try/prometheus.yaml');
-export const PAGE = 'docs/guides/monitoring.md';
+export const PAGE = 'docs/reference/metrics-and-alerts.md';
 
 export interface Rule {
   readonly alert?: string;

@@ -83,14 +83,13 @@ test('gitlab-ci.yaml runs for merge requests and keeps its reports, also when a 
 });
 
 test('the docs and pipelines recommend the same guards, and the Action keeps its default', () => {
-  const common = 'fires-now,cancels,invalid,never-fires,stops';
-  expect(ACTION.inputs['fail-on']?.default).toBe(`${common},unresolved`);
+  expect(ACTION.inputs['fail-on']?.default).toBe('fires-now,cancels,invalid,never-fires,stops,unresolved');
   const texts = [
     ...['gitlab-ci.yaml', 'github.yaml', 'github-fork-safe-report.yaml'].map(readExample),
-    readFileSync('docs/guides/pull-requests.md', 'utf8'),
+    ...['README.md', 'docs/guides/pull-requests.md'].map((page) => readFileSync(page, 'utf8')),
   ];
   for (const text of texts) {
     const asked = new Set([...text.matchAll(/fail-on:? (fires-now,[\w,-]+)/g)].map(([, guards]) => guards));
-    expect([...asked]).toEqual([`${common},unresolved-schedule,unprotected`]);
+    expect([...asked]).toEqual(['fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected']);
   }
 });
