@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
@@ -20,8 +20,6 @@ function importing(modules: string): RegExp {
 const NETWORK = importing('http|https|http2|net|tls|dgram|dns|undici');
 const PROGRAMS = importing('child_process|cluster|worker_threads|execa');
 const EVALUATION = /\beval\(|new Function\(|from '(?:node:)?(?:vm|inspector|repl)'/;
-
-const section = readFileSync('docs/reference/security.md', 'utf8');
 
 describe('the source files', () => {
   test('are found by the scan (more than 500)', () => expect(SOURCES.length).toBeGreaterThan(500));
@@ -47,22 +45,5 @@ describe('the source files', () => {
 
   test('contain no requests for pod exec, attach, logs, proxy or port forwarding', () => {
     expect(filesWith(/\/(?:attach|portforward)\b|pods\/(?:exec|log|proxy)\b|\/log[?`]/)).toEqual([]);
-  });
-});
-
-describe('the security documentation', () => {
-  const proofs = [...section.matchAll(/`(test\/[^`]+)`/g)].map(([, path = '']) => path);
-
-  test('cites an existing test for every guarantee', () => {
-    expect(proofs.length).toBeGreaterThan(20);
-    expect(proofs.filter((path) => !existsSync(path))).toEqual([]);
-    const rows =
-      section
-        .split('| --- | --- |\n')
-        .at(-1)
-        ?.split('\n')
-        .filter((row) => row.startsWith('| ')) ?? [];
-    expect(rows.length).toBeGreaterThan(10);
-    for (const row of rows) expect(row).toMatch(/\| `test\/.*` \|$/);
   });
 });

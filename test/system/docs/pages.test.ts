@@ -82,9 +82,22 @@ test('every page that the program, chart, policies and examples name exists, wit
   expect(named.filter((href) => !resolves('README.md', href))).toEqual([]);
 });
 
-test('the README shows real output', async () => {
-  const samples = [...read('README.md').matchAll(/npx minutehand (.*)\n```\n\n```text\n([^`]+)/g)];
-  expect(samples).toHaveLength(2);
-  for (const [, command, shown] of samples)
-    expect((await runMinutehand(command.split(' '))).stdout).toContain(shown);
+/** A command on the examples, and the excerpt of its output that follows it. */
+const SAMPLE = /^(?:npx )?minutehand (.* -f examples\/.*)\n```\n\n```text\n(.*(?:\n(?!```).*)*)/gm;
+
+test.each([
+  'README.md',
+  'docs/guides/coverage.md',
+  'docs/guides/getting-started.md',
+  'docs/guides/status.md',
+  'docs/guides/troubleshooting.md',
+  'docs/guides/validation.md',
+])('%s shows the real output of its commands', async (page) => {
+  const scratch = await temporaryFolder();
+  const samples = [...read(page).matchAll(SAMPLE)];
+  expect(samples).not.toEqual([]);
+  for (const [, command = '', shown] of samples) {
+    const { stdout, stderr } = await runMinutehand(command.replace('/tmp/', `${scratch}/`).split(' '));
+    expect(stdout + stderr, command).toContain(shown);
+  }
 });

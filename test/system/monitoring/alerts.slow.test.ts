@@ -45,11 +45,11 @@ describe('each alert', () => {
     }
   });
 
-  test('has a heading of its own in the monitoring page, in the order of the rules', () => {
-    const headings = [...readFileSync(PAGE, 'utf8').matchAll(/^\| `(Minutehand\w+)` \|/gm)].map(
+  test('has a row in the alerts reference, in the order of the rules', () => {
+    const listed = [...readFileSync(PAGE, 'utf8').matchAll(/^\| `(Minutehand\w+)` \|/gm)].map(
       ([, name]) => name,
     );
-    expect(headings).toEqual(alerts.map(({ alert }) => alert));
+    expect(listed).toEqual(alerts.map(({ alert }) => alert));
   });
 });
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { METRIC_NAMES } from '#render/metrics/definitions.ts';
+import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { allRules, PAGE } from './files.ts';
 import { knownNames, namesIn, namesOfObjects } from './metric-names.ts';
@@ -72,7 +72,8 @@ test('the monitoring page names every metric', () => {
   const named = new Set(
     [...readFileSync(PAGE, 'utf8').matchAll(/`(minutehand_\w+)`/g)].map(([, name]) => name),
   );
-  expect([...named].sort()).toEqual([...namesOfObjects(), ...METRIC_NAMES].sort());
+  const health = Object.values(HEALTH_METRICS).map(({ name }) => name);
+  expect([...named].sort()).toEqual([...namesOfObjects(), ...METRIC_NAMES, ...health].sort());
 });
 
 describe('the dashboard', () => {
