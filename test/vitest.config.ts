@@ -5,12 +5,26 @@ import { ClosingLine } from './support/closing-line.ts';
 /** Tests that need a program other than Node, or that run a large matrix. */
 const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
 
+/** The pure layers, without their simulations and crash sweeps. */
+const UNIT = [
+  'test/{core,api,kinds,render,schemas}/**/*.test.ts',
+  'test/analysis/!(simulation)/*.test.ts',
+  'test/drivers/job/**/!(template-limits).test.ts',
+];
+
 const COMMON = {
   root: new URL('..', import.meta.url).pathname,
   pool: 'forks',
   testTimeout: 300_000,
   hookTimeout: 120_000,
   taskTitleValueFormatTruncate: 120,
+};
+
+/** Sharing a worker between files avoids loading the sources again for each file. */
+const SHARED_WORKER = {
+  ...COMMON,
+  isolate: false,
+  setupFiles: ['test/support/reset-zod.ts', 'test/support/seed-properties.ts'],
 };
 
 export default defineConfig({
@@ -20,16 +34,9 @@ export default defineConfig({
     maxWorkers: Math.min(availableParallelism() + 1, 8),
     reporters: ['default', new ClosingLine()],
     projects: [
-      // Sharing a worker between files avoids loading the sources again for each file.
+      { test: { ...SHARED_WORKER, name: 'unit', include: UNIT, exclude: SLOW } },
       {
-        test: {
-          ...COMMON,
-          name: 'fast',
-          include: ['test/**/*.test.ts'],
-          exclude: SLOW,
-          isolate: false,
-          setupFiles: ['test/support/reset-zod.ts', 'test/support/seed-properties.ts'],
-        },
+        test: { ...SHARED_WORKER, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] },
       },
       { test: { ...COMMON, name: 'slow', include: SLOW, setupFiles: ['test/support/seed-properties.ts'] } },
     ],
