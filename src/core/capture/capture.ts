@@ -36,7 +36,7 @@ export type Origin = (typeof ORIGINS)[number];
 
 /** A tick's complete input, from which its decisions can be reproduced offline. */
 export interface Capture extends Recording {
-  /** The version of the program that made it. */
+  /** The Minutehand version that wrote the capture. */
   readonly program: string;
   readonly now: Instant;
   readonly origin: Origin;
@@ -44,7 +44,7 @@ export interface Capture extends Recording {
   readonly config: JsonObject;
   /** Diagnostics from reading the manifests and from the store. */
   readonly findings: { readonly input: readonly Diagnostic[]; readonly store: readonly Diagnostic[] };
-  /** Some manifest could not be read. */
+  /** At least one manifest could not be read. */
   readonly failedReads: boolean;
 }
 

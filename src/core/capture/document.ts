@@ -17,7 +17,7 @@ interface SourcedDocument {
   readonly reason?: string;
 }
 
-/** Absent, unreadable and empty are three states here too. */
+/** A serialised `Listing`. It keeps absent, unreadable and empty lists distinct. */
 type ListingDocument =
   | {
       readonly state: 'read';
@@ -29,7 +29,7 @@ type ListingDocument =
   | { readonly state: 'absent' }
   | Extract<Listing, { state: 'unreadable' }>;
 
-/** The published form of a capture. */
+/** The JSON format of a capture file. */
 export interface CaptureDocument {
   readonly kind: typeof CAPTURE_KIND;
   readonly formatVersion: typeof CAPTURE_FORMAT;

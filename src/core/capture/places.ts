@@ -59,7 +59,6 @@ function readMark(text: string, document: PlacesDocument): Mark | undefined {
   return key === undefined || value === undefined ? undefined : { key, value };
 }
 
-/** Returns the pointers with malformed positions. */
 export function unreadablePlaces(document: PlacesDocument): readonly string[] {
   return Object.entries(document.fields).flatMap(([at, text]) =>
     readMark(text, document) === undefined ? [at] : [],

@@ -77,7 +77,7 @@ function redactMetadata({ annotations, ...metadata }: Metadata, mask: Mask): Met
 }
 
 function redactObject({ apiVersion, kind, metadata, ...rest }: KubeObject, mask: Mask): KubeObject {
-  // Beyond its checked metadata an object is plain data.
+  // The fields other than metadata are plain JSON, so the cast is safe.
   const members = Object.entries(rest).filter(([, value]) => value !== undefined);
   const redacted = redact(Object.fromEntries(members) as { [key: string]: Json }, mask);
   return {

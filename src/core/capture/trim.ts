@@ -5,7 +5,7 @@ import type { JsonObject, KubeObject, ManagedFieldsEntry, SourcedObject } from '
 import { EVENT } from '#core/object/resource.ts';
 import type { CapturedList } from './capture.ts';
 
-/** Keeps only the ownership of status fields. */
+/** Reduces a managedFields entry to the top-level status fields that it owns. */
 function trimEntry({ manager, operation, subresource, fieldsV1 }: ManagedFieldsEntry): ManagedFieldsEntry {
   const status = fieldsV1?.['f:status'];
   const marks: JsonObject = isObject(status)
@@ -67,7 +67,7 @@ export function trimLists(
   });
 }
 
-/** An object that is secret as a whole. */
+/** Whether the object is a core Secret. Captures never include one. */
 export function isSecret(object: KubeObject): boolean {
   const { group, kind } = keyOf(object);
   return group === '' && kind === 'Secret';

@@ -29,7 +29,7 @@ export interface AppliedOrderDocument extends Omit<AppliedScheduleDocument, 'ver
   readonly state: AppliedOrder['state'];
 }
 
-/** The JSON form of an apply report. Each change is counted once. */
+/** The JSON form of an apply report. */
 export interface AppliedDocument {
   readonly formatVersion: 1;
   readonly partial: boolean;

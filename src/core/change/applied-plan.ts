@@ -9,14 +9,14 @@ function changesOf({ changes }: JsonObject): readonly JsonObject[] {
   return Array.isArray(changes) ? changes.filter(isObject) : [];
 }
 
-/** Whether `held` contains `wanted`. It may have extra store-assigned values, such as a run's uid. */
-function holds(held: Json | undefined, wanted: Json): boolean {
+/** Whether `held` contains `wanted`. Extra fields that the store assigned, such as a run's uid, are allowed. */
+function containsValue(held: Json | undefined, wanted: Json): boolean {
   if (Array.isArray(wanted)) {
     if (!Array.isArray(held) || held.length !== wanted.length) return false;
-    return wanted.every((one, index) => holds(held[index], one));
+    return wanted.every((one, index) => containsValue(held[index], one));
   }
   if (!isObject(wanted)) return sameValue(held, wanted);
-  return isObject(held) && Object.entries(wanted).every(([name, value]) => holds(held[name], value));
+  return isObject(held) && Object.entries(wanted).every(([name, value]) => containsValue(held[name], value));
 }
 
 /** Whether the entry has no remaining changes and its effects are visible. */
@@ -29,7 +29,7 @@ function isDone(saved: JsonObject, current: JsonObject | undefined, status: Json
   // Without a status write as evidence, the decision itself must be unchanged.
   return writes.length === 0
     ? sameValue(verdictOf(saved), verdictOf(current))
-    : writes.every(({ fields = {} }) => holds(status ?? {}, fields));
+    : writes.every(({ fields = {} }) => containsValue(status ?? {}, fields));
 }
 
 /**

@@ -21,7 +21,6 @@ export interface ScheduleChanges {
   readonly backfill?: true;
 }
 
-/** The deletes that a retention policy requires. */
 export interface RetentionChanges {
   readonly type: ResourceType;
   readonly key: ObjectKey;
@@ -30,7 +29,6 @@ export interface RetentionChanges {
   readonly changes: readonly DeleteChange[];
 }
 
-/** The planned changes for one order. */
 export interface OrderChanges {
   readonly type: ResourceType;
   readonly key: ObjectKey;

@@ -9,7 +9,6 @@ import { checkLanes } from './check-lanes.ts';
 import { checkOrderChanges } from './check-order.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
 
-/** A violated invariant. */
 export interface Problem {
   readonly key?: ObjectKey;
   /** The `keyId` of each schedule or order that caused the violation. Omitted for totals, such as a budget. */
@@ -23,7 +22,7 @@ function problemOf(key: ObjectKey, what: string): Problem {
 
 /** Recounts the changes instead of trusting the reported counts. */
 function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): Problem[] {
-  // Earlier failures are not listed in the set, so they cannot be recounted.
+  // Orders that failed in earlier ticks are not in the change set, so their count is taken as reported.
   const { failedEarlier } = set.counts.works ?? {};
   const counts = countChanges(set.schedules, set.retention, set.works, failedEarlier);
   const problems: Problem[] = [];
@@ -36,7 +35,7 @@ function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): Prob
 }
 
 /** Detects duplicate writes to an object, across all schedules. */
-function checkDoubles(set: ChangeSet): Problem[] {
+function checkDuplicates(set: ChangeSet): Problem[] {
   const seen = new Map<string, string>();
   const problems: Problem[] = [];
   function see(id: string, owner: string, key: ObjectKey, what: string): void {
@@ -71,7 +70,7 @@ function checkReported({ works, diagnostics }: ChangeSet): Problem[] {
   return unreported.map(({ key }) => problemOf(key, 'an invalid job without an error diagnostic'));
 }
 
-/** One wrong expiry casts doubt on the others, so all of them are held back. */
+/** Checks the Backups marked for deletion. If one mark is wrong, all orders that set a mark are blamed. */
 function checkExpiries({ works, now }: ChangeSet, facts: Facts): Problem[] {
   const marking = works.filter(({ changes }) =>
     changes.some(({ verb, reason }) => verb === 'annotate' && reason === 'Retention'),
@@ -99,7 +98,6 @@ export function toDiagnostic({ key, what }: Problem, why = 'none of the changes 
   };
 }
 
-/** Returns all violated invariants. */
 export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[] {
   const facts = factsOf(input);
   const problems = set.schedules.flatMap((schedule) =>
@@ -113,7 +111,7 @@ export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[
   problems.push(
     ...checkReported(set),
     ...checkDeleted(set),
-    ...checkDoubles(set),
+    ...checkDuplicates(set),
     ...checkExpiries(set, facts),
   );
   return [...problems, ...checkCounts(set, input.settings)];

@@ -14,7 +14,7 @@ const OTHERS_GO_ON =
   'this is a bug in Minutehand; the changes for this object are skipped, and other objects are not affected';
 
 /** Drops the schedule's changes and marks its verdict as failed. */
-function heldBack(schedule: ScheduleChanges): ScheduleChanges {
+function withoutChanges(schedule: ScheduleChanges): ScheduleChanges {
   return {
     ...schedule,
     verdict: { code: 'failed', detail: 'its changes failed the self-check' },
@@ -22,9 +22,12 @@ function heldBack(schedule: ScheduleChanges): ScheduleChanges {
   };
 }
 
-/** Also drops all retention deletes, because a run may be the only evidence of a slot that was not recorded. */
+/**
+ * Drops the changes of the blamed objects. It also drops all retention deletes, because a run may be the only
+ * evidence of a slot that was not recorded.
+ */
 function withoutBlamed(set: ChangeSet, blamed: ReadonlySet<string>): ChangeSet {
-  const schedules = set.schedules.map((one) => (blamed.has(keyId(one.key)) ? heldBack(one) : one));
+  const schedules = set.schedules.map((one) => (blamed.has(keyId(one.key)) ? withoutChanges(one) : one));
   const works = set.works.filter(({ key }) => !blamed.has(keyId(key)));
   const { failedEarlier } = set.counts.works ?? {};
   return {

@@ -5,7 +5,6 @@ import type { Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { type Mask, maskSecrets, newMask } from './mask.ts';
 
-/** One field that a change sets, alters or removes. */
 export interface FieldDiff {
   /** A JSON pointer into the new value, or into the old value for a removed field. */
   readonly path: string;

@@ -1,7 +1,7 @@
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 
-/** The remaining create budget of each lane. */
+/** Tracks the remaining create budget of each lane (a shared repository, cluster or BackupClass). */
 export interface LaneRoom {
   /** Returns the first lane whose budget is exhausted. */
   readonly full: (lanes: readonly ObjectKey[]) => ObjectKey | undefined;
@@ -9,7 +9,7 @@ export interface LaneRoom {
   readonly release: (lanes: readonly ObjectKey[]) => void;
 }
 
-/** @param most creates per lane */
+/** @param most the maximum number of creates per lane */
 export function laneRoom(most: number): LaneRoom {
   const taken = new Map<string, number>();
   const used = (lane: ObjectKey): number => taken.get(keyId(lane)) ?? 0;

@@ -128,7 +128,7 @@ function maskItems(items: readonly Json[], mask: Mask, name: string): Json {
   });
 }
 
-/** Whether a string names the adjacent value. An assignment does not. */
+/** Whether the `name` of a name/value pair marks the value as secret. A `NAME=value` string does not. */
 function isHolder(name: Json | undefined): name is string {
   return typeof name === 'string' && isSecretName(name) && !/[=:]/.test(name);
 }

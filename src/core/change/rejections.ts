@@ -1,6 +1,6 @@
 import type { AppliedChange } from './applied.ts';
 
-/** RBAC, and Minutehand's own admission policies. */
+/** Matches errors caused by Minutehand's installation: its RBAC permissions or its admission policies. */
 const OWN_FAULT =
   / cannot \S+ resource "|cannot set (blockOwnerDeletion|an ownerRef)|AdmissionPolicy 'minutehand[-.]/;
 /** A quota, an admission plugin, policy or webhook, or a terminating namespace. */
@@ -14,7 +14,7 @@ export function isRejection({ change, state, message = '' }: AppliedChange): boo
   return DENIED.test(message) || (change.verb === 'create' && NOT_CREATED.test(message));
 }
 
-/** Whether the writes of one owner have a rejection and no other failure. */
+/** Whether at least one write failed and every failure is a rejection (see `isRejection`). */
 export function isOnlyRejected(applied: readonly AppliedChange[]): boolean {
   const failed = applied.filter(({ change, state }) => state === 'failed' && change.verb !== 'event');
   return failed.length > 0 && failed.every(isRejection);

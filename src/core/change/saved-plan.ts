@@ -44,7 +44,6 @@ function nameOf({ kind, namespace, name }: JsonObject): string {
   return `${text(kind)} ${namespace === undefined ? '' : `${text(namespace)}/`}${text(name)}`;
 }
 
-/** Indexes a document's list by object. */
 export function entriesOf(list: Json | undefined): Entries {
   const entries = Array.isArray(list) ? list.filter(isObject) : [];
   return new Map(entries.map((entry) => [`${String(entry.apiVersion)} ${nameOf(entry)}`, entry]));
@@ -67,7 +66,6 @@ function slotOf({ verdict }: JsonObject): Json | undefined {
   return isObject(verdict) ? verdict.slot : undefined;
 }
 
-/** Returns the verdict code and its slot. */
 export function verdictOf(entry: JsonObject): Json {
   return [codeOf(entry) ?? null, slotOf(entry) ?? null];
 }
@@ -89,10 +87,10 @@ function entryText(saved: JsonObject | undefined, current: JsonObject | undefine
 const PROSE = new Set(['message', 'note', 'detail', 'actor', 'what', 'why', 'fix']);
 /** Status fields that only report results. Plans saved by an earlier version lack them. */
 const RESULTS = ['lastSuccessfulTime', 'lastFailureTime', 'consecutiveFailures'];
-/** The same, for the annotations of a created object. */
+/** Annotations that only report results. Plans saved by an earlier version lack them. */
 const RECORDS = ['minutehand.dev/artifact', 'minutehand.dev/warnings'];
 
-/** Whether a change, or a whole finished order, starts and deletes nothing. */
+/** Whether a change only records a result or emits an event. For a finished order, whether all its changes do. */
 function onlyRecords(value: Json): boolean {
   if (!isObject(value)) return false;
   const { verb, reason, state, changes } = value;
@@ -115,7 +113,7 @@ function onlyRewords(value: Json): boolean {
   return typeof path === 'string' && /^\/status\/(.*\/)?message$/.test(path);
 }
 
-/** Removes the sentences that another release may word differently. The user's spec and metadata stay whole. */
+/** Removes messages, which another release may word differently. Messages in `spec` and `metadata` are kept. */
 function withoutProse(value: Json): Json {
   if (Array.isArray(value))
     return value.filter((item) => !onlyRewords(item) && !onlyRecords(item)).map(withoutProse);

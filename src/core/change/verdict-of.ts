@@ -5,14 +5,14 @@ import type { Unmet } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-type Owed = Pick<Verdict, 'slot' | 'lateSeconds' | 'superseded' | 'expired' | 'next'>;
+type DueFields = Pick<Verdict, 'slot' | 'lateSeconds' | 'superseded' | 'expired' | 'next'>;
 
 function withNext(next: Instant | undefined): Pick<Verdict, 'next'> {
   return next === undefined ? {} : { next };
 }
 
-/** The superseded and expired counts exclude the latest slot. */
-function duePart({ slot, oldest, count, lateSeconds, next, expired }: DueSlots): Owed {
+/** Returns the verdict's slot fields. The superseded and expired counts exclude the latest slot. */
+function dueFields({ slot, oldest, count, lateSeconds, next, expired }: DueSlots): DueFields {
   const gone = expired === undefined ? 0 : expired.count - (expired.latest === slot ? 1 : 0);
   const older = count - 1 - gone;
   const first = gone > 0 ? expired?.next : oldest;
@@ -26,7 +26,7 @@ function duePart({ slot, oldest, count, lateSeconds, next, expired }: DueSlots):
 }
 
 /** Slots do not expire while the schedule is suspended. */
-function unaged({ expired: _expired, ...owed }: DueSlots): DueSlots {
+function withoutExpired({ expired: _expired, ...owed }: DueSlots): DueSlots {
   return owed;
 }
 
@@ -46,46 +46,46 @@ export function verdictOf(decision: Decision): Verdict {
     case 'suspended':
       return {
         code: 'suspended',
-        ...(decision.owed ? duePart(unaged(decision.owed)) : withNext(decision.next)),
+        ...(decision.owed ? dueFields(withoutExpired(decision.owed)) : withNext(decision.next)),
       };
     case 'resumed':
       return {
         code: 'suspended',
-        ...duePart(unaged(decision.owed)),
+        ...dueFields(withoutExpired(decision.owed)),
         detail: 'the slot passed while the schedule was suspended',
       };
     case 'waiting':
       return { code: 'waiting', ...withNext(decision.next) };
     case 'expired':
-      return { code: 'expired', ...duePart(decision.owed) };
+      return { code: 'expired', ...dueFields(decision.owed) };
     case 'held':
-      return { code: 'held', ...duePart(decision.owed), runs: names(decision.by) };
+      return { code: 'held', ...dueFields(decision.owed), runs: names(decision.by) };
     case 'blocked':
       return {
         code: decision.plan.blocked[0]?.code ?? 'held',
-        ...duePart(decision.owed),
+        ...dueFields(decision.owed),
         detail: sentences(decision.plan.blocked),
       };
     case 'empty':
-      return { code: 'empty', ...duePart(decision.owed), detail: sentences(decision.plan.omitted) };
+      return { code: 'empty', ...dueFields(decision.owed), detail: sentences(decision.plan.omitted) };
     case 'done':
       return {
         code: 'fired',
-        ...duePart(decision.owed),
+        ...dueFields(decision.owed),
         runs: names(decision.runs),
         detail: decision.runs.length === 1 ? 'the run already exists' : 'the runs already exist',
       };
     case 'leaving':
       return {
         code: 'held',
-        ...duePart(decision.owed),
+        ...dueFields(decision.owed),
         runs: names([decision.run]),
         detail: 'the run of the slot is being deleted',
       };
     case 'taken':
-      return { code: 'conflict', ...duePart(decision.owed), runs: [decision.name] };
+      return { code: 'conflict', ...dueFields(decision.owed), runs: [decision.name] };
     case 'deferred':
-      return { code: 'deferred', ...duePart(decision.owed), detail: decision.budget };
+      return { code: 'deferred', ...dueFields(decision.owed), detail: decision.budget };
     case 'fire':
       return firedVerdict(decision);
   }
@@ -94,14 +94,14 @@ export function verdictOf(decision: Decision): Verdict {
 function firedVerdict(decision: Decision & { readonly state: 'fire' }): Verdict {
   const { creates, existing, unmet, plan, owed } = decision;
   const started = [...names(existing), ...creates.map(({ key }) => key.name)];
-  const { runs = started, code } = unmetPart(unmet);
+  const { runs = started, code } = unmetVerdict(unmet);
   const details = [...new Set([...unmet.map(unmetText), ...plan.omitted.map(({ what }) => what)])];
   const detail = details.length === 0 ? {} : { detail: details.join('; ') };
-  return { code, ...duePart(owed), ...(runs.length === 0 ? {} : { runs }), ...detail };
+  return { code, ...dueFields(owed), ...(runs.length === 0 ? {} : { runs }), ...detail };
 }
 
 /** A partly started slot takes its verdict from the remaining targets. */
-function unmetPart(unmet: readonly Unmet[]): Pick<Verdict, 'code' | 'runs'> {
+function unmetVerdict(unmet: readonly Unmet[]): Pick<Verdict, 'code' | 'runs'> {
   const taken = unmet.flatMap((one) => (one.state === 'taken' ? [one.name] : []));
   if (taken.length > 0) return { code: 'conflict', runs: taken };
   const blocked = unmet.find((one) => one.state === 'blocked');

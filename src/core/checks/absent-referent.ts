@@ -14,7 +14,7 @@ export interface Pointer {
   readonly why: string;
 }
 
-/** Only group and kind take part in a look-up. */
+/** Builds a `ResourceType` with dummy fields, because referent lookups use only the group and kind. */
 export function lookUpType({ group, kind }: Pointer['type']): ResourceType {
   return { group, kind, version: '', plural: '', singular: '', shortNames: [], namespaced: true };
 }

@@ -23,7 +23,7 @@ export function reportPlaceholder(object: KubeObject, finding: Finding): Finding
   return { code: 'TemplateSyntax', severity, path, what: `${path.join('.')} contains ${what}`, why, fix };
 }
 
-/** The same for a cron expression or time zone. */
+/** Reports an unsubstituted placeholder in a cron expression or time zone instead of the parse error. */
 export function reportTimingPlaceholder(
   { expression, zone }: Pick<TimingInput, 'expression' | 'zone'>,
   problem: TimingProblem,

@@ -8,7 +8,7 @@ import type { RunIndex } from '#core/run/run-index.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-/** The state of each run that a slot needs. */
+/** The runs that a slot needs, grouped by whether they exist, are terminating, are blocked or can be created. */
 export interface Census {
   readonly existing: readonly Run[];
   readonly leaving: readonly Run[];
@@ -31,16 +31,15 @@ function placeOf(planned: PlannedRun, found: Found, input: DecideInput, slot: In
   // A slot's only run is matched by slot, regardless of its name. Multiple runs are matched by name.
   const single = found.single && target === '' ? found.runs[0] : undefined;
   const same = found.runs.find(isSameTarget);
-  const run = single ?? same ?? found.byName.get(name) ?? ownNamesake(input, named, slot);
+  const run = single ?? same ?? found.byName.get(name) ?? ownedRunWithName(input, named, slot);
   if (run === undefined) return named === undefined ? 'missing' : 'taken';
   return isSameTarget(run) ? run : 'taken';
 }
 
-/** The existing runs of the slot. */
 interface Found {
   readonly runs: readonly Run[];
   readonly byName: ReadonlyMap<string, Run>;
-  /** The plan has one run. */
+  /** The slot needs exactly one run. */
   readonly single: boolean;
 }
 
@@ -71,7 +70,7 @@ export function takeCensus(input: DecideInput, plan: RunPlan, slot: Instant): Ce
 }
 
 /** An owned run with the slot's name belongs to that slot, unless its annotation names another. */
-function ownNamesake(
+function ownedRunWithName(
   { kind, schedule, runs }: DecideInput,
   named: KubeObject | undefined,
   slot: Instant,

@@ -15,7 +15,6 @@ import type { DecideInput } from './census.ts';
 import { type Census, takeCensus } from './census.ts';
 import { replacements } from './delete-run.ts';
 
-/** Extracts the input of the slot engine from a schedule. */
 export function timingInput(
   { timing }: Pick<BaseSchedule, 'timing'>,
   extend: ExtendedDays | undefined,
@@ -81,9 +80,9 @@ function waiting(timing: Timing, { next, overlooked }: SlotDecision & { readonly
   return { state: 'waiting', timing, next, ...(overlooked === undefined ? {} : { overlooked }) };
 }
 
-type Owed = DueSlots & { readonly state: 'due' | 'expired' };
+type DueOrExpired = DueSlots & { readonly state: 'due' | 'expired' };
 
-function decideDue(input: DecideInput, timing: Timing, owed: Owed): Decision {
+function decideDue(input: DecideInput, timing: Timing, owed: DueOrExpired): Decision {
   const { schedule } = input;
   const plan = schedule.planRuns(owed.slot, timing);
   const census = takeCensus(input, plan, owed.slot);
@@ -100,7 +99,7 @@ function decideDue(input: DecideInput, timing: Timing, owed: Owed): Decision {
   const taken = unmet.find((one) => one.state === 'taken');
   if (taken !== undefined && missing.length === 0)
     return { state: 'taken', timing, owed, plan, name: taken.name };
-  return gated(input, { timing, owed, plan, census });
+  return applyConcurrencyPolicy(input, { timing, owed, plan, census });
 }
 
 interface Due {
@@ -119,7 +118,7 @@ function irreplaceableRuns({ kind, schedule, runs }: DecideInput): readonly Run[
 }
 
 /** Applies the concurrency policy to the runs that the slot still needs. */
-function gated(input: DecideInput, { timing, owed, plan, census }: Due): Decision {
+function applyConcurrencyPolicy(input: DecideInput, { timing, owed, plan, census }: Due): Decision {
   const { kind, schedule, runs, others } = input;
   const { terminatingRuns, replaces } = kind.rules;
   const own = schedule.pin?.besideOwn === true ? [] : runs;

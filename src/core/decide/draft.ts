@@ -146,7 +146,7 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   const writer = writerOf(kind, source.object, settings);
   const opened = openSchedule(kind, source, { settings, now, referents });
   if (opened.state === 'invalid') return invalidDraft(kind, source, opened.findings);
-  // Only Minutehand skips the slots of a suspension. The native schedulers catch up on resume.
+  // Only Minutehand skips slots that passed while suspended. Native schedulers run them on resume.
   const catchesUp = writer.state === 'observed' && opened.schedule.resumed;
   const schedule = catchesUp ? { ...opened.schedule, resumed: false } : opened.schedule;
   const runsUnread = areRunsDeferred(source, context);
@@ -195,7 +195,10 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   return { state: 'entry', source, entry: withRemovals(entry, now) };
 }
 
-/** A manual status edit or a restore also makes another manager the owner, which can leave the schedule unmanaged. */
+/**
+ * Notes that another field manager owns the status. A manual edit or a restore can cause this, and then no
+ * controller runs the schedule.
+ */
 function otherWriter(
   kind: ScheduleKind,
   { metadata: { name, namespace } }: KubeObject,
@@ -222,7 +225,7 @@ function rangeOfEntry(
   return timing === undefined ? undefined : rangeOf(timingInput(schedule, extend), timing);
 }
 
-/** Leaves the schedule unchanged, because an unread list must not count as empty. */
+/** Returns an `unreadable` verdict for a schedule whose runs were not read. An unread list must not count as empty. */
 export function needingRuns(
   kind: ScheduleKind,
   source: SourcedObject,

@@ -4,8 +4,9 @@ import type { Instant } from '#core/time/instant.ts';
 import { type Entry, plannedOutcomes, settle } from './settle.ts';
 
 /**
- * The only writes for an observed schedule: those that a tick left undone before the schedule was handed back. A
- * controller with an `activeField` stalls on a run that it did not create, until the status records that run.
+ * Plans the status write and marker removals that were still pending when a schedule was handed back to its native
+ * controller. A controller with an `activeField` stalls on a run that it did not create until the status records
+ * it.
  */
 export function finishHandBack(entry: Entry, now: Instant): readonly Change[] {
   const { kind, decision, runs, proved } = entry;

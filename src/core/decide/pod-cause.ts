@@ -9,7 +9,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { latestOf } from '#core/time/instant.ts';
 import { createdAt } from './stuck-run.ts';
 
-/** Why a run's pod is not doing its work. */
+/** The reason why a run's pod has failed or makes no progress. */
 export interface Cause {
   /**
    * `blocked`: the pod cannot be created or started. `waiting`: it lacks a node or a volume, which often passes.
@@ -29,10 +29,10 @@ const MAX_TEXT = 700;
 const CRASH_LOOP_RESTARTS = 5;
 /** The API server cuts `generateName` to this length, and appends five characters. */
 const MAX_POD_PREFIX = 58;
-/** The waiting reasons of a container that is making progress, or whose last exit is the cause. */
+/** Container waiting reasons that do not mean that the container cannot start. */
 const PASSING: readonly string[] = ['', 'ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
 
-/** Makes untrusted text safe to store and send. A log has its error at the end. */
+/** Masks secrets, strips control characters and truncates. It keeps the end, where a log has its error. */
 export function excerpt(message: string): string {
   const text = maskText(message, newMask())
     .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -92,7 +92,7 @@ function containersOf({ status }: KubeObject, ...lists: readonly string[]) {
 
 function logsCommand({ metadata }: KubeObject, container: string, isPrevious = false): { logs?: string } {
   const logs = `kubectl logs -n ${metadata.namespace ?? 'default'} ${metadata.name} -c ${container}${isPrevious ? ' --previous' : ''}`;
-  // Names from a file are not validated by a server, and the command is meant to be pasted.
+  // The user pastes this command into a shell, so omit it if a name contains unsafe characters.
   return /^[\w .-]+$/.test(logs) ? { logs } : {};
 }
 
@@ -130,7 +130,7 @@ function containerCause(pod: KubeObject): Cause | undefined {
   return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
 
-/** Undefined if the pod has succeeded, is working, or is starting without an error. */
+/** Diagnoses a pod. Returns undefined if it has succeeded, is running normally or is starting without an error. */
 export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): Cause | undefined {
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
   if (phase === 'Succeeded') return undefined;
@@ -166,8 +166,8 @@ export function isLivePod({ status, metadata }: KubeObject): boolean {
 }
 
 /**
- * Finds a Job's cause in its pods, live and newer ones first. Without a live pod, Warning
- * events count too, because they outlast deleted pods.
+ * Diagnoses a Job from its pods, preferring live and newer ones. Without a live pod it also uses Warning events,
+ * which outlast deleted pods.
  */
 export function jobCause(
   job: string,
@@ -196,7 +196,7 @@ export function jobCause(
   return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
 }
 
-/** A cause as one text, for a status message. */
+/** Formats a cause and its log command for a status message. */
 export function causeText({ text, logs }: Pick<Cause, 'text' | 'logs'>): string {
   return logs === undefined ? text : `${text}; see ${logs}`;
 }

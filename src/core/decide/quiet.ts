@@ -27,14 +27,14 @@ export function isIndependentOfRuns({ state }: Decision): boolean {
 }
 
 /**
- * A slot that is due on resume may have run before the suspension and lost its status write. Only the run
- * shows this, so runs are read while the slot is due.
+ * Whether a suspended schedule has a slot that is due on resume. That slot may have run and lost its status write,
+ * which only its run shows.
  */
 function isInDoubt({ rules }: ScheduleKind, decision: Decision): boolean {
   return rules.suspendedSlots === 'owed' && decision.state === 'suspended' && decision.owed !== undefined;
 }
 
-/** A tick may have ended between recording the last slot and releasing its run, which no status field shows. */
+/** Whether a run may still be marked as unrecorded, because a tick stopped right after its status write. */
 function mayHideRun(entry: Entry): boolean {
   const { anchor, anchorFrom, recordedSuccess = 0, object } = entry.schedule;
   const isAwaited = anchorFrom === 'status' && recordedSuccess < anchor;

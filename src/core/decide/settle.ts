@@ -18,7 +18,7 @@ export interface Entry {
   readonly kind: ScheduleKind;
   readonly schedule: Schedule;
   readonly runs: readonly Run[];
-  /** The result of `provedSlot` for these runs. */
+  /** The latest slot after the anchor that already has a run. */
   readonly proved: Instant | undefined;
   readonly decision: Decision;
   /** The possible slot times, if they depend on a uid that is not assigned yet. */

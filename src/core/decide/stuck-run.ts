@@ -32,7 +32,7 @@ export function startOfRun({ object, slot, startedAt }: Run): Instant | undefine
   return startedAt ?? later(createdAt(object), slot);
 }
 
-/** Undefined if no successful run shows its duration. */
+/** Returns the duration in seconds of the longest successful run, if any. */
 export function longestSuccess(runs: readonly Run[]): number | undefined {
   const durations = runs.flatMap((run) =>
     run.phase === 'succeeded' && run.finishedAt !== undefined

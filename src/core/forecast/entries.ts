@@ -5,7 +5,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { ForecastEntry } from './forecast-entry.ts';
 import type { CompiledTrigger } from './triggers.ts';
 
-/** A schedule of any kind. All have triggers. Only a kind that can start runs has a `decision` and runs. */
+/** An evaluated schedule of any kind. Entries of forecast-only kinds have no `decision` and no runs. */
 export type AnyEntry = Entry | ForecastEntry;
 
 export interface EntryList {
@@ -25,7 +25,7 @@ export function decidedEntries({ entries }: EntryList): readonly Entry[] {
   return [...entries.values()].filter((entry) => entry.decision !== undefined);
 }
 
-/** Empty if the schedule is invalid or being deleted. Built on demand, because a tick does not need them. */
+/** Returns the schedule's compiled cron expressions, or none if it is invalid or being deleted. */
 export function triggersOf(
   entry: AnyEntry | undefined,
   compiled = timingOf(entry?.decision),

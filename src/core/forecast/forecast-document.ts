@@ -18,7 +18,6 @@ export interface ForecastSlotDocument {
   readonly expressions?: readonly string[];
 }
 
-/** The JSON output of `next`. */
 export interface ForecastDocument {
   readonly formatVersion: 1;
   readonly now: string;
@@ -30,7 +29,7 @@ export interface ForecastDocument {
     readonly why?: string;
     readonly target?: string;
   })[];
-  /** The parts of a repository that may hold more schedules. */
+  /** Files and objects that were not evaluated and may contain more schedules. */
   readonly unresolved?: readonly Unresolved[];
 }
 

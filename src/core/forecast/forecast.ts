@@ -28,7 +28,6 @@ export interface ForecastSlot {
 }
 
 export interface ForecastWindow {
-  /** The maximum number of slots. */
   readonly count: number;
   /** No slot later than this. */
   readonly upTo?: Instant;
@@ -115,11 +114,10 @@ function slotsOf(
 ): readonly Instant[] {
   const named = note.instants.flatMap((base) => bases.get(base) ?? []);
   if (named.length > 0 || note.at <= after) return named;
-  const behind = slots.find((slot) => slot >= note.at);
-  return behind === undefined ? [] : [behind];
+  const following = slots.find((slot) => slot >= note.at);
+  return following === undefined ? [] : [following];
 }
 
-/** The next slots of one schedule, or why there are none. */
 export interface ScheduleForecast {
   /** The cluster or overlay of a repository. */
   readonly target?: string;
@@ -158,7 +156,6 @@ export function forecastSchedules(
   });
 }
 
-/** Explains an empty forecast. */
 export function whyNone({ verdict }: ScheduleChanges, timing: Timing | undefined): string {
   const { code, detail, next } = effectiveVerdict(verdict);
   if (timing !== undefined && code !== 'invalid')

@@ -76,7 +76,7 @@ export function mergedSlots(
   const lists = triggers.map((trigger): readonly TriggerSlot[] => {
     const { range } = trigger;
     if (range === undefined) return exactSlots(trigger, after, end, count);
-    // Every span that begins in the window ends before the next one begins.
+    // Count up to the start of the next range, so that a range which begins in the window is included.
     const horizon = upTo && (firstAfter(range.first, upTo) ?? upTo);
     const most = horizon ? Math.min(count, countBetween(range.last, after, horizon) + 1) : count;
     return spansAfter(range, after, most)

@@ -15,7 +15,7 @@ export interface Anchor {
 
 const SHOWN = 60;
 
-function garbage(path: readonly string[], shown: string): Finding {
+function invalidTimestamp(path: readonly string[], shown: string): Finding {
   return {
     code: 'InvalidTimestamp',
     severity: 'error',
@@ -26,7 +26,7 @@ function garbage(path: readonly string[], shown: string): Finding {
   };
 }
 
-function oddStatus(status: Json): Finding {
+function invalidStatus(status: Json): Finding {
   return {
     code: 'InvalidField',
     severity: 'error',
@@ -62,14 +62,16 @@ function anchorPlace({ status, metadata }: KubeObject, annotation: string | unde
 }
 
 /** Reports an invalid anchor annotation, unless it is already reported through the status field. */
-function garbageAnnotation(
+function invalidAnnotation(
   { metadata }: KubeObject,
   annotation: string | undefined,
   place: readonly string[],
 ): readonly Finding[] {
   if (annotation === undefined || place.at(-1) === annotation) return [];
   const held = readTimeValue(metadata.annotations?.[annotation]);
-  return held.state === 'garbage' ? [garbage(['metadata', 'annotations', annotation], held.shown)] : [];
+  return held.state === 'garbage'
+    ? [invalidTimestamp(['metadata', 'annotations', annotation], held.shown)]
+    : [];
 }
 
 /**
@@ -79,14 +81,15 @@ function garbageAnnotation(
 export function anchorOf(object: KubeObject, now: Instant, annotation?: string): Anchor {
   const field = readTime(object.status, 'lastScheduleTime');
   const place = anchorPlace(object, annotation);
-  const held = garbageAnnotation(object, annotation, place);
+  const held = invalidAnnotation(object, annotation, place);
   const created = readTimeValue(object.metadata.creationTimestamp);
   const findings: Finding[] = [...held];
   const { status } = object;
   const isOdd = status !== undefined && status !== null && !isObject(status);
-  if (isOdd) findings.push(oddStatus(status));
-  if (field.state === 'garbage') findings.push(garbage(place, field.shown));
-  if (created.state === 'garbage') findings.push(garbage(['metadata', 'creationTimestamp'], created.shown));
+  if (isOdd) findings.push(invalidStatus(status));
+  if (field.state === 'garbage') findings.push(invalidTimestamp(place, field.shown));
+  if (created.state === 'garbage')
+    findings.push(invalidTimestamp(['metadata', 'creationTimestamp'], created.shown));
   if (field.state === 'read' && field.at > now) findings.push(future(place, field.at, now));
   return {
     ...anchorAt(field, created, now),

@@ -13,11 +13,11 @@ export const DATABASE = resourceType('postgresql.cnpg.io', 'v1', 'Cluster', 'clu
 /** The types that hold data. */
 export const DATA_TYPES: readonly ResourceType[] = [CLAIM, STATEFUL_SET, DATABASE];
 
-/** The objects of one cluster, as backup rules see them. */
+/** The objects of one cluster, as input for `BackupRules.sources`. */
 export interface Inventory {
   /** The objects come from a cluster, so they have a status and none is hidden in a chart. */
   readonly isLive: boolean;
-  /** Its claims include those that StatefulSets, databases and unrendered charts will have. */
+  /** Includes the claims that StatefulSets, databases and unrendered charts will create. */
   readonly referents: Referents;
   /** The objects that were read, in one namespace or in all. */
   readonly list: (type: ResourceType, namespace?: string) => readonly KubeObject[];
@@ -30,7 +30,7 @@ export interface Inventory {
 export interface Reservation {
   /** Why the schedule does not back up the source. */
   readonly obstacle?: string | undefined;
-  /** Why it is not certain that it does. */
+  /** Why it is uncertain whether the schedule backs up the source. */
   readonly doubt?: string | undefined;
 }
 
@@ -43,7 +43,7 @@ export interface BackupSource extends Reservation {
   readonly lastSuccess?: Instant | null | undefined;
 }
 
-/** An object, or the values of an unrendered chart. */
+/** Something that a backup schedule depends on: an object, or the values of an unrendered chart. */
 export interface Part {
   /** The display name. */
   readonly name: string;
@@ -63,8 +63,8 @@ export interface Declared {
 }
 
 /**
- * A schedule's requirements, by role. A change breaks the schedule if it leaves a role without parts, or removes a Secret
- * that a part names. A role without `what` may be empty.
+ * A schedule's dependencies, by role. A change breaks the schedule if it empties a role, or removes a Secret that a
+ * dependency names. A role without `what` is optional.
  */
 export type Requirements = Readonly<
   Record<string, { readonly what?: string; readonly parts: readonly Part[] }>
@@ -87,7 +87,7 @@ export interface BackupRules {
   readonly needs?: BackupNeeds;
   /** The name of the trigger that makes backups. Default: all triggers. */
   readonly trigger?: string;
-  /** The schedule may be invalid. */
+  /** Returns the objects that the schedule backs up. It must tolerate an invalid schedule. */
   readonly sources: (schedule: KubeObject, inventory: Inventory) => readonly BackupSource[];
 }
 
@@ -110,7 +110,7 @@ export function isUncertain(value: Json | undefined): boolean {
   return UNCERTAIN_TEXT.test(JSON.stringify(value ?? null));
 }
 
-/** Manifests may leave out an object that the cluster has. */
+/** Describes a missing object: an obstacle in a cluster, but only a doubt in manifests, which may be incomplete. */
 export function absence(what: string, { isLive }: Pick<Inventory, 'isLive'>): Reservation {
   return isLive ? { obstacle: `${what} does not exist` } : { doubt: `${what} is not in the manifests` };
 }

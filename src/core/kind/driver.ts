@@ -48,13 +48,12 @@ export interface Wants {
   readonly templates: boolean | ((live: Live) => boolean);
 }
 
-/** The results of `Wants`. Anything that was not requested is `failed` or `unreadable`. */
+/** The results of `DriverReads`. Anything that was not requested is `failed` or `unreadable`. */
 export interface Live {
   readonly object: (reference: LiveReference) => LiveObject;
   readonly labelled: (reference: LabelledReference) => Referred;
 }
 
-/** A rendered string or an error. */
 export type Rendered =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: string };
@@ -69,7 +68,7 @@ export interface DriverInput {
   readonly now: Instant;
 }
 
-/** The input after the driver's `Wants` were read. */
+/** The input after the driver's `DriverReads` were read. */
 export interface OrderInput extends DriverInput {
   readonly live: Live;
   /** Set only if `wants` requested templates. */
@@ -128,7 +127,7 @@ export type OrderStep =
   | {
       readonly verb: 'apply';
       readonly change: OrderApply;
-      /** The status fields to write instead if `missing` pods could not be created. */
+      /** Returns the status fields to write instead if `missing` pods could not be created. */
       readonly without?: (missing: number) => JsonObject;
       /** It is not an error if the CRD has no status subresource. */
       readonly optional?: boolean;
@@ -150,8 +149,8 @@ export type OrderStep =
   | PartStep;
 
 /**
- * A write to one of an order's parts (its pods). Adjacent steps of a `batch` can run concurrently. A failed
- * create skips later batches but not the other steps.
+ * A write to one of an order's pods. Adjacent steps of a `batch` can run concurrently. A failed create skips later
+ * batches but not the other steps.
  */
 export type PartStep =
   | {
@@ -165,7 +164,7 @@ export type PartStep =
       readonly verb: 'free' | 'remove';
       readonly batch: number;
       readonly change: OrderRelease | OrderDelete;
-      /** Whether the write still applies to a part that changed after it was read. */
+      /** Whether the write still applies to a pod that changed after it was read. */
       readonly isStill: (fresh: KubeObject) => boolean;
     };
 
@@ -179,7 +178,7 @@ export interface OrderEnd {
   readonly detail: string;
 }
 
-/** The next time that an order needs attention, unless it or a part changes first. */
+/** The next time at which an order must be reconciled, unless it or one of its pods changes first. */
 export interface OrderTimer {
   readonly at: Instant;
   readonly reason: 'deadline' | 'backoff' | 'ttl';
@@ -205,21 +204,19 @@ export interface OrderPlan {
   readonly facts: readonly OrderFact[];
 }
 
-/** Identifies the completed orders of a type. */
 export interface CompletedOrders {
   readonly type: ResourceType;
   /** A field value that exactly these orders have. */
   readonly field: FieldValue;
 }
 
-/** A reference to one object of a known type. */
 export interface Lookup {
   readonly type: ResourceType;
   readonly namespace: string;
   readonly name: string;
 }
 
-/** An order type that holds results. If it is large, only sweeps list it. */
+/** A type that stores results, such as Backup. If its list is too large, only the hourly sweeps read it. */
 export interface Archive {
   readonly type: ResourceType;
   /** It is swept in the namespaces that have objects of these types. */
@@ -239,8 +236,8 @@ export interface Driver {
   /** The order types. Selectors apply to them as they do to schedules. */
   readonly orders: readonly ResourceType[];
   /**
-   * Completed orders that ticks ignore, even while terminating. They accumulate, so lists exclude them if the
-   * server can.
+   * Filters that match completed orders, which ticks ignore. They accumulate, so lists exclude them if the server
+   * can.
    */
   readonly spent: readonly CompletedOrders[];
   /** Other types that it reads, listed only while an order is unfinished. */
@@ -257,9 +254,8 @@ export interface Driver {
    * are gone; undefined if the order is independent of schedules, or if they could not be read.
    */
   readonly schedulesOf?: (order: KubeObject, referents: Referents) => readonly KubeObject[] | undefined;
-  /** Types that it creates. */
   readonly creates: readonly ResourceType[];
-  /** For the self-check: whether the driver may delete, or remove a finalizer from, the order or one of its parts. */
+  /** For the self-check: whether the driver may delete, or remove a finalizer from, the order or one of its pods. */
   readonly mayEnd: (object: KubeObject, order: KubeObject, verb: 'delete' | 'release') => boolean;
   /** For the self-check: describes each of these objects that retention must not mark for deletion. */
   readonly checkExpiry?: (
@@ -277,7 +273,7 @@ export interface Driver {
   readonly wants: (input: DriverInput) => Wants;
   /** Plans all orders, including those that need no changes. */
   readonly works: (input: OrderInput) => readonly OrderPlan[];
-  /** Simulates the order's parts. Without it, a simulated order ends after a fixed duration. */
+  /** Simulates the order's pods. Without it, a simulated order ends after a fixed duration. */
   readonly play?: PartPlay;
 }
 

@@ -6,7 +6,10 @@ import type { Instant } from '#core/time/instant.ts';
 import { latestOf } from '#core/time/instant.ts';
 import { FIELD_MANAGER } from './writer.ts';
 
-/** A change of the spec or of Minutehand's annotations, except by a controller that records its status. */
+/**
+ * Whether a managedFields entry is an edit of the spec or of Minutehand's annotations, and not a controller's
+ * write.
+ */
 export function isEdit({ manager, subresource, fieldsV1 = {} }: ManagedFieldsEntry): boolean {
   if (subresource || 'f:status' in fieldsV1) return false;
   const annotations = Object.keys(valueAt(fieldsV1, ['f:metadata', 'f:annotations']) ?? {});

@@ -38,7 +38,7 @@ export interface RunSource {
     | { readonly state: 'unreadable'; readonly reason: string };
 }
 
-/** An operator's own text. It is not masked yet. */
+/** A message from an operator's status. Secrets in it are not masked yet. */
 export interface StatusMessage {
   readonly message: string;
   readonly since: Instant | undefined;
@@ -89,7 +89,7 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   readonly failure?: StatusMessage | undefined;
   /** Set if the status says that the operator cannot run the schedule. */
   readonly error?: StatusMessage | undefined;
-  /** Set if the status casts doubt on a success. */
+  /** Set if the status reports a warning about a successful run. */
   readonly warning?: StatusMessage | undefined;
   readonly gaps?: GapCheck;
   /** The operator may skip slots by a rule that Minutehand does not evaluate. */

@@ -46,7 +46,10 @@ export interface Handover {
   readonly handBack: string;
 }
 
-/** Undefined if the schedule is not handed over. One with a mistyped scheduler counts, because it stays suspended too. */
+/**
+ * Describes a handed-over schedule, or returns undefined. A mistyped scheduler name counts, because the schedule
+ * stays suspended.
+ */
 export function handoverOf(kind: ScheduleKind, object: KubeObject): Handover | undefined {
   if (!object.metadata.annotations?.[SCHEDULER_ANNOTATION] || !isNativelySuspended(kind, object))
     return undefined;

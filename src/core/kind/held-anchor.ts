@@ -6,7 +6,7 @@ import type { KindRules } from './kind-rules.ts';
 type Rules = Pick<KindRules, 'anchorAnnotation' | 'statusAnnotations'>;
 
 /** Returns the annotation's value if the status field is missing or earlier. An invalid value is not ignored. */
-function heldAnchor({ anchorAnnotation }: Rules, { metadata, status }: KubeObject): string | undefined {
+function annotatedAnchor({ anchorAnnotation }: Rules, { metadata, status }: KubeObject): string | undefined {
   const text = anchorAnnotation && metadata.annotations?.[anchorAnnotation.annotation];
   if (anchorAnnotation === undefined || text === undefined) return undefined;
   const field = readTime(status, anchorAnnotation.field);
@@ -17,7 +17,7 @@ function heldAnchor({ anchorAnnotation }: Rules, { metadata, status }: KubeObjec
 
 /** Copies the anchor annotation into the status if it is later. The annotation is used if the CRD lacks the field. */
 export function withHeldAnchor(rules: Rules, object: KubeObject): KubeObject {
-  const held = heldAnchor(rules, object);
+  const held = annotatedAnchor(rules, object);
   const { status } = object;
   // A non-object status is left unchanged, so that it is reported.
   const odd = status !== undefined && status !== null && !isObject(status);

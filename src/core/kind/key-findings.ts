@@ -8,7 +8,7 @@ import type { Finding } from './kind.ts';
 
 type Field = 'annotations' | 'labels';
 const FIELDS: readonly Field[] = ['annotations', 'labels'];
-/** One typo leaves half of the word intact. This test spares other tools' keys the edit distance. */
+/** A cheap filter before the edit distance: a single typo leaves one half of "minutehand" intact. */
 const RESEMBLES = /minu|hand/i;
 
 /** Whether the key's prefix is `minutehand.dev`, a subdomain or a misspelling of it. */
@@ -19,7 +19,7 @@ function hasOurPrefix(key: string): boolean {
   return name !== undefined && nearestName(prefix, ['minutehand.dev', 'minutehand'], 4) !== undefined;
 }
 
-/** Falls back to a name with more words, and then to the first letters, for other forms of a word: `retain`, `pin`, `scheduled-by`. */
+/** Suggests a known key by edit distance, then by shared words, then by its first letters (`pin` for `pinned`). */
 function suggestName(name: string, known: readonly string[]): string | undefined {
   const byStart = (length: number) => known.find((one) => one.slice(0, length) === name.slice(0, length));
   const words = name.split('-');
@@ -98,7 +98,7 @@ export function keyFindings(
         continue;
       findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });
     }
-  // A finding under `allowed` stops a Plan's deletions, which a mistyped mute must not.
+  // With `allowed` set, any finding stops a Plan's deletions. An invalid mute value must not stop them.
   const skipsMute = allowed !== undefined || reported.some(({ path }) => path[2] === MUTE_ANNOTATION);
   if (!skipsMute && mutedUntil(metadata.annotations?.[MUTE_ANNOTATION]) === undefined)
     findings.push(INVALID_MUTE);

@@ -22,7 +22,6 @@ export interface KindRules {
   readonly writer: 'manage' | 'observe';
   /** The name of the controller that manages observed objects. */
   readonly otherWriter: string;
-  /** The maximum length of a run name. */
   readonly maxRunName: number;
   /** The only status fields that Minutehand writes. */
   readonly statusFields: readonly string[];
@@ -30,7 +29,7 @@ export interface KindRules {
   readonly handover?: {
     /** Status fields that Minutehand leaves to that controller. */
     readonly nativeFields: readonly string[];
-    /** Status fields that both derive from the runs. */
+    /** Status fields that both Minutehand and the native controller derive from the runs. */
     readonly sharedFields: readonly string[];
     /** The label by which the native history limit finds runs. Without one, it uses the controller reference. */
     readonly historyLabel?: string;

@@ -24,7 +24,6 @@ import type { BackupRules } from './backup-rules.ts';
 import type { KindRules } from './kind-rules.ts';
 import type { RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
-/** Settings that apply to the whole tick. */
 export interface Settings {
   /** The expected delay of a tick. Shorter deadlines are extended to this. */
   readonly graceSeconds: number;
@@ -148,16 +147,16 @@ export interface Settled {
   readonly code?: VerdictCode;
 }
 
-/** A slot whose runs all exist. */
+/** A slot for which all runs exist. */
 export interface SettledSlot {
-  /** The `baseCutoff` for `next`. */
+  /** The base slot cutoff to store with `next`, so that jitter cannot make a slot run twice. */
   readonly basesAfter?: Instant | undefined;
   readonly slot: Instant;
   readonly next: Instant | undefined;
   readonly plan: RunPlan;
 }
 
-/** The part of a schedule that a forecast needs. */
+/** The fields of a schedule that a forecast needs. */
 export interface BaseSchedule {
   readonly object: KubeObject;
   readonly timing: TimingSource;
@@ -192,9 +191,8 @@ export interface ScheduleWithRuns extends BaseSchedule, RunReading {
 /** A schedule that Minutehand can run. Its functions are pure. */
 export interface Schedule extends ScheduleWithRuns {
   readonly history: readonly HistoryPool[];
-  /** The time to live of its finished runs. */
   readonly ttlSeconds?: number | undefined;
-  /** Holds a due slot in a tick. Manual runs and backfills make their own checks. */
+  /** Returns a reason to hold the due slot. Only ticks call it; manual runs and backfills make their own checks. */
   readonly blocker?: () => RunPlan['blocked'][number] | undefined;
   /** Set if the schedule has its own retention. Applies it after further successes at these times. */
   readonly forecastRetention?: (successes: readonly Instant[]) => RetentionForecast;
@@ -230,9 +228,9 @@ export interface OpenContext {
   readonly settings: Settings;
   readonly now: Instant;
   readonly referents: Referents;
-  /** See `SourcedObject`. */
+  /** The manifest has no creationTimestamp, so the time of first reading is used. */
   readonly assumedCreation?: true;
-  /** The kind's `handover.nativeFields` are neither read nor stored. */
+  /** The schedule is handed over, so the kind's `handover.nativeFields` are neither read nor written. */
   readonly handedOver?: true;
 }
 
@@ -318,10 +316,10 @@ export interface KindSetting {
   readonly read: (text: string) => unknown;
 }
 
-/** Counts restore points. */
+/** The number of restore points that retention would keep and delete. */
 export interface RetentionForecast {
   readonly kept: number;
   readonly deleted: number;
-  /** The deleted ones that exist today. */
+  /** The existing restore points among those that would be deleted. */
   readonly deletedExisting: readonly ObjectKey[];
 }

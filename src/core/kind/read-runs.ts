@@ -20,7 +20,7 @@ function objectsUnder(index: RunIndex, keys: readonly string[]): readonly KubeOb
   return more.length === 0 ? objects : [...new Set([...objects, ...more])];
 }
 
-/** Sorted by name. */
+/** Reads the runs that are indexed under any of the keys, sorted by name. */
 export function readRuns(
   index: RunIndex,
   keys: readonly string[],

@@ -37,7 +37,7 @@ export interface RestoreEvidence {
   readonly warnings: readonly string[];
 }
 
-/** What a health check already knows, or can look up. */
+/** The input that a health check passes to `Schedule.restoreEvidence`. */
 export interface RestoreInquiry {
   readonly lastSuccess: Instant | undefined;
   /** The input may leave out Backups that exist. */

@@ -30,7 +30,7 @@ interface EnabledKinds {
   readonly forecastKinds?: readonly ForecastKind[];
 }
 
-/** The types of a tick, and those of the forecast-only kinds. */
+/** Returns the types that a tick lists, plus those of the forecast-only kinds. */
 export function knownTypes({ kinds, drivers, forecastKinds = [] }: EnabledKinds): readonly ResourceType[] {
   return [...typesOf(kinds, drivers), ...forecastKinds.map(({ resource }) => resource)];
 }

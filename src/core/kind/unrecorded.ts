@@ -73,7 +73,7 @@ export function recordedPatch({ metadata }: KubeObject, { kind, schedule }: Subj
   };
 }
 
-/** The entry for `recordedPatch` in a change set. */
+/** The entry for `markRecordedPatch` in a change set. */
 export function recordedChange(kind: ScheduleKind, run: KubeObject): AnnotateChange {
   return {
     verb: 'annotate',

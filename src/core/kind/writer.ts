@@ -4,13 +4,12 @@ import { isHandedOver } from './handover.ts';
 import { withoutHeldAnchor } from './held-anchor.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
 
-/** The field manager for all writes. */
 export const FIELD_MANAGER = 'minutehand';
 
 /** The controller that manages an object. */
 export type Writer =
   | { readonly state: 'ours' }
-  /** `since` tells whether this comes from the configuration or from managedFields. */
+  /** `since` is the source of this result: the configuration, or managedFields (`record`). */
   | { readonly state: 'observed'; readonly actor: string; readonly since: 'configuration' | 'record' };
 
 const OURS: Writer = { state: 'ours' };
@@ -25,7 +24,6 @@ export function isOurs({ manager, operation, subresource }: ManagedFieldsEntry):
   return manager === FIELD_MANAGER && operation === 'Apply' && subresource === 'status';
 }
 
-/** Describes another field manager. */
 function nameOf({ manager = 'an unnamed manager' }: ManagedFieldsEntry): string {
   return manager === FIELD_MANAGER ? `another field manager named ${FIELD_MANAGER}` : manager;
 }
@@ -60,7 +58,10 @@ export function statusManager({ metadata: { managedFields = [] } }: KubeObject):
   return other === undefined ? undefined : nameOf(other);
 }
 
-/** The owned status fields, the configured mode and the controller that applies in observe mode. */
+/**
+ * The status fields that Minutehand writes, the configured mode, and the controller that writes them in observe
+ * mode.
+ */
 export interface WrittenStatus {
   readonly fields: readonly string[];
   readonly mode: 'manage' | 'observe';
@@ -83,7 +84,6 @@ export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Setti
   });
 }
 
-/** A status field and its managers. */
 export interface FieldOwners {
   readonly field: string;
   readonly managers: readonly string[];

@@ -123,7 +123,7 @@ function withinBudget(input: BackfillInput, timing: Timing, slots: number, found
   return { reconciliation: reconciliationOf(input, timing, kept), slots, settled, left, leftBy, unmet };
 }
 
-/** The oldest first, as in a tick. */
+/** Keeps the creates that fit the per-lane budget, oldest slot first. */
 function withinLanes(
   { entry: { schedule }, maxCreatesPerLane }: BackfillInput,
   creates: readonly CreateChange[],

@@ -4,7 +4,7 @@ import type { Instant } from '#core/time/instant.ts';
 
 export type DeleteReason = Extract<ChangeReason, 'Replaced' | 'HistoryLimit' | 'TimeToLive' | 'Retention'>;
 
-/** Reasons to delete an order or one of its parts. */
+/** Reasons to delete an order or one of its pods. */
 export type OrderDeleteReason = Extract<
   ChangeReason,
   'WorkSurplus' | 'WorkSuspended' | 'WorkEnded' | 'TimeToLive' | 'HistoryLimit' | 'Retention'
@@ -95,7 +95,6 @@ export interface EventChange {
   readonly object: KubeObject;
 }
 
-/** A planned write to one object. */
 export type Change = CreateChange | DeleteChange | AnnotateChange | ApplyChange | EventChange;
 
 export function preconditionOf({ metadata: { uid = '', resourceVersion = '' } }: KubeObject): Precondition {
@@ -125,18 +124,17 @@ export interface OrderApply {
   readonly annotations?: Readonly<Record<string, string | null>>;
 }
 
-/** Deletes a part of an order, or an order whose TTL has expired. */
+/** Deletes a pod of an order, or an order whose TTL has expired. */
 export interface OrderDelete {
   readonly verb: 'delete';
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly reason: OrderDeleteReason;
   readonly precondition: Precondition;
-  /** Use foreground deletion. */
   readonly foreground?: true;
 }
 
-/** Removes finalizers from a terminating order or a counted part. */
+/** Removes finalizers from a terminating order, or from a pod whose result is counted. */
 export interface OrderRelease {
   readonly verb: 'release';
   readonly type: ResourceType;
@@ -146,7 +144,6 @@ export interface OrderRelease {
   readonly finalizers: readonly string[];
 }
 
-/** A planned write for one order. */
 export type OrderChange =
   | OrderCreate
   | OrderApply

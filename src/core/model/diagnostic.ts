@@ -19,7 +19,6 @@ export interface Diagnostic {
   readonly what: string;
   /** The rule that it breaks. */
   readonly why?: string;
-  /** The suggested fix. */
   readonly fix?: string;
 }
 
@@ -29,7 +28,7 @@ export function isError({ severity }: Pick<Diagnostic, 'severity'>): boolean {
 
 const RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };
 
-/** By file, then from top to bottom. */
+/** Compares source positions by file, line and column. */
 export function comparePlaces(a: Place, b: Place): number {
   return compareText(a.file, b.file) || a.line - b.line || a.column - b.column;
 }

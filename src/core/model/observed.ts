@@ -2,7 +2,6 @@ import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
-/** A partly readable object and the reason. */
 export interface UnreadableObject {
   readonly source: SourcedObject;
   readonly reason: string;
@@ -24,7 +23,7 @@ export interface Scope {
 
 /** A list error that does not name the type, so that one message can cover several lists. */
 export interface ListFault {
-  /** Follows `jobs, snapshots could not be read: `. */
+  /** The end of a message such as `jobs, snapshots could not be read: REASON`. */
   readonly reason: string;
   /** The message to use instead if every list failed. */
   readonly server?: string;
@@ -52,7 +51,7 @@ export type Listing =
       readonly fault?: ListFault;
       /** The list was abandoned at the caller's size limit. */
       readonly tooLarge?: true;
-      /** See `Scope.deferred`. */
+      /** See `ListingScope.deferred`. */
       readonly deferred?: ReadonlySet<string>;
     };
 
@@ -88,7 +87,7 @@ export function deferredIn(listing: Listing): ReadonlySet<string> | undefined {
   }
 }
 
-/** Returns the field value of the omitted objects, if any. */
+/** Returns the field value by which the list excluded objects, such as a completed phase. */
 export function leftOutOf(listing: Listing): FieldValue | undefined {
   return listing.state === 'read' ? listing.scope?.without : undefined;
 }
@@ -131,7 +130,7 @@ function withObjects(
   };
 }
 
-/** Filters the objects and keeps the information on gaps. */
+/** Filters a listing's objects and keeps its record of incomplete namespaces. */
 export function narrowed(listing: Listing, isWanted: (object: KubeObject) => boolean): Listing {
   return listing.state === 'read' ? withObjects(listing, isWanted) : listing;
 }

@@ -13,7 +13,7 @@ export function nameId({ namespace = '', name }: Named): string {
 }
 
 /** The result of reading part of a type that is too large to list. */
-interface Part {
+interface PartialRead {
   readonly objects?: readonly SourcedObject[];
   /** Namespaces whose earlier objects are discarded. */
   readonly replaces?: ReadonlySet<string>;
@@ -24,8 +24,8 @@ interface Part {
   readonly incomplete?: ReadonlyMap<string, string>;
 }
 
-/** Adds to a partial listing. No namespace becomes complete. */
-export function withPart(observed: Observed, type: ResourceType, part: Part): Observed {
+/** Merges looked-up objects into the listing of a type that is too large to list. No namespace becomes complete. */
+export function withPart(observed: Observed, type: ResourceType, part: PartialRead): Observed {
   const before = listingOf(observed, type);
   if (before.state !== 'read' || before.scope === undefined) return observed;
   const { objects = [], names = [], schedules = [], replaces } = part;

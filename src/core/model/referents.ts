@@ -17,7 +17,7 @@ export type Referred =
 /** Looks up the objects that schedules refer to. Pass an empty namespace for cluster-scoped types. */
 export interface Referents {
   readonly find: (type: ResourceType, namespace: string, name: string) => Referent;
-  /** All of one namespace, in the order in which they were read. */
+  /** Returns all objects of a type in one namespace, in the order in which they were read. */
   readonly inNamespace: (type: ResourceType, namespace: string) => Referred;
   /** At least the unfinished orders of a namespace. A tick may have left out the finished ones. */
   readonly unfinished: (type: ResourceType, namespace: string) => Referred;

@@ -38,14 +38,14 @@ export interface Unresolved {
 export interface UnresolvedInput extends Unresolved {
   /** Identifies the entry on both sides of a comparison. */
   readonly id: string;
-  /** Everything known to feed the entry. It may hold secrets: only timing values are printed. */
+  /** All known input of the entry. It may contain secrets, so only timing values are printed. */
   readonly content: Json;
-  /** It is a schedule, or it delivers one on the side where it can be rendered. */
+  /** The entry is a schedule, or it renders one on the other side of the diff. */
   readonly holdsSchedule?: boolean;
   readonly placeOf?: (path: FieldPath) => Place | undefined;
 }
 
-/** The entry is a mistake in the repository, not a limit of offline rendering. */
+/** Whether the entry is a mistake in the repository, as opposed to a limit of offline rendering. */
 export function isFailure({ reason }: Pick<Unresolved, 'reason'>): boolean {
   return reason === 'build-failed' || reason === 'missing-path' || reason === 'unset-variable';
 }
@@ -92,7 +92,7 @@ export function looksLikeCron(value: Scalar | undefined): boolean {
   return CRON_MACRO.test(text) || (CRON_FIELDS.test(text) && /[*?]/.test(text));
 }
 
-/** A cron expression, or a field that usually modifies one. */
+/** Whether a value is a cron expression or a related setting, such as a time zone or a suspend flag. */
 export function isTiming({ label, value }: Leaf): boolean {
   return (
     looksLikeCron(value) ||

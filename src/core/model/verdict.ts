@@ -33,7 +33,6 @@ export interface Verdict {
   readonly superseded?: OlderSlots;
   /** Older slots past their deadline, if the kind reports them separately. */
   readonly expired?: OlderSlots;
-  /** The next slot, if any. */
   readonly next?: Instant;
   /** The end of the next slot's range. The exact time is known once the object has a uid. */
   readonly nextUntil?: Instant;

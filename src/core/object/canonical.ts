@@ -14,7 +14,7 @@ function definedKeys(value: JsonObject): string[] {
 }
 
 /** Whether `b` has every member of `a` with an equal value. */
-function standsIn(a: JsonObject, b: JsonObject): boolean {
+function isSubsetOf(a: JsonObject, b: JsonObject): boolean {
   for (const key of Object.keys(a)) {
     const value = a[key];
     if (value !== undefined && !(Object.hasOwn(b, key) && sameValue(value, b[key]))) return false;
@@ -32,7 +32,7 @@ function hasAll(a: JsonObject, b: JsonObject): boolean {
 export function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a)) return Array.isArray(b) && sameArrays(a, b);
-  return isObject(a) && isObject(b) && standsIn(a, b) && hasAll(a, b);
+  return isObject(a) && isObject(b) && isSubsetOf(a, b) && hasAll(a, b);
 }
 
 /** Copies a value with the keys of every object sorted. */
@@ -48,7 +48,6 @@ export function canonicalJson(value: unknown, indent = 0): string {
   return JSON.stringify(sorted(value), undefined, indent);
 }
 
-/** Returns the string members of an object. */
 export function textMembers(value: unknown): Readonly<Record<string, string>> {
   if (!isObject(value)) return {};
   return Object.fromEntries(

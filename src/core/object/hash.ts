@@ -12,7 +12,7 @@ export function hash32(text: string): number {
   return hash >>> 0;
 }
 
-/** The same as eight hexadecimal digits. */
+/** Returns the 32-bit FNV-1a hash of the text as eight hexadecimal digits. */
 export function fnv1a32(text: string): string {
   return hash32(text).toString(16).padStart(8, '0');
 }

@@ -3,12 +3,12 @@ import type { KubeObject, OwnerReference } from '#core/object/object.ts';
 
 const NO_KEYS: readonly string[] = [];
 
-/** The one owner reference that says `controller: true`, if any. */
+/** Returns the owner reference with `controller: true`, if any. */
 export function controllerOf({ metadata }: Pick<KubeObject, 'metadata'>): OwnerReference | undefined {
   return metadata.ownerReferences?.find((reference) => reference.controller === true);
 }
 
-/** An unrecorded run can be hidden from the native controller, and then names its schedule only in an annotation. */
+/** Falls back to the owner annotation for an unrecorded run, whose controller flag may be cleared. */
 function controllerUid(object: KubeObject): string | undefined {
   const { annotations } = object.metadata;
   const marked = annotations?.[UNRECORDED_ANNOTATION] && annotations[OWNER_UID_ANNOTATION];

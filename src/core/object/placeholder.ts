@@ -18,7 +18,6 @@ function cut(text: string): string {
   return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH - 1)}…` : text;
 }
 
-/** Returns the first placeholder in the text. */
 export function placeholderIn(text: string): Placeholder | undefined {
   const template = TEMPLATE.exec(text)?.[0];
   if (template !== undefined) {

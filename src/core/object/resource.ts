@@ -34,7 +34,7 @@ export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { sh
 /** Lists the Warning events of all reporters. `EVENT` lists only Minutehand's own events. */
 export const WARNING_EVENT: ResourceType = { ...EVENT };
 
-/** The same warnings in the core group, which the built-in role `view` may list. */
+/** Warning events in the core API group, which the built-in role `view` may list. */
 export const CORE_WARNING_EVENT = resourceType('', 'v1', 'Event', 'events');
 
 /** `batch/v1`, or `v1` for the core group. */
@@ -42,7 +42,7 @@ export function apiVersionOf(type: Pick<ResourceType, 'group' | 'version'>): str
   return type.group === '' ? type.version : `${type.group}/${type.version}`;
 }
 
-/** Also requires the exact API version. */
+/** Whether an object has the type's kind and exact API version. */
 export function isOfType(
   { apiVersion, kind }: { readonly apiVersion: string; readonly kind: string },
   type: ResourceType,

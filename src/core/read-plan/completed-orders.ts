@@ -6,7 +6,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import type { Readers } from './reading.ts';
 
-function spentFieldOf({ spent }: Pick<Driver, 'spent'>, type: ResourceType): FieldValue | undefined {
+function completedFieldOf({ spent }: Pick<Driver, 'spent'>, type: ResourceType): FieldValue | undefined {
   return spent.find((one) => typeId(one.type) === typeId(type))?.field;
 }
 
@@ -26,13 +26,13 @@ function isLookedUp(type: ResourceType, { kinds, drivers }: Readers): boolean {
 /** Returns the filter that excludes completed orders from the first read, unless the complete list is needed. */
 export function completedFilter(type: ResourceType, readers: Readers): FieldValue | undefined {
   const asking = readers.drivers.filter(({ orders }) => orders.some((one) => typeId(one) === typeId(type)));
-  const [field, ...others] = asking.map((driver) => spentFieldOf(driver, type));
+  const [field, ...others] = asking.map((driver) => completedFieldOf(driver, type));
   if (field === undefined || others.some((other) => !sameValue(other, field))) return undefined;
   return isLookedUp(type, readers) ? undefined : field;
 }
 
 /** Whether the order is completed, so that a list may have excluded it. */
 export function isSpent({ driver, work }: PlannedOrder): boolean {
-  const field = spentFieldOf(driver, work.type);
+  const field = completedFieldOf(driver, work.type);
   return field !== undefined && hasFieldValue(work.source.object, field);
 }

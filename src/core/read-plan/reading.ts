@@ -21,7 +21,6 @@ import { homesOf, type NeededRuns } from './needed-runs.ts';
 /** The enabled kinds and drivers. */
 export type Readers = Pick<ReconcileInput, 'kinds'> & { readonly drivers: readonly Driver[] };
 
-/** A list request for some or all namespaces. */
 export interface WantedList {
   readonly type: ResourceType;
   readonly namespaces: ReadonlySet<string> | 'all';
@@ -70,15 +69,15 @@ function runTypes({ run, workload }: ScheduleKind): readonly ResourceType[] {
 }
 
 /** Types that accumulate and are read only where needed, including those that the first step filtered. */
-function laterTypes(readers: Readers, observed: Observed): readonly ResourceType[] {
+function secondStageTypes(readers: Readers, observed: Observed): readonly ResourceType[] {
   const first = firstTypes(readers);
   const { kinds, drivers } = readers;
   const all = uniqueTypes([...kinds.flatMap(runTypes), ...drivers.flatMap(({ beside }) => beside)]);
   return all.filter((type) => !isAmong(first, type) || leftOutOf(listingOf(observed, type)) !== undefined);
 }
 
-/** Returns the namespaces that need a type, and the types that need it. */
-function askersOf(
+/** Returns the kinds and drivers that need a type, and their schedule and order types. */
+function consumersOf(
   type: ResourceType,
   { kinds, drivers }: Readers,
 ): {
@@ -100,33 +99,33 @@ function askersOf(
 }
 
 /** Returns the namespaces in which a type may still be needed. */
-function homesFor(type: ResourceType, readers: Readers, observed: Observed): ReadonlySet<string> {
-  return new Set(askersOf(type, readers).kinds.flatMap((kind) => [...homesOf(kind, observed)]));
+function namespacesNeeding(type: ResourceType, readers: Readers, observed: Observed): ReadonlySet<string> {
+  return new Set(consumersOf(type, readers).kinds.flatMap((kind) => [...homesOf(kind, observed)]));
 }
 
-/** The placeholder listing for a type that has not been read. */
+/** Returns the placeholder listing for a type that has not been read. */
 function unreadListing(type: ResourceType, readers: Readers, observed: Observed): Listing {
-  const listings = askersOf(type, readers).types.map((one) => listingOf(observed, one));
+  const listings = consumersOf(type, readers).types.map((one) => listingOf(observed, one));
   const broken = listings.find(({ state }) => state === 'unreadable');
   if (listings.every(({ state }) => state !== 'read')) return broken ?? { state: 'absent' };
-  const deferred = homesFor(type, readers, observed);
+  const deferred = namespacesNeeding(type, readers, observed);
   return { state: 'read', objects: [], scope: { namespaces: new Set(), reason: NOT_IN_THIS_TICK, deferred } };
 }
 
 /** Marks a filtered listing as deferred in these namespaces. */
-function withHomes(listing: Listing, homes: ReadonlySet<string>): Listing {
+function deferNamespaces(listing: Listing, homes: ReadonlySet<string>): Listing {
   if (listing.state !== 'read' || listing.scope === undefined) return listing;
   const { scope } = listing;
   return { ...listing, scope: { ...scope, deferred: except(homes, scope.namespaces) } };
 }
 
-/** Adds placeholders for the second step's lists to the first step's results. */
+/** Adds a placeholder listing for each type that the second read stage lists on demand, such as runs. */
 export function withoutLater(observed: Observed, readers: Readers): Observed {
-  const unread = laterTypes(readers, observed).map((type): readonly [string, Listing] => {
+  const unread = secondStageTypes(readers, observed).map((type): readonly [string, Listing] => {
     const listing = listingOf(observed, type);
     return leftOutOf(listing) === undefined
       ? [typeId(type), unreadListing(type, readers, observed)]
-      : [typeId(type), withHomes(listing, homesFor(type, readers, observed))];
+      : [typeId(type), deferNamespaces(listing, namespacesNeeding(type, readers, observed))];
   });
   return new Map([...observed, ...unread]);
 }
@@ -134,7 +133,7 @@ export function withoutLater(observed: Observed, readers: Readers): Observed {
 const NO_NAMESPACES: ReadonlySet<string> = new Set();
 
 /** Returns the namespaces that are completely listed. */
-function wholeIn(listing: Listing): ReadonlySet<string> {
+function completeNamespaces(listing: Listing): ReadonlySet<string> {
   return (listing.state === 'read' ? listing.scope?.namespaces : undefined) ?? NO_NAMESPACES;
 }
 
@@ -146,8 +145,8 @@ export function collected(namespaces: ReadonlySet<string>, known: number): Wante
 }
 
 /**
- * Plans the lists of the second step.
- * @param observed the result of `withoutLater`
+ * Plans the lists of the second read stage.
+ * @param observed the first stage's results, with placeholders for the unread types
  */
 export function wantedLists(
   observed: Observed,
@@ -155,13 +154,13 @@ export function wantedLists(
   needed: Pick<NeededRuns, 'namespaces'>,
 ): readonly WantedList[] {
   const first = firstTypes(readers);
-  return laterTypes(readers, observed).flatMap((type): WantedList[] => {
-    const askers = askersOf(type, readers);
+  return secondStageTypes(readers, observed).flatMap((type): WantedList[] => {
+    const askers = consumersOf(type, readers);
     const asked = new Set([
       ...askers.drivers.flatMap((driver) => driver.openIn(observed)),
       ...askers.kinds.flatMap((kind) => [...(needed.namespaces.get(kind) ?? [])]),
     ]);
-    const namespaces = except(asked, wholeIn(listingOf(observed, type)));
+    const namespaces = except(asked, completeNamespaces(listingOf(observed, type)));
     const known = new Set([...namespaces, ...(deferredIn(listingOf(observed, type)) ?? [])]);
     if (namespaces.size === 0) return [];
     return [{ type, namespaces: collected(namespaces, known.size), isOfOrders: isAmong(first, type) }];
@@ -170,7 +169,7 @@ export function wantedLists(
 
 /** Whether every driver that needs the type can name the objects that it needs. */
 export function canLookUp(type: ResourceType, readers: Readers): boolean {
-  return askersOf(type, readers).drivers.every(({ lookups }) => lookups !== undefined);
+  return consumersOf(type, readers).drivers.every(({ lookups }) => lookups !== undefined);
 }
 
 /** The workloads of the unfinished runs, which a replacement has to stop. */
@@ -204,7 +203,7 @@ function afterWanted(before: Listing, namespaces: WantedList['namespaces'], list
   return before.state === 'read' ? mergedListing(before, listing, namespaces) : listing;
 }
 
-/** A slot older than this may have been seen by an earlier tick. */
+/** A slot that is at least this many seconds late may have been seen by an earlier tick. */
 export const FRESH_SECONDS = 60;
 
 type Firing = Extract<Decision, { readonly state: 'fire' }>;
@@ -230,8 +229,8 @@ export function eventNamespaces({
   const firing = decidedEntries({ entries }).filter((entry) => firingOf(entry) !== undefined);
   const uids = new Set(firing.map(({ schedule }) => schedule.object.metadata.uid));
   const again = firing.filter((entry) => (firingOf(entry)?.owed.lateSeconds ?? 0) >= FRESH_SECONDS);
-  const telling = [...changeSet.schedules.filter(({ uid }) => !uids.has(uid)), ...changeSet.works];
-  const places = telling.flatMap(({ changes }) =>
+  const emitting = [...changeSet.schedules.filter(({ uid }) => !uids.has(uid)), ...changeSet.works];
+  const places = emitting.flatMap(({ changes }) =>
     changes.flatMap((change) => (change.verb === 'event' ? [change.key.namespace] : [])),
   );
   return new Set([...again.map(namespaceOf), ...places]);

@@ -9,7 +9,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { FRESH_SECONDS, namespaceOf } from './reading.ts';
 
 const SWEEP_SECONDS = 3600;
-/** A scan keeps this many runs above the history limits, and at least `MIN_SURPLUS` per schedule. */
+/** A scan keeps at most this many runs beyond the history limits, but at least `MIN_SURPLUS` per schedule. */
 const MAX_SURPLUS = 2000;
 const MIN_SURPLUS = 20;
 
@@ -50,7 +50,7 @@ export function outpacesSweep(entries: readonly Entry[], { maxDeletes = Infinity
   return intervals.length > maxDeletes || intervals.some((seconds) => seconds < SWEEP_SECONDS);
 }
 
-/** An unread success may have ended the series that a failure would be added to. */
+/** Whether a failed run changes the status. If so, an unread successful run may have reset the failure count. */
 function countsNewFailure(entry: Entry, now: Instant): boolean {
   const { schedule, decision, runs, removed } = entry;
   const others = runs.filter(({ phase }) => phase !== 'failed');
@@ -63,7 +63,7 @@ function countsNewFailure(entry: Entry, now: Instant): boolean {
 }
 
 /**
- * Whether a successful run other than `runNames` may affect the decision. An earlier tick may have started a late slot
+ * Whether a successful run other than `expectedRunNames` may affect the decision. An earlier tick may have started a late slot
  * and lost its status write, and an edit since then may have changed the slots or names.
  */
 export function needsScan(entry: Entry, now: Instant): boolean {
@@ -85,7 +85,7 @@ function relevantRuns(
   entry: Entry,
   objects: readonly KubeObject[],
   now: Instant,
-  room: number,
+  quota: number,
 ): readonly Run[] {
   const { readRun, anchor, anchorFrom, recordedSuccess = -Infinity, judged } = entry.schedule;
   const runs = objects.flatMap((object) => readRun(object) ?? []);
@@ -95,7 +95,7 @@ function relevantRuns(
     ...runs.filter(({ slot = -Infinity, removeAt = Infinity }) => slot >= since || removeAt <= now),
     ...newest(runs, 'slot'),
     ...newest(runs, 'finishedAt'),
-    ...(limitsSuccesses(entry) && room > 0 ? runs.filter(judged(runs)).slice(0, room) : []),
+    ...(limitsSuccesses(entry) && quota > 0 ? runs.filter(judged(runs)).slice(0, quota) : []),
   ];
 }
 
@@ -111,19 +111,19 @@ export function pageReducer(
       runNames(entry).map((name) => nameId({ namespace: namespaceOf(entry), name })),
     ),
   );
-  // A run that exceeds a limit among some of the runs also exceeds it among all.
+  // Keeping a subset is safe: a run that exceeds a history limit within the subset also exceeds it among all runs.
   const surplus = Math.max(MIN_SURPLUS, Math.ceil(MAX_SURPLUS / entries.length));
-  const rooms = new Map<Entry, number>();
+  const quotas = new Map<Entry, number>();
   return (page) => {
     const dropped = new Set(page.filter((run) => ['succeeded', 'inert'].includes(kind.phaseOf(run))));
     const keyed = [...dropped].flatMap((run) => kind.runKeys(run).map((key) => ({ key, run })));
     for (const [entry, group] of Map.groupBy(keyed, ({ key }) => owners.get(key))) {
       if (entry === undefined) continue;
       const objects = group.map(({ run }) => run);
-      const room =
-        rooms.get(entry) ?? surplus + Math.max(...entry.schedule.history.map(({ limit }) => limit));
-      const kept = new Set(relevantRuns(entry, objects, now, room));
-      rooms.set(entry, room - kept.size);
+      const quota =
+        quotas.get(entry) ?? surplus + Math.max(...entry.schedule.history.map(({ limit }) => limit));
+      const kept = new Set(relevantRuns(entry, objects, now, quota));
+      quotas.set(entry, quota - kept.size);
       for (const { object } of kept) dropped.delete(object);
     }
     return page.filter((run) => !dropped.has(run) || names.has(nameId(run.metadata)));

@@ -12,7 +12,7 @@ export function isFire(entry: Entry): entry is FireEntry {
   return entry.decision.state === 'fire';
 }
 
-/** A partly started slot stays due for its remaining targets. */
+/** Limits a firing schedule to the creates that the budget allows. The slot stays due for the other targets. */
 export function withinShare(entry: FireEntry, share: Share): Entry {
   const { decision } = entry;
   if (share.state === 'none') {
@@ -28,7 +28,6 @@ export function withinShare(entry: FireEntry, share: Share): Entry {
   };
 }
 
-/** Filters the entry's removals. */
 function keeping(entry: Entry, isKept: (removal: DeleteChange) => boolean): Entry {
   if (entry.removals.every(isKept)) return entry;
   const stays = entry.removals.map(isKept);

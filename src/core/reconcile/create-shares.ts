@@ -18,7 +18,7 @@ export type Share =
   | { readonly state: 'none'; readonly budget: string }
   | { readonly state: 'part'; readonly creates: readonly CreateChange[]; readonly left: readonly Left[] };
 
-/** The unused part of a tick's budgets. */
+/** The remaining create and delete budgets of a tick. */
 export interface Room {
   creates: number;
   deletes: number;
@@ -39,28 +39,28 @@ const NO_LANES: readonly ObjectKey[] = [];
 
 function whyNot(
   lanes: readonly ObjectKey[],
-  room: Room,
+  remaining: Room,
   { maxCreates, maxCreatesPerLane }: Settings,
 ): string | undefined {
-  if (room.creates < 1) return `--max-creates ${maxCreates} is used up by older slots`;
-  const full = room.lanes.full(lanes);
+  if (remaining.creates < 1) return `--max-creates ${maxCreates} is used up by older slots`;
+  const full = remaining.lanes.full(lanes);
   if (full === undefined) return undefined;
   return `--max-creates-per-lane ${maxCreatesPerLane} is used up for ${keyText(full)} by older slots`;
 }
 
 /** Deducts the entry's share from the budget. Returns undefined if everything fits. */
-function shareOf({ schedule, decision }: FireEntry, room: Room, settings: Settings): Share | undefined {
+function shareOf({ schedule, decision }: FireEntry, remaining: Room, settings: Settings): Share | undefined {
   const { victims, creates } = decision;
   const kept: CreateChange[] = [];
   const left: Left[] = [];
-  const isCrowded = room.deletes < victims.length;
+  const isCrowded = remaining.deletes < victims.length;
   for (const create of creates) {
     const lanes = settings.maxCreatesPerLane === undefined ? NO_LANES : schedule.lanes(create.object);
-    const budget = whyNot(lanes, room, settings);
+    const budget = whyNot(lanes, remaining, settings);
     if (budget !== undefined) left.push({ create, budget });
     else if (!isCrowded) {
-      room.creates -= 1;
-      room.lanes.take(lanes);
+      remaining.creates -= 1;
+      remaining.lanes.take(lanes);
       kept.push(create);
     }
   }
@@ -71,7 +71,7 @@ function shareOf({ schedule, decision }: FireEntry, room: Room, settings: Settin
     };
   const [first] = left;
   if (kept.length === 0 && first !== undefined) return { state: 'none', budget: first.budget };
-  room.deletes -= victims.length;
+  remaining.deletes -= victims.length;
   return left.length === 0 ? undefined : { state: 'part', creates: kept, left };
 }
 
@@ -84,17 +84,18 @@ export function fullRoom({ maxCreates, maxCreatesPerLane, maxDeletes }: Settings
 }
 
 /**
- * Allocates the room to the oldest slots first, then by namespace and name. A full lane does not block other lanes.
+ * Allocates the budget to the oldest slots first, then by namespace and name. A full lane does not block other
+ * lanes.
  * @returns the shares of the entries that do not fit completely
  */
 export function createShares(
   entries: readonly FireEntry[],
   settings: Settings,
-  room: Room = fullRoom(settings),
+  remaining: Room = fullRoom(settings),
 ): ReadonlyMap<Entry, Share> {
   const shares = new Map<Entry, Share>();
   for (const entry of [...entries].sort(byAge)) {
-    const share = shareOf(entry, room, settings);
+    const share = shareOf(entry, remaining, settings);
     if (share !== undefined) shares.set(entry, share);
   }
   return shares;

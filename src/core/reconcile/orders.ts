@@ -37,7 +37,7 @@ export interface PlannedOrder {
 
 const NOT_READ = 'it was not read';
 
-/** The default if there were no live reads. */
+/** The default `LiveReads` for a tick without extra reads: every lookup fails. */
 export const NOTHING_LIVE: Live = {
   object: () => ({ state: 'failed', reason: NOT_READ }),
   labelled: () => ({ state: 'unreadable', reason: NOT_READ }),
@@ -68,12 +68,12 @@ export function planOrders(input: OrdersInput): readonly PlannedOrder[] {
  * input.
  */
 export function withoutDeleted(
-  driven: readonly PlannedOrder[],
+  planned: readonly PlannedOrder[],
   owners: readonly Pick<ScheduleChanges, 'changes'>[],
 ): readonly PlannedOrder[] {
   const deleted = deletedBy(owners);
-  if (deleted.size === 0) return driven;
-  return driven.map((one) => {
+  if (deleted.size === 0) return planned;
+  return planned.map((one) => {
     const { type, source, facts } = one.work;
     if (!deleted.has(keyId(keyOf(source.object)))) return one;
     const detail = 'its schedule deletes it';
@@ -91,7 +91,7 @@ export function withoutDeleted(
   });
 }
 
-/** Finished orders and other drivers' orders are not reported. */
+/** Whether the change set lists the order. It omits finished, deleting and foreign orders that have no steps. */
 export function isReported({ state, steps }: OrderPlan): boolean {
   if (steps.length > 0) return true;
   switch (state) {
@@ -114,14 +114,15 @@ export function isReported({ state, steps }: OrderPlan): boolean {
   }
 }
 
-/** An order that failed in an earlier tick still counts as failed. */
+/** Returns the state under which an order is counted. One that failed in an earlier tick still counts as failed. */
 export function countedState({ outcome }: OrderPlan, state: OrderState): OrderState {
   return state === 'finished' && outcome === 'failed' ? 'failed' : state;
 }
 
 /** Counts failed orders that are no longer reported individually. */
-export function countFailedEarlier(driven: readonly PlannedOrder[]): number {
-  return driven.filter(({ work }) => !isReported(work) && countedState(work, work.state) === 'failed').length;
+export function countFailedEarlier(planned: readonly PlannedOrder[]): number {
+  return planned.filter(({ work }) => !isReported(work) && countedState(work, work.state) === 'failed')
+    .length;
 }
 
 function changeOf(step: OrderStep, work: OrderPlan): OrderChange {
@@ -137,7 +138,6 @@ function changeOf(step: OrderStep, work: OrderPlan): OrderChange {
   };
 }
 
-/** Converts an order's steps and events to changes. */
 export function orderChanges({ driver, work }: PlannedOrder, now: Instant): OrderChanges {
   const { object } = work.source;
   const { uid = '', resourceVersion = '' } = object.metadata;

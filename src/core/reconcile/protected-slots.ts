@@ -53,12 +53,12 @@ function protectedBy(entry: Entry | undefined): ProtectedSlots {
  * result.
  */
 function protectedUntilRecorded(entry: Entry | undefined): ProtectedSlots {
-  const spared = protectedBy(entry);
-  if (entry === undefined || spared === 'all') return 'all';
+  const protectedSlots = protectedBy(entry);
+  if (entry === undefined || protectedSlots === 'all') return 'all';
   const { schedule, runs } = entry;
   const isJudged = schedule.judged(runs);
   const unrecorded = runs.filter((run) => (run.slot ?? 0) > schedule.anchor || !isJudged(run));
-  return new Set([...spared, ...unrecorded.flatMap(({ slot }) => slot ?? [])]);
+  return new Set([...protectedSlots, ...unrecorded.flatMap(({ slot }) => slot ?? [])]);
 }
 
 /** Returns slots that are due, are firing or have no final result yet. */

@@ -53,9 +53,8 @@ export interface Reconciliation extends EntryList {
   readonly settleWith: (schedule: ScheduleChanges, outcomes: Outcomes) => Settlement | undefined;
   /** All orders, including finished ones, by `keyId`. */
   readonly works: ReadonlyMap<string, PlannedOrder>;
-  /** Whether Events are emitted. */
   readonly tellsEvents: boolean;
-  /** Filters the events of `settleWith`. */
+  /** Whether an event from `settleWith` still has to be emitted. */
   readonly isNewEvent?: (event: Change) => boolean;
   /** Returns the phase of a freshly read run or workload that is about to be deleted. */
   readonly phaseOf: (change: DeleteChange, fresh: KubeObject) => RunPhase;
@@ -68,7 +67,6 @@ export interface Reconciliation extends EntryList {
 const NO_CHANGES: readonly Change[] = [];
 const NO_FINDINGS: readonly Finding[] = [];
 
-/** A schedule's final result in this tick. */
 interface Concluded {
   readonly source: SourcedObject;
   readonly changes: ScheduleChanges;
@@ -79,7 +77,7 @@ interface Concluded {
 /** Computes a tick's change set, verdicts and diagnostics from the observed objects and the time. */
 export function reconcile(input: ReconcileInput): Reconciliation {
   const referents = input.referents ?? referentsOf(input.observed);
-  const budgeted = together(draftSchedules({ ...input, referents }), input.settings);
+  const budgeted = applyCrossScheduleRules(draftSchedules({ ...input, referents }), input.settings);
   const concluded = budgeted.drafts.map((draft) => conclude(draft, input.now));
   concluded.sort((a, b) => compareKeys(a.changes.key, b.changes.key));
   const schedules = concluded.map(({ changes }) => changes);
@@ -89,14 +87,14 @@ export function reconcile(input: ReconcileInput): Reconciliation {
   });
   const trimmed = trimRetention(decided.changes, schedules, input.settings);
   const { retention } = trimmed;
-  const driven = withoutDeleted(planOrders({ ...input, referents }), [...schedules, ...retention]);
-  const works = workList(driven, input.now);
+  const planned = withoutDeleted(planOrders({ ...input, referents }), [...schedules, ...retention]);
+  const works = reportedOrderChanges(planned, input.now);
   const deletes = [...budgeted.droppedDeletes, ...trimmed.dropped];
   const diagnostics = [
     ...unreadLists(input.observed, input.kinds, input.drivers),
     ...concluded.flatMap(({ source, findings }) => findings.map((finding) => diagnosticOf(source, finding))),
     ...decided.findings.map(({ source, finding }) => diagnosticOf(source, finding)),
-    ...driven.flatMap(({ work: { source, findings } }) =>
+    ...planned.flatMap(({ work: { source, findings } }) =>
       findings.map((finding) => diagnosticOf(source, finding)),
     ),
     ...(deletes.length > 0 ? [droppedDeletes(deletes.length)] : []),
@@ -110,7 +108,7 @@ export function reconcile(input: ReconcileInput): Reconciliation {
     schedules,
     retention,
     works,
-    counts: countChanges(schedules, retention, works, countFailedEarlier(driven)),
+    counts: countChanges(schedules, retention, works, countFailedEarlier(planned)),
     diagnostics: diagnostics.sort(compareDiagnostics),
   };
   const admit = (entry: Entry): AdmittedSchedule => ({
@@ -133,7 +131,7 @@ export function reconcile(input: ReconcileInput): Reconciliation {
         conclude: admit,
       }),
     tellsEvents: input.settings.events !== 'off',
-    works: new Map(driven.map((one) => [keyId(keyOf(one.work.source.object)), one])),
+    works: new Map(planned.map((one) => [keyId(keyOf(one.work.source.object)), one])),
     phaseOf: (change, fresh) => lookUp(change)?.(fresh) ?? 'unknown',
     mayPrune: (change, fresh) =>
       input.kinds.find(({ run }) => typeId(run) === typeId(change.type))?.mayPrune(fresh, change.reason) ===
@@ -164,13 +162,13 @@ export function withoutKnownEvents(decision: Reconciliation, events: Listing): R
   return { ...decision, isNewEvent: isNew, changeSet: { ...changeSet, schedules, works, counts } };
 }
 
-function workList(driven: readonly PlannedOrder[], now: Instant): readonly OrderChanges[] {
-  const told = driven.filter(({ work }) => isReported(work));
-  return told.map((one) => orderChanges(one, now)).sort((a, b) => compareKeys(a.key, b.key));
+function reportedOrderChanges(planned: readonly PlannedOrder[], now: Instant): readonly OrderChanges[] {
+  const reported = planned.filter(({ work }) => isReported(work));
+  return reported.map((one) => orderChanges(one, now)).sort((a, b) => compareKeys(a.key, b.key));
 }
 
-/** Applies the rules that span schedules. Entries keep their positions, which link them to their drafts. */
-function together(
+/** Resolves name collisions and applies the budgets. Entries keep their positions, which link them to their drafts. */
+function applyCrossScheduleRules(
   drafts: readonly Draft[],
   settings: Settings,
 ): {
@@ -205,7 +203,7 @@ function conclude(draft: Draft, now: Instant): Concluded {
   const settled = draft.settlement ?? settle(entry, plannedOutcomes(entry), now);
   if (draft.runsUnread === true && !isQuiet(entry, settled))
     return concludeVerdict(needingRuns(kind, source, schedule.findings), now);
-  const settlement = ranged(entry, settled, now);
+  const settlement = withSlotRange(entry, settled, now);
   const changes = orderedChanges(entry, settlement);
   return {
     source,
@@ -238,8 +236,8 @@ function entriesByKey(concluded: readonly Concluded[]): ReadonlyMap<string, Entr
   return entries;
 }
 
-/** For an object without a uid, reports a range and does not record a provisional slot. */
-function ranged(entry: Entry, settlement: Settlement, now: Instant): Settlement {
+/** If the next slot depends on a uid that is not assigned yet, reports it as a range and skips the status write. */
+function withSlotRange(entry: Entry, settlement: Settlement, now: Instant): Settlement {
   if (entry.range === undefined) return settlement;
   const [next] = forecast(triggersOf(entry), now, { count: 1 });
   if (next?.until === undefined) return settlement;
@@ -271,8 +269,8 @@ function scheduleChanges(
 /** Adds the object and its source position to a finding. */
 export function diagnosticOf(source: SourcedObject, finding: Finding): Diagnostic {
   const place = source.placeOf?.(finding.path);
-  const told = reportPlaceholder(source.object, finding);
-  return { ...told, object: keyOf(source.object), ...(place === undefined ? {} : { place }) };
+  const reported = reportPlaceholder(source.object, finding);
+  return { ...reported, object: keyOf(source.object), ...(place === undefined ? {} : { place }) };
 }
 
 function droppedDeletes(count: number): Diagnostic {

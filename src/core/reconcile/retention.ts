@@ -47,8 +47,7 @@ export function decideRetention(input: RetentionInput): RetentionDecision {
   };
 }
 
-/** A policy with surplus runs. */
-interface Abundance {
+interface PolicySurplus {
   readonly source: SourcedObject;
   readonly surplus: readonly KubeObject[];
 }
@@ -57,14 +56,14 @@ function forKind(kind: ScheduleKind, input: RetentionInput): RetentionDecision {
   const { settings, isPartial = false } = input;
   const { retention } = kind;
   if (retention === undefined || settings.retention[retention.id] !== 'manage') return NOTHING;
-  const abundant = abundances(kind, retention, input);
-  if (abundant.length === 0) return NOTHING;
+  const surpluses = policySurpluses(kind, retention, input);
+  if (surpluses.length === 0) return NOTHING;
   const spared = input.spared(
-    new Set(abundant.flatMap(({ surplus }) => surplus.flatMap((run) => ownerOf(run) ?? []))),
+    new Set(surpluses.flatMap(({ surplus }) => surplus.flatMap((run) => ownerOf(run) ?? []))),
   );
   const changes: RetentionChanges[] = [];
   const findings: RetentionFinding[] = [];
-  for (const { source, surplus: all } of abundant) {
+  for (const { source, surplus: all } of surpluses) {
     const surplus = all.filter((run) => !isProtected(run, retention, { spared, isPartial }));
     if (surplus.length === 0) continue;
     const manager = statusManager(source.object);
@@ -74,11 +73,11 @@ function forKind(kind: ScheduleKind, input: RetentionInput): RetentionDecision {
   return { changes, findings };
 }
 
-function abundances(
+function policySurpluses(
   kind: ScheduleKind,
   retention: Retention,
   { observed, isSelected = () => true }: RetentionInput,
-): readonly Abundance[] {
+): readonly PolicySurplus[] {
   const owners = listingOf(observed, retention.resource);
   const runs = listingOf(observed, kind.run);
   const schedules = listingOf(observed, kind.resource);

@@ -22,12 +22,12 @@ export function shardIndex({ metadata }: Pick<KubeObject, 'metadata'>, count: nu
   return mixed(hash32(`${metadata.namespace ?? ''}/${metadata.name}`)) % count;
 }
 
-/** Without sharding, every object matches. */
+/** Whether the object belongs to this shard. Without sharding, every object does. */
 export function isOfShard(object: Pick<KubeObject, 'metadata'>, shard: Shard | undefined): boolean {
   return shard === undefined || shardIndex(object, shard.count) === shard.index;
 }
 
-/** An order belongs to the shard of its controlling schedule. Without a controller, its own name is used. */
+/** Whether the order belongs to this shard. It is assigned by the name of its controller, or else by its own name. */
 export function servesOrder(order: Pick<KubeObject, 'metadata'>, shard: Shard | undefined): boolean {
   const { metadata } = order;
   const name = controllerOf(order)?.name ?? metadata.name;

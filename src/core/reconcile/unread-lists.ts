@@ -6,7 +6,7 @@ import { type ListFault, listingOf, type Observed, typeId } from '#core/model/ob
 import type { ResourceType } from '#core/object/resource.ts';
 import { fieldOf } from '#core/text/field-of.ts';
 
-/** Shared by ticks and read-only commands. */
+/** The `why` of every diagnostic about an unreadable list. */
 export const UNREAD_WHY = 'objects that depend on an incomplete list are skipped';
 
 /** Lists that failed for the same reason. */
@@ -28,14 +28,14 @@ function groupsOf(observed: Observed, types: readonly ResourceType[]): readonly 
 }
 
 /** A kind or driver that the configuration can disable. */
-interface Part {
+interface Feature {
   readonly id: string;
   /** The resource that is no longer read if it is disabled. */
   readonly plural: string;
   readonly types: readonly ResourceType[];
 }
 
-function partsOf(kinds: readonly ScheduleKind[], drivers: readonly Driver[]): readonly Part[] {
+function featuresOf(kinds: readonly ScheduleKind[], drivers: readonly Driver[]): readonly Feature[] {
   return [
     ...kinds.map((kind) => ({ id: kind.id, plural: `${kind.resource.kind}s`, types: typesOf([kind]) })),
     ...drivers.map((driver) => ({
@@ -47,7 +47,7 @@ function partsOf(kinds: readonly ScheduleKind[], drivers: readonly Driver[]): re
 }
 
 /** Suggests disabling the kinds that lack permissions, unless that would disable all kinds. */
-function without(parts: readonly Part[], types: readonly ResourceType[]): string {
+function without(parts: readonly Feature[], types: readonly ResourceType[]): string {
   const unread = new Set(types.map(typeId));
   const needing = parts.filter((part) => part.types.some((type) => unread.has(typeId(type))));
   if (needing.length === 0 || needing.length === parts.length) return '';
@@ -56,7 +56,7 @@ function without(parts: readonly Part[], types: readonly ResourceType[]): string
   return `; if you do not use ${unwanted}, set ${settings} in the configuration`;
 }
 
-function diagnosticOf({ fault, types }: Group, parts: readonly Part[]): Diagnostic {
+function diagnosticOf({ fault, types }: Group, parts: readonly Feature[]): Diagnostic {
   const plurals = types.map(({ plural }) => plural).sort();
   const fix = fault.fix === undefined ? undefined : fault.fix + (fault.denied ? without(parts, types) : '');
   return {
@@ -92,7 +92,7 @@ export function unreadLists(
   kinds: readonly ScheduleKind[],
   drivers: readonly Driver[] = [],
 ): readonly Diagnostic[] {
-  const parts = partsOf(kinds, drivers);
+  const parts = featuresOf(kinds, drivers);
   // Unreferenced types were not requested.
   const types = uniqueTypes(typesOf(kinds, drivers)).filter((type) => observed.has(typeId(type)));
   const groups = groupsOf(observed, types);

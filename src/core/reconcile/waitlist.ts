@@ -9,7 +9,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { compareRemovals, type DeferredDelete, isFire, withinShare } from './budget.ts';
 import { createShares, fullRoom } from './create-shares.ts';
 
-/** A deferred schedule that fires after all. */
+/** A schedule that was deferred by a budget and can now fire, because budget was refunded. */
 export interface AdmittedSchedule {
   readonly schedule: ScheduleChanges;
   readonly entry: Entry;
@@ -71,38 +71,38 @@ export function openWaitlist({
   const facts = factsOf(input);
   const owners = new Map([...changeSet.schedules, ...retention].map((owner) => [keyId(owner.key), owner]));
   // Charge the planned changes first.
-  const room = fullRoom(settings);
-  createShares(firing, settings, room);
-  room.deletes = fullRoom(settings).deletes - changeSet.counts.deletes;
-  const isSound = (owner: AdmittedDelete['owner']): boolean =>
+  const remaining = fullRoom(settings);
+  createShares(firing, settings, remaining);
+  remaining.deletes = fullRoom(settings).deletes - changeSet.counts.deletes;
+  const passesSelfCheck = (owner: AdmittedDelete['owner']): boolean =>
     ('verdict' in owner ? checkSchedule(owner, changeSet.now, facts) : checkRetention(owner, facts))
       .length === 0;
   return {
     has: (schedule) => waiting.has(keyId(schedule)),
     refund(owner, change) {
-      if (change.verb === 'delete') room.deletes += 1;
+      if (change.verb === 'delete') remaining.deletes += 1;
       else {
-        room.creates += 1;
-        room.lanes.release(entries.get(keyId(owner))?.schedule.lanes(change.object) ?? []);
+        remaining.creates += 1;
+        remaining.lanes.release(entries.get(keyId(owner))?.schedule.lanes(change.object) ?? []);
       }
     },
     admitSchedules() {
-      const shares = createShares([...waiting.values()], settings, room);
+      const shares = createShares([...waiting.values()], settings, remaining);
       return [...waiting].flatMap(([id, entry]) => {
         const share = shares.get(entry);
         if (share?.state === 'none') return [];
         const admitted = conclude(share === undefined ? entry : withinShare(entry, share));
-        if (!isSound(admitted.schedule)) return [];
+        if (!passesSelfCheck(admitted.schedule)) return [];
         waiting.delete(id);
         return [admitted];
       });
     },
     *admitDeletes() {
       for (const { owner: key, change } of deletes.toSorted((a, b) => compareRemovals(a.change, b.change))) {
-        if (room.deletes < 1) return;
+        if (remaining.deletes < 1) return;
         const owner = owners.get(keyId(key));
-        if (owner === undefined || !isSound({ ...owner, changes: [change] })) continue;
-        room.deletes -= 1;
+        if (owner === undefined || !passesSelfCheck({ ...owner, changes: [change] })) continue;
+        remaining.deletes -= 1;
         yield { owner, change };
       }
     },

@@ -41,7 +41,7 @@ const BUCKETS: readonly Bucket[] = [
   { name: 'annual', limit: 'keepAnnual', periodOf: (item) => Math.floor(monthOfDay(dayOf(item)) / 12) },
 ];
 
-/** Such a rule would prune everything, so it is invalid and must not be applied. */
+/** Whether the rule keeps no items. Such a rule would prune everything, so it is invalid. */
 export function keepsNothing(rule: GfsRule): boolean {
   return BUCKETS.every(({ limit }) => (rule[limit] ?? 0) <= 0);
 }

@@ -7,7 +7,6 @@ import type { Instant } from '#core/time/instant.ts';
 /** Finished runs that share one limit. */
 export interface HistoryPool {
   readonly phases: readonly (RunPhase & ('succeeded' | 'failed'))[];
-  /** The number of runs to keep. */
   readonly limit: number;
 }
 
@@ -43,7 +42,6 @@ export interface Retention {
   readonly resource: ResourceType;
   /** Returns the `namespace/name` of the run's policy, if it has one. */
   readonly governs: (run: KubeObject) => string | undefined;
-  /** Returns the policy's runs that should be deleted. */
   readonly surplus: (owner: KubeObject, runs: readonly KubeObject[]) => readonly KubeObject[];
   /** The source and time of the data that a run holds; undefined if nothing can be restored from it. */
   readonly restorePoint: (
@@ -51,7 +49,7 @@ export interface Retention {
     run: KubeObject,
   ) => { readonly source: string; readonly takenAt: Instant | undefined } | undefined;
   readonly slotOf: (run: KubeObject) => Run['slot'];
-  /** Describes the groups to which a rule applies separately. */
+  /** The name of the groups to which a rule applies separately, for messages. */
   readonly per: string;
 }
 

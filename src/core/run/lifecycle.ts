@@ -25,9 +25,7 @@ export interface RunQueue {
 
 /** Simulates the status writes of a run's controller. */
 export interface RunLifecycle {
-  /** Returns the run as started at `at`. */
   readonly begun: (run: KubeObject, at: Instant) => KubeObject;
-  /** Returns the run as finished at `at`. */
   readonly ended: (run: KubeObject, at: Instant, end: RunEnd) => KubeObject;
   readonly queue?: RunQueue;
 }

@@ -1,10 +1,7 @@
 import { shortened } from '#core/object/label-value.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-/**
- * Manual names never collide with scheduled ones. Two requests in the same second get the same name and start
- * one run.
- */
+/** Names a manual run. It never collides with a scheduled run, and two requests in the same second start one run. */
 export function manualName(schedule: string, at: Instant, most: number): string {
   const suffix = `-${at}-manual`;
   return shortened(schedule, most - suffix.length) + suffix;

@@ -22,7 +22,7 @@ export interface WantedRun {
   readonly ownedBy: OwnedBy;
 }
 
-/** Without the slot annotation, the name and the owner are sufficient. */
+/** Whether the run belongs to this schedule and slot. Without a slot annotation, only the owner is checked. */
 export function isRunOfSlot(run: KubeObject, { uid, slot, ownedBy }: WantedRun): boolean {
   if (!belongsTo(run, uid, ownedBy)) return false;
   const { annotations } = run.metadata;

@@ -16,7 +16,7 @@ export interface Run {
   readonly terminating: boolean;
   /** A manual run counts for history limits, but does not hold slots and is not replaced. */
   readonly manual: boolean;
-  /** Controlled by the schedule but missing its label. It only holds slots. */
+  /** The schedule controls the run, but the run lacks its label. It blocks slots and is otherwise ignored. */
   readonly stray?: true;
   /** Waiting for repository capacity, so cancelling it would free none. */
   readonly parked?: true;
@@ -29,13 +29,12 @@ export interface Run {
   readonly startedAt?: Instant | undefined;
   /** The operator's error, for a run of a forecast-only kind. */
   readonly message?: string;
-  /** Why its success is doubtful. */
+  /** A warning that the run reported although it succeeded. */
   readonly warning?: string | undefined;
   readonly slot?: Instant;
   readonly finishedAt?: Instant;
   /** The sort key for pruning. Runs without it count as newest. */
   readonly historyTime?: Instant;
-  /** The time at which the run's TTL expires. */
   readonly removeAt?: Instant;
 }
 

@@ -13,20 +13,17 @@ export interface PlannedRun {
 export interface Blocker {
   readonly code: 'held' | 'unreadable';
   readonly target: string;
-  /** A human-readable message. */
   readonly what: string;
 }
 
 /** A skipped target. The slot completes without it. */
 export interface Omission {
-  /** The kind's reason code. */
   readonly reason: string;
   readonly severity: 'error' | 'warning' | 'note';
   readonly target: string;
   readonly what: string;
 }
 
-/** All runs that one slot needs. */
 export interface RunPlan {
   /** In creation order. */
   readonly runs: readonly PlannedRun[];

@@ -15,7 +15,7 @@ import type { Timing } from './timing.ts';
 export const FIRST_INSTANT = -62_135_596_800;
 export const END_OF_TIME = 253_402_300_800;
 
-/** No zone was ever further from UTC. */
+/** The largest UTC offset that any time zone has had, rounded up, in seconds. */
 const REACH = 16 * 3600;
 
 /** The first base slot in [from, end), or Infinity. */

@@ -1,4 +1,4 @@
-/** White space as Go's `strings.Fields` splits at: Unicode's property, which unlike `\s` lacks U+FEFF and has U+0085. */
+/** Whether Go's `strings.Fields` splits at this character. Unlike `\s`, that includes U+0085 and excludes U+FEFF. */
 function isBlank(code: number): boolean {
   if (code <= 0x20) return code === 0x20 || (code >= 0x09 && code <= 0x0d);
   if (code < 0x80) return false;

@@ -76,15 +76,15 @@ export function isExpired(slot: Instant, now: Instant, rule: LatenessRule): bool
 
 /** Finds the due slots that are past their deadline. */
 function expiredSlots(
-  owing: DueWindow,
+  dueWindow: DueWindow,
   oldest: Instant,
   now: Instant,
   rule: LatenessRule,
 ): ExpiredSlots | undefined {
   const seconds = toleratedSeconds(rule);
   if (seconds === undefined || !isExpired(oldest, now, rule)) return undefined;
-  const latest = owing.latest(instant(Math.min(now, now - seconds - 1))) ?? oldest;
-  return { latest, count: owing.count(latest, COUNT_LIMIT), next: owing.next(latest) };
+  const latest = dueWindow.latest(instant(Math.min(now, now - seconds - 1))) ?? oldest;
+  return { latest, count: dueWindow.count(latest, COUNT_LIMIT), next: dueWindow.next(latest) };
 }
 
 /** Selects the latest due slot, which supersedes the older ones. A slot at or before the anchor is not due. */
@@ -92,20 +92,20 @@ export function decideSlot(timing: Timing, debt: Debt, now: Instant, rule: Laten
   if (neverFires(timing)) return { state: 'never' };
   const idle = whenIdle(timing, debt, now);
   if (idle !== undefined) return idle;
-  const owing = dueWindowOf(timing, debt);
-  const oldest = owing.first;
+  const dueWindow = dueWindowOf(timing, debt);
+  const oldest = dueWindow.first;
   if (oldest === undefined) {
     return firstAfter(timing, now) === undefined ? { state: 'never' } : { state: 'none', next: undefined };
   }
   if (oldest > now) return { state: 'none', next: oldest };
-  const slot = owing.latest(now) ?? oldest;
-  const expired = rule.expiredBacklog === 'skipped' ? expiredSlots(owing, oldest, now, rule) : undefined;
+  const slot = dueWindow.latest(now) ?? oldest;
+  const expired = rule.expiredBacklog === 'skipped' ? expiredSlots(dueWindow, oldest, now, rule) : undefined;
   const owed = {
     slot,
     oldest,
-    count: slot === oldest ? 1 : owing.count(slot, COUNT_LIMIT),
+    count: slot === oldest ? 1 : dueWindow.count(slot, COUNT_LIMIT),
     lateSeconds: now - slot,
-    next: owing.next(now),
+    next: dueWindow.next(now),
     ...(expired === undefined ? {} : { expired }),
   };
   return { state: isExpired(slot, now, rule) ? 'expired' : 'due', ...owed };

@@ -7,13 +7,13 @@ import { type Timing, unbound } from './timing.ts';
 /** The next slot, as recorded in the status. */
 export interface Pin {
   readonly at: Instant;
-  /** No later slot is due until this one is recorded as done. */
+  /** No later slot becomes due until the pinned slot is recorded as done. */
   readonly alone: boolean;
   /** The schedule's own unfinished runs do not block this slot. */
   readonly besideOwn?: true;
 }
 
-/** The recorded position from which slots become due. */
+/** The recorded progress of a schedule, which determines its due slots. */
 export interface Debt {
   /** Slots up to this time are done. */
   readonly anchor: Instant;
@@ -26,13 +26,13 @@ export interface Debt {
 export interface DueWindow {
   /** Base slots up to this time are excluded. */
   readonly basesAfter: number;
-  /** The first one, undefined if the expression ends before. */
+  /** The first slot, or undefined if the expression has no more. */
   readonly first: Instant | undefined;
-  /** The last one up to an instant. */
+  /** Returns the last slot at or before `upTo`. */
   readonly latest: (upTo: Instant) => Instant | undefined;
-  /** How many there are up to an instant. */
+  /** Counts the slots at or before `upTo`. */
   readonly count: (upTo: Instant, limit: number) => number;
-  /** The first one after an instant. */
+  /** Returns the first slot after `after`. */
   readonly next: (after: Instant) => Instant | undefined;
 }
 
@@ -47,11 +47,11 @@ function fromAnchor(timing: Timing, anchor: Instant): DueWindow {
 }
 
 /** Restricts the timing to base slots after an instant. */
-function behind(timing: Timing, at: Instant): Timing {
+function basesAfterInstant(timing: Timing, at: Instant): Timing {
   return { ...timing, basesAfter: Math.max(timing.basesAfter, at) };
 }
 
-/** Whether an expression gives this slot. */
+/** Whether the instant is a slot of this timing. */
 export function isNamed(timing: Timing, at: Instant): boolean {
   return baseSlotOf(timing, at) !== undefined;
 }
@@ -60,8 +60,8 @@ export function isNamed(timing: Timing, at: Instant): boolean {
  * A pin that the expression does not produce is still due: it was written with a different jitter or by
  * another controller. Only base slots after it follow, so that none runs twice.
  */
-function fromOddPin(timing: Timing, { at, alone }: Pin): DueWindow {
-  const rest = behind(timing, at);
+function fromForeignPin(timing: Timing, { at, alone }: Pin): DueWindow {
+  const rest = basesAfterInstant(timing, at);
   const later = (upTo: Instant): Instant | undefined =>
     alone ? undefined : latestAtOrBefore(rest, upTo, at);
   return {
@@ -75,12 +75,12 @@ function fromOddPin(timing: Timing, { at, alone }: Pin): DueWindow {
 
 function fromPin(timing: Timing, pin: Pin): DueWindow {
   const named = !pin.alone && isNamed(timing, pin.at);
-  return named ? fromAnchor(timing, instant(pin.at - 1)) : fromOddPin(timing, pin);
+  return named ? fromAnchor(timing, instant(pin.at - 1)) : fromForeignPin(timing, pin);
 }
 
-/** A slot from an earlier timing completes all base slots up to it. */
-function behindOdd(timing: Timing, at: Instant): Timing {
-  return isNamed(timing, at) ? timing : behind(timing, at);
+/** If `at` is not a slot of this timing, it came from an earlier one, so all base slots up to it count as done. */
+function basesAfterForeignSlot(timing: Timing, at: Instant): Timing {
+  return isNamed(timing, at) ? timing : basesAfterInstant(timing, at);
 }
 
 /** The time up to which slots are done, for a schedule without a pin. */
@@ -91,11 +91,14 @@ export function settledUpTo({ anchor, proved }: Debt): Instant {
 export function dueWindowOf(timing: Timing, debt: Debt): DueWindow {
   const { anchor, pin, proved } = debt;
   if (pin === undefined) return fromAnchor(timing, settledUpTo(debt));
-  // Like a pin, a slot that ran completes its base slot, even if the timing has changed since.
+  // A slot that already has a run is treated as a pin, because the timing may have changed since it ran.
   if (proved !== undefined) return fromPin(timing, { at: proved, alone: pin.at === proved && pin.alone });
   if (anchor < pin.at) return fromPin(timing, pin);
   return fromAnchor(
-    behindOdd(pin.alone ? behind(timing, pin.at) : behindOdd(timing, pin.at), anchor),
+    basesAfterForeignSlot(
+      pin.alone ? basesAfterInstant(timing, pin.at) : basesAfterForeignSlot(timing, pin.at),
+      anchor,
+    ),
     anchor,
   );
 }

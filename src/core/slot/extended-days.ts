@@ -15,7 +15,6 @@ export type ExtendedDays = (
   element: string,
 ) => ExtendedDay | undefined;
 
-/** The extended elements, by field. */
 export interface ExtendedSets {
   readonly dates: readonly ExtendedDay[];
   readonly weekdays: readonly ExtendedDay[];

@@ -10,11 +10,11 @@ export interface FieldSpec {
   readonly most: number;
   /** The value of bit 0. */
   readonly base: number;
-  /** How many values the set holds, counted from `base`. */
+  /** The number of bits in this cron field's bitmask. */
   readonly width: number;
-  /** The set for `*`. */
+  /** The bitmask for `*`. */
   readonly all: number;
-  /** Three-letter names of the values from `min` on, packed. */
+  /** The three-letter names of the values, starting at `min`, each packed into an integer. */
   readonly names: readonly number[];
 }
 

@@ -22,12 +22,10 @@ const FOREIGN: ReadonlyMap<string, string> = new Map([
 
 export const EVERY = '@every ';
 
-/** Expands a macro to five fields. */
 export function macroFields(text: string): string | undefined {
   return MACROS.get(text);
 }
 
-/** Explains why a macro is invalid. */
 export function macroError(text: string, dialect: Dialect): TimingProblem {
   const [why, fix] = reasonFor(text, dialect);
   return { code: 'InvalidSchedule', text, what: `the shortcut ${quote(text)} is invalid`, why, fix };

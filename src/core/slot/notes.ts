@@ -15,7 +15,6 @@ export interface DstNote {
   readonly count: number;
   /** When `wall` occurs: never if skipped, once if moved, twice if repeated. */
   readonly instants: readonly Instant[];
-  /** The message. */
   readonly what: string;
 }
 

@@ -68,7 +68,7 @@ function isEveryDay(days: number, months: number, weekdays: number, either: bool
   return either ? dates || week : dates && week;
 }
 
-/** The longest each month gets. */
+/** The maximum number of days in each month. */
 const MONTH_LENGTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31] as const;
 
 /** Whether no instant can match, whatever the year: an empty field, or a date that no chosen month has. */

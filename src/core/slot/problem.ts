@@ -6,7 +6,6 @@ import type { FieldName } from './field.ts';
 export interface TimingProblem {
   readonly code: 'InvalidSchedule' | 'UnknownTimeZone' | 'UnsupportedSchedule';
   readonly field?: FieldName | 'zone';
-  /** The offending text. */
   readonly text?: string;
   readonly what: string;
   readonly why: string;

@@ -53,11 +53,11 @@ export function spansAfter(
   const passed = begun ? latestAtOrBefore(unbound(all), now) : undefined;
   const shift = passed === undefined || windows[0] === undefined ? undefined : passed - windows[0].low;
   return windows.slice(0, count).map(({ low, high }, index): SlotSpan => {
-    const behind = windows[index + 1];
-    if (shift === undefined || behind === undefined) {
+    const following = windows[index + 1];
+    if (shift === undefined || following === undefined) {
       return { from: instant(Math.max(low, now + 1)), until: instant(high + reach) };
     }
     const from = firstAfter(unbound(all), instant(low + shift)) ?? low;
-    return { from, until: instant(Math.min(behind.low + shift, behind.high) + reach) };
+    return { from, until: instant(Math.min(following.low + shift, following.high) + reach) };
   });
 }

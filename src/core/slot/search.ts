@@ -3,7 +3,7 @@ import { countBases, END_OF_TIME, FIRST_INSTANT, firstBase, lastBase } from './b
 import { baseOfSpread, countSpread, firstSpread, lastSpread, listSpread } from './spread-search.ts';
 import type { Timing } from './timing.ts';
 
-/** For example 30 February, or an empty field. */
+/** Whether no date can ever match the expression, such as 30 February. */
 export function neverFires(timing: Timing): boolean {
   return timing.never;
 }
@@ -65,7 +65,7 @@ export function enumerateSlots(timing: Timing, after: Instant, upTo: Instant, li
   return found;
 }
 
-/** Where a slot comes from: `slot` is `base` plus `offsetSeconds`. */
+/** A slot before jitter. The actual slot is `base` plus `offsetSeconds`. */
 export interface BaseSlot {
   readonly base: Instant;
   readonly offsetSeconds: number;

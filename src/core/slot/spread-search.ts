@@ -13,7 +13,7 @@ export interface Range {
   readonly end: number;
 }
 
-/** The first slot after `after` of base slots before `end`, or Infinity. */
+/** Returns the first jittered slot after `after` whose base slot is before `end`, or Infinity. */
 export function firstSpread(timing: Timing, spread: Spread, after: number, end: number): number {
   let best = Number.POSITIVE_INFINITY;
   let base = firstBase(timing, Math.max(FIRST_INSTANT, after - spread.window + 2), end);
@@ -41,7 +41,7 @@ export function lastSpread(timing: Timing, spread: Spread, at: number, from: num
   return best;
 }
 
-/** How many slots lie in a range; base slots whose whole window lies in it need no hash. */
+/** Counts the jittered slots in a range. Only base slots near its ends need their jitter computed. */
 export function countSpread(timing: Timing, spread: Spread, range: Range, limit: number): number {
   const sureEnd = Math.max(range.from, range.end - spread.window + 1);
   let count = countBases(timing, range.from, sureEnd, limit);
@@ -83,7 +83,7 @@ export function listSpread(timing: Timing, spread: Spread, range: Range, limit: 
   return found;
 }
 
-/** The base slot that lands on an instant; the latest of them, or -Infinity. */
+/** Returns the latest base slot that jitter moves to `slot`, or -Infinity. */
 export function baseOfSpread(timing: Timing, spread: Spread, slot: number): number {
   const least = Math.max(FIRST_INSTANT, slot - spread.window + 1);
   let base = lastBase(timing, slot, least);

@@ -8,13 +8,13 @@ interface Hash {
 
 /** A jitter window with the hash of its seed, ready for any base slot. */
 export interface Spread {
-  /** Whole seconds, above 0. */
+  /** The window's length in whole seconds, greater than 0. */
   readonly window: number;
   readonly high: number;
   readonly low: number;
 }
 
-/** The prime is 2^40 + 435: the first part is a shift by 40 bits, the second a product below 2^41. */
+/** The FNV prime is 2^40 + 435, so multiplying by it is a 40-bit shift plus a product below 2^41. */
 const PRIME_LOW = 435;
 const HALF = 2 ** 32;
 
@@ -25,7 +25,7 @@ function feed(hash: Hash, byte: number): void {
   hash.low = product >>> 0;
 }
 
-/** UTF-8; a lone surrogate counts as U+FFFD. */
+/** Hashes the text as UTF-8. A lone surrogate counts as U+FFFD. */
 function feedText(hash: Hash, text: string): void {
   for (const character of text) {
     const point = character.codePointAt(0) ?? 0;
@@ -50,7 +50,7 @@ function feedPoint(hash: Hash, point: number): void {
   feed(hash, 0x80 | (point & 63));
 }
 
-/** A signed 64-bit number, its lowest byte first. */
+/** Hashes the value as a signed 64-bit little-endian integer. */
 function feedNumber(hash: Hash, value: number): void {
   feedHalf(hash, value >>> 0);
   feedHalf(hash, Math.floor(value / HALF) >>> 0);
@@ -72,7 +72,7 @@ export function spreadOf(seed: string, windowSeconds: number): Spread {
   return { window: windowSeconds, high, low };
 }
 
-/** Seconds from a base slot to its slot, in [0, window). */
+/** Returns a base slot's jitter in seconds, in [0, window). */
 export function offsetOf(spread: Spread, baseSlot: number): number {
   const hash = { high: spread.high, low: spread.low };
   feedNumber(hash, baseSlot);
@@ -93,7 +93,7 @@ export function jitterOffset(seed: string, baseSlot: number, windowSeconds: numb
   return windowSeconds > 0 ? offsetOf(spreadOf(seed, windowSeconds), baseSlot) : 0;
 }
 
-/** First value and number of values of the five fields; the day ends at 28, which every month has. */
+/** The first value and the number of values that `H` can take in each field. Days end at 28, which every month has. */
 const HASHED = [
   [0, 60],
   [0, 24],

@@ -1,7 +1,6 @@
 import { countBits, highestBit, lowestBit } from './bits.ts';
 import type { CronFields } from './fields.ts';
 
-/** Minutes of a day. */
 export const DAY_MINUTES = 1440;
 
 /** The first matching time of day from `minute` on, in minutes of the day; DAY_MINUTES if there is none. */

@@ -25,7 +25,7 @@ export interface TimingInput {
   readonly zone: string;
   /** Overrides the dialect's rule. */
   readonly dst?: DstRule;
-  /** The uid of the schedule, for `H` and jitter. */
+  /** The schedule's uid, which seeds `H` and jitter. */
   readonly seed?: string;
   /** The jitter window in whole seconds; 0 or absent is none. */
   readonly jitterSeconds?: number;
@@ -35,11 +35,10 @@ export interface TimingInput {
   readonly allowStoredPrefix?: boolean;
   /** Base slots up to this time are done, regardless of their jitter. */
   readonly basesAfter?: Instant;
-  /** The parser of `L`, `nL` and `n#k`, needed where `needsExtendedDays` says so. */
+  /** Parses `L`, `nL` and `n#k`. Required if `needsExtendedDays` is true for the expression. */
   readonly extend?: ExtendedDays;
 }
 
-/** A hint about a valid expression. */
 export interface TimingNote {
   readonly code: 'EitherDayField';
   readonly what: string;
@@ -78,7 +77,7 @@ export type CompiledTiming =
 const MOST_CHARACTERS = 1000;
 const DAY = 86_400;
 const YEAR = 366 * DAY;
-/** 29 February 2096 to 2104 is the longest wait of the Kubernetes grammar; `1#5` in February needs forty years. */
+/** How far to search for a slot. 29 February can be 8 years away (2096 to 2104), and `1#5` in February 40 years. */
 const HORIZON = 9 * YEAR;
 const EXTENDED_HORIZON = 41 * YEAR;
 /** How many base slots one jitter window may span: a search looks at each of them. */
@@ -91,7 +90,7 @@ const NO_NOTES: readonly TimingNote[] = [];
  */
 export function compileTiming(input: TimingInput): CompiledTiming {
   const { expression } = input;
-  if (expression.length > MOST_CHARACTERS) return refused(tooLong(expression, MOST_CHARACTERS));
+  if (expression.length > MOST_CHARACTERS) return rejected(tooLong(expression, MOST_CHARACTERS));
   const text = input.dialect.trims ? trimBlanks(expression) : expression;
   if (!text.includes('TZ')) return compileIn(input, input.zone, text, false);
   const prefix = splitPrefix(text, input.dialect, input.allowStoredPrefix === true);
@@ -101,11 +100,11 @@ export function compileTiming(input: TimingInput): CompiledTiming {
     case 'zone':
       return compileIn(input, prefix.zone, prefix.rest, input.dialect.prefix === 'stored');
     case 'refused':
-      return refused(prefix.problem);
+      return rejected(prefix.problem);
   }
 }
 
-function refused(problem: TimingProblem): CompiledTiming {
+function rejected(problem: TimingProblem): CompiledTiming {
   return { ok: false, problem };
 }
 
@@ -116,16 +115,16 @@ function compileIn(
   storedPrefix: boolean,
 ): CompiledTiming {
   const zone = openedZone(zoneName) ?? firstOpening(zoneName);
-  if ('what' in zone) return refused(zone);
+  if ('what' in zone) return rejected(zone);
   const { dialect } = input;
   if (dialect.every && text.startsWith(EVERY)) {
     const period = parseGoDuration(text.slice(EVERY.length));
-    if (period === undefined) return refused(rejectionOf(text, input.dialect));
+    if (period === undefined) return rejected(rejectionOf(text, input.dialect));
     return finish(input, { zone, resolved: text, storedPrefix, fields: NO_FIELDS, period });
   }
   const resolved = resolve(input, dialect, text);
   const fields = readFields(input, dialect, resolved);
-  if (fields === undefined) return refused(whyRefused(input, dialect, text));
+  if (fields === undefined) return rejected(whyRejected(input, dialect, text));
   return finish(input, { zone, resolved, storedPrefix, fields, period: 0 });
 }
 
@@ -153,11 +152,11 @@ function finish(input: TimingInput, parts: Parts): CompiledTiming {
     spread: jitter > 0 ? spreadOf(input.seed ?? '', jitter) : undefined,
     seeded: jitter > 0 || isHashed(input),
   };
-  if (jitter > DAY && basesIn(jitter, timing) > MOST_BASES) return refused(wideWindow(jitter));
+  if (jitter > DAY && basesIn(jitter, timing) > MOST_BASES) return rejected(wideWindow(jitter));
   return { ok: true, timing };
 }
 
-/** Includes the slots from before the object was created. */
+/** Returns the timing without its lower bound, so that it includes slots from before the object was created. */
 export function unbound(timing: Timing): Timing {
   return { ...timing, basesAfter: Number.NEGATIVE_INFINITY };
 }
@@ -186,7 +185,7 @@ function readFields(input: TimingInput, dialect: Dialect, text: string): CronFie
   return parseFields(rest.text, spec, rest.sets);
 }
 
-function whyRefused(input: TimingInput, dialect: Dialect, text: string): TimingProblem {
+function whyRejected(input: TimingInput, dialect: Dialect, text: string): TimingProblem {
   if (!dialect.extendedDays || !needsExtendedDays(text)) return rejectionOf(text, input.dialect);
   if (input.extend === undefined) return noExtension(text);
   return rejectionOf(takeExtendedDays(text, input.extend).text, input.dialect);

@@ -1,4 +1,4 @@
-/** Which process holds a lock: `host/boot/namespace pid random`. */
+/** Matches the identity of a lock's holder: `host/boot/namespace pid random`. */
 export const HOLDER = /^(\S+) (\d{1,10}) \S+$/;
 
 /** Formats a lock holder for messages. Other programs' identities are returned unchanged. */

@@ -7,7 +7,7 @@ export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** `a`, `a and b`, `a, b and c`, and beyond `limit` `a, b and 7 more`. */
+/** Joins items as `a, b and c`, or as `a, b and 7 more` if there are more than `limit`. */
 export function listed(items: readonly string[], limit = 5): string {
   if (items.length <= 1) return items.join('');
   const shown = items.length > limit ? items.slice(0, limit) : items.slice(0, -1);

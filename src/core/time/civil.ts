@@ -27,7 +27,7 @@ export function firstDayOf(month: number): number {
   return 365 * year + leapDays + (((153 * ofYear + 2) / 5) | 0) - EPOCH_SHIFT;
 }
 
-/** 0 is Sunday. */
+/** Returns the weekday of a day since the epoch. 0 is Sunday. */
 export function weekdayOf(day: number): number {
   return ((day % 7) + 11) % 7;
 }

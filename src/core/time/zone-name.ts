@@ -6,7 +6,6 @@ const LONGEST = 40;
 /** Zone names are long and similar, so tolerate few typos. */
 const LETTERS_PER_SLIP = 5;
 
-/** An invalid zone name's error and suggested fix. */
 export interface ZoneNameProblem {
   readonly what: string;
   readonly fix?: string;

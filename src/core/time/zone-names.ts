@@ -82,7 +82,7 @@ export function zoneNames(): readonly string[] {
   );
 }
 
-/** Case-sensitive, as Go's loader compares. */
+/** Whether the name is an IANA zone or link. Like Go, it compares case-sensitively. */
 export function isZoneName(name: string): boolean {
   const slash = name.lastIndexOf('/');
   const area = slash < 0 ? '' : name.slice(0, slash);

@@ -3,7 +3,7 @@
  * offset. Spans are created and extended on demand, so only the weeks around a queried date are scanned.
  */
 
-/** Segments that touch each other: segment i runs from `starts[i]` to `starts[i + 1]` or `to`. */
+/** Consecutive periods of constant UTC offset. Segment i runs from `starts[i]` to `starts[i + 1]` or `to`. */
 export interface ZoneSpan {
   from: number;
   to: number;
@@ -19,17 +19,17 @@ export interface ZoneTable {
   readonly spans: ZoneSpan[];
   /** The index of the most recently used span. */
   last: number;
-  /** Seconds east of UTC at an instant: slow. */
+  /** Looks up the UTC offset in seconds at an instant. This is slow, which is why spans are cached. */
   readonly offset: (seconds: number) => number;
 }
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;
-/** A weekly scan would miss real transitions in five zones. */
+/** The interval at which offsets are sampled. A weekly sample would miss real transitions in five zones. */
 const STEP = 6 * DAY;
 /** Almost all recent transitions are on a quarter hour. The search tries those first. */
 const GRID = 900;
-/** The first span reaches this far on either side: enough for the slots of a month. */
+/** The first span extends this far in each direction, which covers a month of slots. */
 const FIRST_REACH = 6 * STEP;
 /** Extend a span that is within this distance instead of creating a new one. */
 const NEAR = STEP;
@@ -208,7 +208,6 @@ function narrow(
   return [left, right];
 }
 
-/** Updates `reached` for new segments. */
 function note(span: ZoneSpan): void {
   for (let index = span.reached.length; index < span.starts.length; index++) {
     const previous = span.offsets[index - 1];

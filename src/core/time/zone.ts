@@ -45,13 +45,13 @@ function freshZone(name: string): Zone {
   return { name, spans: [], last: 0, offset: (seconds) => Math.round(source.offset(seconds * 1000) * 60) };
 }
 
-/** Seconds east of UTC. */
+/** Returns the zone's UTC offset at an instant, in seconds east of UTC. */
 export function offsetAt(zone: Zone, at: Instant): number {
   const span = spanAt(zone, at);
   return span.offsets[segmentAt(span, at)] ?? 0;
 }
 
-/** RFC 3339 with the zone's offset, as Go prints it: `Z` for 0, seconds of old offsets left out. */
+/** Formats an instant as RFC 3339 with the zone's offset. Like Go, it prints `Z` for UTC and omits offset seconds. */
 export function formatLocal(zone: Zone, at: Instant): string {
   const offset = offsetAt(zone, at);
   const local = formatInstant(instant(at + offset));
@@ -69,7 +69,7 @@ export interface Transition {
   readonly after: number;
 }
 
-/** The changes in (after, upTo], in order. */
+/** Returns the zone's offset changes in (after, upTo], in order. */
 export function transitionsBetween(zone: Zone, after: Instant, upTo: Instant): readonly Transition[] {
   const found: Transition[] = [];
   for (let at: number = after; at < upTo; ) {
