@@ -18,7 +18,7 @@ function invalid(name: string, value: string, fix: string): string {
   return `the annotation ${name} is ${JSON.stringify(value.slice(0, 60))}; use ${fix}`;
 }
 
-/** The annotations of a claim override those of its StatefulSet or database. */
+/** Parses the backup annotations. Those of a claim override those of its StatefulSet or database. */
 export function backupSettings({ metadata }: KubeObject, owner: KubeObject | undefined): BackupSettings {
   const annotations = { ...owner?.metadata.annotations, ...metadata.annotations };
   const { [BACKUP_ANNOTATION]: backup, [MAX_BACKUP_GAP_ANNOTATION]: gap } = annotations;

@@ -40,11 +40,14 @@ export interface CoverageInput extends Evaluated {
   readonly observed: Observed;
   readonly unresolved: readonly UnresolvedInput[];
   readonly isLive: boolean;
-  /** Data that is listed, although nothing declares it, if an unrendered input mentions it. */
+  /** Undeclared claims and databases that get a row anyway if an unrendered input mentions them. */
   readonly expected?: readonly ObjectKey[];
-  /** The IDs of the data that the base of a change declares. Only evidence shows that a chart took it over. */
+  /**
+   * The `keyId`s of the data in the base of a diff. If the head lacks one, it counts as missing unless a chart
+   * evidently creates it.
+   */
   readonly wasDeclared?: ReadonlySet<string>;
-  /** Tests the object that a row is about. Default: all. */
+  /** Selects the claims and databases to report. Default: all. */
   readonly isSelected?: (object: KubeObject) => boolean;
 }
 
@@ -63,7 +66,7 @@ function placeOf({ input: { file, line } }: Hidden): Data['place'] {
   return { file, line, column: 1 };
 }
 
-/** Adds the data whose key is new. */
+/** Appends the items of `more` that are not in `data` yet. */
 function withData(data: readonly Data[], more: readonly Data[]): readonly Data[] {
   const ids = new Set(data.flatMap(({ key, claims }) => [key, ...claims.map(keyOf)]).map(keyId));
   return [...data, ...more.filter(({ key }) => !ids.has(keyId(key)) && ids.add(keyId(key)))];
@@ -109,7 +112,7 @@ function claimDoubt(
   return isVague && !link.isNamed ? 'the labels of the claim are not known' : undefined;
 }
 
-/** A claim template is as well protected as the worst of its claims. */
+/** Returns the worst assessment, because a claim template is only as well protected as its least protected claim. */
 function worstOf(assessments: readonly Assessment[]): Assessment | undefined {
   const relevant = assessments.filter(({ state }) => state !== 'exempt');
   const slowestFirst = relevant.toSorted(
@@ -131,7 +134,7 @@ function rowReader(
   const blindSpotOf = blindSpots(kinds, observed, hidden, links);
   const readBackup = backupReader(input, gapOf);
   const scheduleIds = new Set(input.schedules.map(({ key }) => keyId(key)));
-  // A pod does not start without its claims.
+  // A dump CronJob cannot run if a claim that it mounts is missing.
   const mountReservation = ({ metadata, spec }: KubeObject): Reservation => {
     const absent = itemsAt(spec, 'jobTemplate', 'spec', 'template', 'spec', 'volumes')
       .flatMap((volume) => textMember(memberAt(volume, 'persistentVolumeClaim'), 'claimName') ?? [])
@@ -185,7 +188,7 @@ function rowReader(
   };
 }
 
-/** Sorts the named sources that were not found into those that a chart may create and those that are missing. */
+/** Splits the backup sources that were not found into those that a chart may create and those that are missing. */
 function absentSources(
   links: readonly PlacedLink[],
   data: readonly Data[],
@@ -212,7 +215,7 @@ function absentSources(
   return { possible, missing };
 }
 
-/** Lists the data of one cluster with its backups. */
+/** Lists the claims and databases of one cluster, with their backups. */
 export function assessCoverage(input: CoverageInput, gapOf: GapMeter = gapMeter(input.now)): Coverage {
   const { kinds, observed, isLive, isSelected = () => true } = input;
   const read = referentsOf(observed);
@@ -223,7 +226,7 @@ export function assessCoverage(input: CoverageInput, gapOf: GapMeter = gapMeter(
     ].some(
       (type) => typeId(type) === typeId(key) && read.find(type, key.namespace, key.name).state === 'found',
     );
-  // The backup rules handle the unknown variables of an object that was read.
+  // Skip objects that were read despite unknown variables, because the backup rules handle those.
   const hidden = input.unresolved.filter(({ object }) => !(object && isRead(object))).map(toHidden);
   const mounted = hidden.flatMap((one) => one.claims.map((key) => undeclared(key, hidden, placeOf(one))));
   const expected = (input.expected ?? [])

@@ -19,23 +19,23 @@ export interface CoverageChange extends CoverageRow {
   readonly change: (typeof COVERAGE_CHANGES)[number];
 }
 
-/** Whether the change matches the guard `unprotected`. The others are only reported. */
+/** Whether the change trips the `unprotected` guard. Other changes are only reported. */
 export function isLoss({ change }: CoverageChange): boolean {
   return change !== 'new' && change !== 'longer';
 }
 
-/** 2 for a certain backup, 1 for a possible one. */
+/** Scores a row's protection: 2 for a certain backup, 1 for a possible one, 0 for none. */
 function strength({ backups }: CoverageRow): number {
   if (backups.some(isCertain)) return 2;
   return backups.some(({ obstacle }) => obstacle === undefined) ? 1 : 0;
 }
 
-/** Ignores the differences that jitter and clock changes cause. */
+/** Whether a gap grew by more than jitter or a clock change can explain. */
 function isMuchLonger(before: number, after: number): boolean {
   return after > before * 1.5 && after - before > 3600;
 }
 
-/** A claim that is not in the manifests is always unknown, so its own message does not explain a loss. */
+/** Explains a lost backup. The row's own message is no use for an undeclared claim, which is always `unknown`. */
 function whyLost(before: CoverageRow, { mentionedBy, message, backups }: CoverageRow): string {
   if (mentionedBy === undefined) return message;
   if (before.mentionedBy === undefined) return 'the claim is deleted, but an unrendered chart still uses it';
@@ -57,12 +57,12 @@ function changeOf(before: CoverageRow, after: CoverageRow): CoverageChange | und
     : undefined;
 }
 
-/** The first word, without a version number. */
+/** Returns the first word of a name, without a trailing number. */
 function stemOf(name: string): string {
   return name.replace(/\d*(?:-.*)?$/, '');
 }
 
-/** New data was renamed if the change deletes protected data with a similar name. */
+/** Classifies new unprotected data. It counts as `lost` if the change deletes protected data with a similar name. */
 function asNew(row: CoverageRow, deleted: readonly CoverageRow[]): CoverageChange | undefined {
   if (row.state === 'protected' || row.mentionedBy !== undefined) return undefined;
   const former = deleted.find(
@@ -115,7 +115,10 @@ function idsOf({ key, volume = '', claims }: CoverageRow): readonly string[] {
   return [`${keyId(key)} ${volume}`, ...claims.map((name) => `${key.namespace}/${name}`)];
 }
 
-/** Lists the data of the head that is worse off than in the base. A claim may move into or out of a StatefulSet. */
+/**
+ * Lists the data that is less protected in the head than in the base. A claim may move into or out of a
+ * StatefulSet.
+ */
 export function coverageChanges(
   base: Coverage,
   head: Coverage,

@@ -39,7 +39,6 @@ export interface CoverageRow extends Judgement {
   /** The cluster or overlay, in a repository that has several. */
   readonly target?: string | undefined;
   readonly place?: Place | undefined;
-  /** The names of the claims that hold the data. */
   readonly claims: readonly string[];
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;

@@ -14,12 +14,12 @@ export interface Data {
   readonly owner?: KubeObject | undefined;
   /** Never empty. It includes the claims that a controller has yet to create. */
   readonly claims: readonly KubeObject[];
-  /** See `CoverageRow`. */
+  /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
 }
 
 const DATABASE_LABEL = 'cnpg.io/cluster';
-/** Limits the work for a mistyped number. */
+/** Caps the number of generated claims, in case `replicas` is mistyped. */
 const MAX_REPLICAS = 1000;
 
 export function itemsAt(root: Json | undefined, ...path: string[]): readonly Json[] {
@@ -40,7 +40,7 @@ export function fromTemplate(
   return { apiVersion: 'v1', kind, metadata: { namespace, name, labels, annotations }, spec };
 }
 
-/** A StatefulSet that is scaled to zero keeps its claims, so it counts as one replica. */
+/** Returns the pod names of a StatefulSet. One that is scaled to zero keeps its claims, so it counts as one replica. */
 export function podNamesOf({ metadata, spec = {} }: KubeObject): readonly string[] {
   const count = Math.min(Math.max(Number(memberAt(spec, 'replicas')) || 1, 1), MAX_REPLICAS);
   const start = Number(valueAt(spec, ['ordinals', 'start'])) || 0;
@@ -88,7 +88,10 @@ function databaseData({ object, placeOf }: SourcedObject, claims: readonly KubeO
   };
 }
 
-/** Lists the data. A claim of a StatefulSet or database is part of that row. */
+/**
+ * Lists the claims, claim templates and databases. Claims of a StatefulSet or database are grouped under their
+ * owner.
+ */
 export function declaredData(observed: Observed): readonly Data[] {
   const sources = objectsOf(observed, CLAIM);
   const claims = new Map(sources.map(({ object }) => [keyId(keyOf(object)), object]));

@@ -3,22 +3,24 @@ import { type Leaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 
-/** An input that was not rendered, and the hints in its values. */
+/** A chart or other input that was not rendered, with what its values reveal about storage and backups. */
 export interface Hidden {
   readonly input: UnresolvedInput;
-  /** For messages. */
+  /** The display name. */
   readonly name: string;
   /** Undefined if it can deploy to any namespace. */
   readonly namespace: string | undefined;
   /** The namespace of its objects that do not set one. */
   readonly destination: string | undefined;
-  /** It can create other objects. */
+  /** The input can create other objects, as a HelmRelease or Kustomization does. */
   readonly deploys: boolean;
-  /** The claims that it mounts. */
   readonly claims: readonly ObjectKey[];
   /** The paths of the values that request storage. */
   readonly storage: readonly string[];
-  /** Set if it appears to define a backup. A `dump` is a CronJob, which is unlikely to save a plain claim. */
+  /**
+   * The scope of the backup that the input seems to define. `dump` is a CronJob, which rarely backs up a plain
+   * claim.
+   */
   readonly backups: 'dump' | 'namespace' | 'cluster' | undefined;
   readonly mentions: (name: string) => boolean;
   /** The names of its release and chart. Undefined if it is not a chart, and so can contain anything. */
@@ -69,7 +71,7 @@ function storagePaths(leaves: readonly Leaf[]): readonly string[] {
 }
 
 function backupScope({ object, reason }: UnresolvedInput, leaves: readonly Leaf[]): Hidden['backups'] {
-  // Only its name and address say what another repository holds.
+  // The contents of another repository are unknown, so guess from its name and URL.
   const address = [object?.name, ...textsAt(leaves, /\.(?:path|url|repoURL)$/)].join(' ');
   if (reason === 'other-repository' && BACKUP_APP.test(address))
     return CLUSTER_WIDE.test(address) ? 'cluster' : 'namespace';
@@ -117,7 +119,7 @@ export function reaches({ namespace }: Hidden, key: ObjectKey): boolean {
   return namespace === undefined || namespace === key.namespace;
 }
 
-/** Whether the input shows that it creates the object. A chart's objects have a word of its name. */
+/** Whether there is evidence that the input creates the object, such as a word that their names share. */
 export function evidentlyCreates(hidden: Hidden, key: ObjectKey): boolean {
   if (hidden.input.id === keyId(key)) return true;
   if (!hidden.deploys || !reaches(hidden, key)) return false;
@@ -138,7 +140,7 @@ export function mayCreate(hidden: Hidden, key: ObjectKey): boolean {
   if (evidentlyCreates(hidden, key)) return true;
   if (!hidden.deploys || !reaches(hidden, key) || hidden.input.reason === 'missing-path') return false;
   const isClaim = key.kind === CLAIM.kind;
-  // The claim of a replica ends in its number, and can come from an operator that the chart installs.
+  // A name that ends in a number may be a replica's claim, created by an operator that the chart installs.
   if (isClaim && /-\d+$/.test(key.name)) return true;
   if (hidden.chartNames === undefined)
     // Most remote manifests install CRDs or operators.

@@ -23,7 +23,7 @@ export function describeBackups(backups: readonly Backup[]): string {
     .join('; ');
 }
 
-/** Data that nothing certainly backs up. */
+/** Explains the coverage of data that has no certain backup. */
 function judgeUnbacked({ backups, unknownBackups }: Evidence): Judgement {
   if (backups.some(({ obstacle }) => obstacle === undefined))
     return { reason: 'BackupUncertain', message: describeBackups(backups) };

@@ -13,7 +13,7 @@ export interface PlacedLink extends Link {
   readonly place: () => Place | undefined;
 }
 
-/** Says why objects of the type may be missing from a namespace, or from any namespace. */
+/** Returns the reason why the list of a type is incomplete, for one namespace or for all. */
 export function whyUnread(observed: Observed, type: ResourceType, namespace?: string): string | undefined {
   const listing = listingOf(observed, type);
   if (listing.state === 'absent') return undefined;
@@ -70,12 +70,12 @@ export function linksOf(
   );
 }
 
-/** Whether a name with variables can turn out to be `name`. A variable's marker has no recognizable end. */
+/** Whether a name with unresolved variables could equal `name`. Only the text before the first variable is compared. */
 function mayEqual(pattern: string, name: string): boolean {
   return name.startsWith(pattern.split(UNCERTAIN_TEXT)[0] ?? '');
 }
 
-/** Returns a function that says why the input may lack a backup of an object. */
+/** Returns a function that explains why an object's backup may be missing from the input. */
 export function blindSpots(
   kinds: readonly BaseKind[],
   observed: Observed,

@@ -5,9 +5,9 @@ import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { transitionsBetween } from '#core/time/zone.ts';
 
 const DAY = 86_400;
-/** In this period, every gap is measured. It covers the daily pattern. */
+/** Every gap is measured during this initial period, which covers the daily pattern. */
 const EXACT_SECONDS = 2 * DAY;
-/** After that, only longer gaps are searched. Skipped days and months are longer. */
+/** After the initial period, the search advances in steps of this size. Skipped days and months are longer gaps. */
 const STRIDE_SECONDS = DAY / 2;
 const HORIZON_SECONDS = 366 * DAY;
 
@@ -35,7 +35,7 @@ function search(triggers: readonly CompiledTrigger[], now: Instant): number | un
     const following = next(slot);
     if (following === undefined) break;
     longest = Math.max(longest ?? 0, following - slot);
-    // No gap within one stride is longer than the stride.
+    // Skip ahead: a gap that lies entirely before `reach` cannot be a new maximum.
     const reach = instant(slot + Math.max(longest, slot - now > EXACT_SECONDS ? STRIDE_SECONDS : 0));
     const skipped = reach > following ? triggers.map((one) => previousSlot(one, reach)) : [];
     slot = latestOf([following, ...skipped]);
@@ -61,7 +61,8 @@ export function gapMeter(now: Instant): GapMeter {
     return gap === undefined ? [] : [gap + Math.max(...group.map(jitterOf))];
   };
   return (triggers) => {
-    // Slots that depend on a future uid or creation time may coincide with the others.
+    // Merge only triggers with fixed times. Slots that depend on a future uid or creation time may not shorten any
+    // gap.
     const fixed = triggers.filter(({ range, compiled }) => range === undefined && compiled.kind === 'cron');
     const gaps = [...triggers.map((one) => [one]), ...(fixed.length > 1 ? [fixed] : [])].flatMap(measure);
     return gaps.length === 0 ? undefined : Math.min(...gaps);

@@ -11,12 +11,12 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { Backup } from './coverage.ts';
 import type { GapMeter } from './longest-gap.ts';
 
-/** A tick's view of the schedules. */
+/** The evaluated schedules, as input for the coverage check. */
 export interface Evaluated extends EntryList {
   readonly schedules: readonly ScheduleChanges[];
-  /** Set on a cluster. */
+  /** Set only if the input is a live cluster. */
   readonly health?: readonly ScheduleHealth[] | undefined;
-  /** Why a change stops a schedule that looks sound by itself. */
+  /** Returns the reason why a change breaks a schedule that is itself valid, such as a removed operator. */
   readonly whyStopped?: (schedule: ObjectKey) => string | undefined;
   readonly now: Instant;
 }
@@ -33,7 +33,7 @@ export interface Link extends BackupSource {
 /** Allows for the duration of a run. */
 const RUN_SECONDS = 3600;
 
-/** Only a recent success that includes the claim proves that the backup works. */
+/** Returns a reason to doubt the backup, unless it has a recent success that is newer than the claim. */
 function healthDoubt(
   { lastSuccess, gapSeconds = 0 }: Pick<Backup, 'lastSuccess' | 'gapSeconds'>,
   health: ScheduleHealth | undefined,
@@ -72,7 +72,7 @@ export function backupReader(
     const gap = gapOf(triggers);
     const state = stateOf(id, gap !== undefined, link);
     const obstacle = whyStopped?.(link.schedule) ?? state.obstacle ?? link.obstacle;
-    // One failing source says nothing about another that has its own record.
+    // A source with its own success record ignores the schedule's health, which another source may have caused.
     const row = link.lastSuccess === undefined ? healthById.get(id) : undefined;
     const facts = {
       gapSeconds: obstacle === undefined ? gap : undefined,

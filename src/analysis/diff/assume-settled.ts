@@ -18,8 +18,8 @@ export interface Assumed {
 }
 
 /**
- * Whether slots stay due during the suspension. They do under every native scheduler. That scheduler is assumed to
- * run unless the schedule is handed over or its kind is configured as `manage`.
+ * Whether slots stay due while the schedule is suspended, as they do under every native scheduler. The native
+ * scheduler is assumed unless the schedule is handed over or its kind is set to `manage`.
  */
 function missesSlots({ kind, schedule }: Entry, { writers }: Settings): boolean {
   if (!schedule.suspended) return false;
@@ -27,7 +27,10 @@ function missesSlots({ kind, schedule }: Entry, { writers }: Settings): boolean 
   return kind.rules.suspendedSlots === 'owed' || (kind.rules.handover !== undefined && !isOurs);
 }
 
-/** Only one slot is assumed to be missed, because the length of the suspension is unknown. */
+/**
+ * Returns the last slot that is assumed to have run. A suspension of unknown length is assumed to miss only one
+ * slot.
+ */
 function settledSlot(timing: Timing, isMissed: boolean, now: Instant): Instant | undefined {
   if (timing.kind === 'every') return undefined;
   const latest = latestAtOrBefore(unbound(timing), now);
@@ -44,7 +47,7 @@ function assumedOf({ changes, entry }: Side, settings: Settings, now: Instant): 
   const isMissed = missesSlots(entry, settings);
   const slot = settledSlot(timing, isMissed, now);
   if (slot === undefined) return undefined;
-  // Minutehand's own record of a suspension would skip the missed slot.
+  // Ignore the planned status if a slot was missed, because a recorded suspension would skip that slot.
   const written = isMissed ? undefined : changes.changes.find((change) => change.verb === 'apply');
   const fresh: KubeObject = {
     ...schedule.object,

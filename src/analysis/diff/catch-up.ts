@@ -14,7 +14,6 @@ export interface FiresNow {
   readonly slot: Instant;
   readonly lateSeconds: number;
   readonly cause: FiresNowCause;
-  /** The runs that are created. */
   readonly runs: readonly ObjectKey[];
 }
 

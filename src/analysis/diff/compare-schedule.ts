@@ -62,8 +62,8 @@ function changeOf(isBefore: boolean, isAfter: boolean, fields: readonly FieldDif
   return fields.length > 0 ? 'changed' : 'affected';
 }
 
-/** Whether an existing, unsuspended schedule has no future slot. */
-function isDry(side: Side | undefined): boolean {
+/** Whether the schedule exists and is not suspended, but has no future slot. */
+function hasNoFutureSlot(side: Side | undefined): boolean {
   if (side?.entry === undefined || side.entry.schedule.suspended) return false;
   const state = side.entry.decision?.state;
   if (state === 'never' || state === 'badTiming') return state === 'never';
@@ -117,7 +117,7 @@ export function saysSomething({
   );
 }
 
-/** An object that is also a referent reports its fields and problems as a referent. */
+/** Returns the changed fields and problems. They are empty for a kind that is compared as a referent instead. */
 function editsOf(
   id: string,
   type: ResourceType,
@@ -178,7 +178,10 @@ function unseenName(
     : { type: kind.resource, key: keyOf(source.object) };
 }
 
-/** A postponed change is still compared and guarded, because the commit that deploys it does not show it again. */
+/**
+ * Applies the deployment state. A postponed change is still guarded, because the commit that deploys it will not
+ * show it.
+ */
 function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleDiff> {
   return {
     ...(undeployed && { undeployed }),
@@ -222,7 +225,7 @@ export function compareSchedule(id: string, context: Context): ScheduleDiff | un
     timetables: { before: timetableOf(old), after: timetableOf(fresh) },
     ...effectsOf(old, fresh, { unknown, firingsOf, window }),
     ...found,
-    neverFires: unknown === undefined && isDry(fresh) && !isDry(old),
+    neverFires: unknown === undefined && hasNoFutureSlot(fresh) && !hasNoFutureSlot(old),
     fields,
     acknowledged: acknowledgedBy(source ?? oldSource),
     ...deploymentOf(context.undeployed?.(id)),

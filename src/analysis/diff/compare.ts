@@ -58,8 +58,8 @@ function changeOf(id: string, { before, after }: Context): ReferentDiff['change'
   return after.mayHold(id) ? 'changed' : 'removed';
 }
 
-/** For unrelated types, only problems are reported. */
-function compareStranger(
+/** Compares an object that is neither a schedule nor a referent. Only its new and fixed problems are reported. */
+function compareUnrelated(
   id: string,
   source: SourcedObject,
   found: NewProblems,
@@ -90,7 +90,7 @@ function compareReferent(
   const side = fresh ?? old;
   if (side === undefined) return undefined;
   const found = newProblems(id, context.before, context.after);
-  if (type === undefined) return compareStranger(id, side, found, context);
+  if (type === undefined) return compareUnrelated(id, side, found, context);
   const fields = declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} });
   const isEdited = fields.length + found.broken.length + found.mended.length > 0;
   const isSame = old !== undefined && fresh !== undefined && !isEdited;
@@ -135,7 +135,7 @@ function unseenSchedules(context: Context): readonly ScheduleDiff[] {
 }
 
 /** Returns new problems that belong to no compared object. */
-function looseProblems({ before, after }: Context): readonly Diagnostic[] {
+function unattributedProblems({ before, after }: Context): readonly Diagnostic[] {
   const isShown = ({ sides, sources, unseen }: Lookup, id: string): boolean =>
     sides.has(id) || sources.has(id) || unseen.has(id);
   const ids = [...after.problems.keys()].filter((id) => !isShown(before, id) && !isShown(after, id));
@@ -148,7 +148,7 @@ function byName(a: ScheduleDiff, b: ScheduleDiff): number {
 
 const VERSION_FIELD = /\/(?:image|labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version))$/;
 
-/** Only images and version labels differ, and nothing follows from that. */
+/** Whether only images and version labels differ, with no effect on schedules. */
 function isVersionBump(one: ScheduleDiff | ReferentDiff): boolean {
   if (
     one.change !== 'changed' ||
@@ -183,7 +183,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
   return {
     schedules: [...seen, ...listed(unseenSchedules(context))].sort(byName),
     referents: listed(referentsOf({ ...input, ...sides }, context)),
-    loose: looseProblems(context),
+    loose: unattributedProblems(context),
     unchanged: ids.length - seen.length,
     before,
     after,
@@ -198,7 +198,7 @@ function startsPerDay(all: readonly Starts[]): ReadonlyMap<string, number> {
   return sums;
 }
 
-/** Clusters do not share a peak. The overall peak is the highest one that rose, or else the highest. */
+/** Combines the peaks of several clusters. The overall peak is the highest one that rose, or else the highest. */
 function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
   const height = ({ after }: PeakChange): number => after?.starts ?? 0;
   const rose = (one: PeakChange): number => Number(height(one) > (one.before?.starts ?? 0));
@@ -208,7 +208,7 @@ function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
   return [...overall.slice(0, 1), ...peaks.filter(({ lane }) => lane !== undefined)];
 }
 
-/** Compares the first tick and the firings in the window of both sides, which were decided at the same time. */
+/** Compares the base and the head: the first tick after the merge, and the firings in the window. */
 export function compare(input: CompareInput): Diff {
   const { window, basis, targets, unresolved } = input;
   const parts = targets.map((sides) => compareTarget(sides, input));

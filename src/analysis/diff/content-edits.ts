@@ -21,7 +21,7 @@ function lineLeaf({ path, label }: Leaf, line: string): Leaf {
   return { path, label: key === undefined ? label : `${label}.${key}`, value: value.trim() };
 }
 
-/** The lines of a template or a script, as values. Any other value is returned as it is. */
+/** Splits a multi-line value, such as a template or script, into one leaf per line. Other leaves are unchanged. */
 export function withLines(leaf: Leaf): readonly Leaf[] {
   return isText(leaf) ? codeLines(leaf).map((line) => lineLeaf(leaf, line)) : [leaf];
 }
@@ -51,7 +51,7 @@ function lineEdits([before, after]: Edit): readonly Edit[] {
   return edits.length > 0 ? edits : [[before, after]];
 }
 
-/** The values that differ. Texts are compared line by line. */
+/** Returns the values that differ. Multi-line strings are compared line by line. */
 export function contentEdits(before: Json | undefined, after: Json | undefined): readonly Edit[] {
   const byLabel = (content: Json | undefined): Map<string, Leaf> =>
     new Map(content === undefined ? [] : leavesOf(content).map((leaf) => [leaf.label, leaf]));

@@ -49,13 +49,13 @@ function isDefault({ path, before, after }: FieldDiff, defaults: FieldRules['def
 }
 
 /** `null` and an empty mapping are equivalent to an omitted field. */
-function saysNothing(value: Json | undefined): boolean {
+function isOmitted(value: Json | undefined): boolean {
   return value === undefined || value === null || isEmpty(value);
 }
 
 function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldRules): boolean {
   const { path, before, after } = diff;
-  if (isDefault(diff, defaults) || (saysNothing(before) && saysNothing(after))) return false;
+  if (isDefault(diff, defaults) || (isOmitted(before) && isOmitted(after))) return false;
   return before === undefined || after === undefined || !sameMeaning(pointerKeys(path), before, after);
 }
 

@@ -18,8 +18,8 @@ import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 type Subject = Pick<ReferentDiff, 'key' | 'change' | 'place'> &
   Partial<Pick<ScheduleDiff, 'changedAt' | 'acknowledged'>>;
 
-/** A removed object cannot have an annotation, so it needs the flag. */
-function wayOut({ change, acknowledged, key: { namespace, name } }: Subject, guard: string): string {
+/** Explains how to acknowledge a guard. A removed object cannot have an annotation, so it needs the flag. */
+function acknowledgeHint({ change, acknowledged, key: { namespace, name } }: Subject, guard: string): string {
   return change === 'removed' || acknowledged === undefined
     ? `if this is intended, pass --acknowledge ${guard}=${namespace}/${name}`
     : `if this is intended, add the annotation minutehand.dev/acknowledge: ${guard}`;
@@ -31,20 +31,20 @@ function named(keys: readonly ObjectKey[]): string {
   return `${first?.kind ?? ''} ${first?.name ?? ''}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
-interface Found {
+interface GuardFinding {
   readonly code: DiagnosticCode;
   readonly guard: Exclude<GuardName, 'peak' | 'invalid'>;
   readonly what: string;
 }
 
-function prunedBy(prunes: readonly ObjectKey[]): Found {
+function prunedBy(prunes: readonly ObjectKey[]): GuardFinding {
   return { code: 'RunsPruned', guard: 'prunes', what: `merging this deletes ${named(prunes)}` };
 }
 
-function effectsOf(one: ScheduleDiff): readonly Found[] {
+function effectsOf(one: ScheduleDiff): readonly GuardFinding[] {
   const { merge, neverFires } = one;
   const { firesNow, cancels, prunes } = merge;
-  const found: Found[] = [];
+  const found: GuardFinding[] = [];
   if (firesNow !== undefined) {
     const what = `merging this runs the slot ${formatInstant(firesNow.slot)} at once`;
     found.push({ code: 'FiresOnMerge', guard: 'fires-now', what });
@@ -72,9 +72,9 @@ function whereOf({ changedAt, place }: Subject): Pick<Diagnostic, 'place'> {
   return where === undefined ? {} : { place: where };
 }
 
-function toDiagnostic(one: Subject, found: Found, severity: Severity): Diagnostic {
+function toDiagnostic(one: Subject, found: GuardFinding, severity: Severity): Diagnostic {
   const { code, guard, what } = found;
-  const fix = severity === 'note' ? {} : { fix: wayOut(one, guard) };
+  const fix = severity === 'note' ? {} : { fix: acknowledgeHint(one, guard) };
   return { code, severity, object: one.key, ...whereOf(one), what, ...fix };
 }
 
@@ -87,11 +87,11 @@ export function diffDiagnostics(
   const trips = new Set(
     tripped.flatMap(({ guard, schedules }) => schedules.map((key) => `${guard.name} ${keyId(key)}`)),
   );
-  const severityOf = ({ key, acknowledged = [] }: Subject, { guard }: Found): Severity => {
+  const severityOf = ({ key, acknowledged = [] }: Subject, { guard }: GuardFinding): Severity => {
     if (trips.has(`${guard} ${keyId(key)}`)) return 'error';
     return isAcknowledged({ key, acknowledged }, guard, acknowledgements) ? 'note' : 'warning';
   };
-  const toDiagnostics = (one: Subject, found: readonly Found[]): readonly Diagnostic[] =>
+  const toDiagnostics = (one: Subject, found: readonly GuardFinding[]): readonly Diagnostic[] =>
     found.map((each) => toDiagnostic(one, each, severityOf(one, each)));
   const effects = comparison.schedules.flatMap((one) => toDiagnostics(one, effectsOf(one)));
   const pruned = comparison.referents
@@ -148,7 +148,6 @@ function noticeOf(one: ScheduleDiff): readonly Diagnostic[] {
   return [{ code: 'FiringsChanged', severity: 'note', object: one.key, ...whereOf(one), what }];
 }
 
-/** Returns informational notes about changed firings. */
 export function diffNotices({ schedules }: Diff): readonly Diagnostic[] {
   return schedules.flatMap(noticeOf).sort(compareDiagnostics);
 }

@@ -114,7 +114,6 @@ export interface Tripped {
   readonly schedules: readonly ObjectKey[];
 }
 
-/** The result of `diff`. */
 export interface Diff {
   readonly formatVersion: 1;
   readonly now: Instant;
@@ -123,7 +122,6 @@ export interface Diff {
   readonly base: string;
   readonly head: string;
   readonly totals: Totals;
-  /** Daily totals across all schedules. */
   readonly days: readonly DayCount[];
   /** The overall peak, and each lane whose peak changed. */
   readonly peaks: readonly PeakChange[];

@@ -28,7 +28,7 @@ function compareFirings(a: Firing, b: Firing): number {
   return a.slot - b.slot || (a.until ?? a.slot) - (b.until ?? b.slot);
 }
 
-/** Both lists must be sorted by time. */
+/** Returns the firings that are unique to each list. Both lists must be sorted by time. */
 function onlyIn(
   one: readonly Firing[],
   other: readonly Firing[],
@@ -79,7 +79,6 @@ export function countDays(firings: readonly Firing[]): ReadonlyMap<string, numbe
   return counts;
 }
 
-/** Returns the days whose counts differ. */
 export function dayChanges(
   before: ReadonlyMap<string, number>,
   after: ReadonlyMap<string, number>,

@@ -8,7 +8,10 @@ import { unbound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Side } from './merge-effects.ts';
 
-/** A future start. With `until` it is a range, because the exact time depends on a uid that is not assigned yet. */
+/**
+ * A future start of a schedule. With `until` it is a range, because the time depends on a uid that is not assigned
+ * yet.
+ */
 export interface Firing {
   readonly slot: Instant;
   readonly until?: Instant;

@@ -21,7 +21,7 @@ function fires(firings: number, runs: number, verdict: Verdict | undefined): boo
 export function stopsFiring(one: ScheduleDiff): boolean {
   const { firings, runsBefore, runsAfter, before, after, unknown } = one;
   if (unknown !== undefined || !fires(firings.before, runsBefore, before)) return false;
-  // No later change in Git will announce the pruning.
+  // An object that awaits pruning counts as stopped now, because no later commit will show its deletion.
   return one.undeployed?.reason === 'awaits-prune' || !fires(firings.after, runsAfter, after);
 }
 
@@ -100,7 +100,6 @@ function trippedBy(guard: Guard, comparison: Diff, flags: readonly Acknowledgeme
   return schedules.length > 0 || isLoose ? { guard, schedules } : undefined;
 }
 
-/** Returns the tripped guards in the requested order. */
 export function trippedGuards(
   guards: readonly Guard[],
   comparison: Diff,

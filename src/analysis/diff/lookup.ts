@@ -4,7 +4,7 @@ import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Side } from './merge-effects.ts';
 
-/** One side of a comparison, evaluated as a tick would. */
+/** The base or the head of a diff, evaluated as a tick would evaluate it. */
 export interface ComparedSide {
   /** The name given by the user. */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface ComparedSide {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** An index of one side, by `keyId`. */
+/** An index of the base or the head of a diff, by `keyId`. */
 export interface Lookup {
   readonly sides: ReadonlyMap<string, Side>;
   readonly sources: ReadonlyMap<string, SourcedObject>;
@@ -107,7 +107,7 @@ function problemId({ code, object, path = [], place, what }: Diagnostic): string
   return [code, object?.name, path.join('.'), unplaced.replace(/\blines? \d+/g, '')].join('\n');
 }
 
-/** The problems of one side that the other side does not have. */
+/** Returns the diagnostics in `found` that have no equivalent in `known`. */
 export function problemsNotIn(
   found: readonly Diagnostic[],
   known: readonly Diagnostic[],

@@ -23,13 +23,13 @@ export interface MergeEffects {
   readonly releases?: Instant;
 }
 
-/** A schedule's decision on one side. */
+/** A schedule's decision in the base or the head of a diff. */
 export interface Side {
   readonly changes: ScheduleChanges;
   readonly entry: AnyEntry | undefined;
 }
 
-function fate({ changes }: Side): Verdict {
+function verdictOn({ changes }: Side): Verdict {
   return effectiveVerdict(changes.verdict);
 }
 
@@ -47,15 +47,15 @@ function without(keys: readonly ObjectKey[], others: readonly ObjectKey[]): read
   return keys.filter((key) => !known.has(keyId(key)));
 }
 
-/** Garbage collection deletes only the runs that have an owner reference to the schedule. */
-function goingWith({ entry }: Side, isDone: boolean): readonly ObjectKey[] {
+/** Returns the runs that are garbage-collected with the schedule: only those that have an owner reference to it. */
+function garbageCollectedRuns({ entry }: Side, isDone: boolean): readonly ObjectKey[] {
   if (entry?.decision === undefined || entry.kind.rules.ownedBy !== 'controller') return [];
   return entry.runs
     .filter((run) => isFinished(run) === isDone && run.phase !== 'unknown')
     .map(({ object }) => keyOf(object));
 }
 
-function sayingOf(
+function resolvedTiming(
   side: Side | undefined,
 ): { readonly expression: string; readonly zone: string } | undefined {
   const timing = timingOf(side?.entry?.decision);
@@ -65,11 +65,11 @@ function sayingOf(
 function causeOf(before: Side | undefined, after: Side): FiresNowCause {
   if (before === undefined) return 'added';
   if (before.entry?.schedule.suspended === true) return 'unsuspended';
-  const old = sayingOf(before);
-  const fresh = sayingOf(after);
+  const old = resolvedTiming(before);
+  const fresh = resolvedTiming(after);
   if (old?.zone !== fresh?.zone) return 'zone';
   if (old?.expression !== fresh?.expression) return 'expression';
-  if (fate(before).code === 'held') return 'released';
+  if (verdictOn(before).code === 'held') return 'released';
   return ifDecided(before.entry)?.schedule.deadlineSeconds ===
     ifDecided(after.entry)?.schedule.deadlineSeconds
     ? 'other'
@@ -83,9 +83,9 @@ function createsOf({ changes }: Side): readonly ObjectKey[] {
 function firesNow(before: Side | undefined, after: Side, now: Instant): FiresNow | undefined {
   const old = before?.entry;
   if (after.entry && !after.entry.decision && !old?.decision) return forecastCatchUp(old, after.entry, now);
-  const { code, slot, lateSeconds = 0 } = fate(after);
+  const { code, slot, lateSeconds = 0 } = verdictOn(after);
   if (code !== 'fired' || slot === undefined) return undefined;
-  const isDue = before !== undefined && fate(before).code === 'fired' && fate(before).slot === slot;
+  const isDue = before !== undefined && verdictOn(before).code === 'fired' && verdictOn(before).slot === slot;
   const runs = without(createsOf(after), isDue ? createsOf(before) : []);
   // If the slot also runs without the change, only additional runs count.
   if (isDue && runs.length === 0) return undefined;
@@ -94,16 +94,15 @@ function firesNow(before: Side | undefined, after: Side, now: Instant): FiresNow
 
 function heldSlot(side: Side | undefined): Instant | undefined {
   if (side === undefined) return undefined;
-  const { code, slot } = fate(side);
+  const { code, slot } = verdictOn(side);
   return code === 'held' ? slot : undefined;
 }
 
 function stoppedSlot(before: Side | undefined, after: Side | undefined): Instant | undefined {
-  if (before === undefined || fate(before).code !== 'fired') return undefined;
-  return after !== undefined && fate(after).code === 'fired' ? undefined : fate(before).slot;
+  if (before === undefined || verdictOn(before).code !== 'fired') return undefined;
+  return after !== undefined && verdictOn(after).code === 'fired' ? undefined : verdictOn(before).slot;
 }
 
-/** Compares the first tick with and without the change. */
 export function mergeEffects(before: Side | undefined, after: Side | undefined, now: Instant): MergeEffects {
   const keysOf = (deletes: readonly DeleteChange[]): readonly ObjectKey[] => deletes.map(({ key }) => key);
   const pruned = (side: Side | undefined): readonly ObjectKey[] => [
@@ -111,7 +110,8 @@ export function mergeEffects(before: Side | undefined, after: Side | undefined, 
     ...(ifDecided(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
   ];
   const isGone = before !== undefined && after === undefined;
-  const going = (isDone: boolean): readonly ObjectKey[] => (isGone ? goingWith(before, isDone) : []);
+  const going = (isDone: boolean): readonly ObjectKey[] =>
+    isGone ? garbageCollectedRuns(before, isDone) : [];
   const fires = after === undefined ? undefined : firesNow(before, after, now);
   const stopped = stoppedSlot(before, after);
   const [heldBefore, heldAfter] = [heldSlot(before), heldSlot(after)];

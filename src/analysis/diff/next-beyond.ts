@@ -8,7 +8,7 @@ export interface NextBeyond {
   readonly after?: Instant;
 }
 
-/** A suspended schedule has no next slot. */
+/** Returns the verdict's next slot, or undefined if the schedule is suspended. */
 export function nextOf(verdict: Verdict | undefined): Instant | undefined {
   if (verdict === undefined) return undefined;
   const { code, next } = effectiveVerdict(verdict);

@@ -135,8 +135,9 @@ export function pairFirings(gone: readonly Firing[], fresh: readonly Firing[]): 
 }
 
 /**
- * If the window starts between a firing's old and new time, pairing every firing joins each with the wrong neighbour.
- * The right one is nearer, also in calendar hours and days. That leaves one firing at each edge of the window.
+ * Corrects pairs that are off by one. If the window starts between a firing's old and new time, each firing is
+ * paired with the wrong neighbour. Shifting the pairs is preferred if it brings them closer, and leaves one
+ * unpaired firing at each end.
  */
 export function acrossEdges(
   pairs: readonly Pair[],

@@ -81,7 +81,6 @@ export function startCounts({ now, until }: Window): StartCounts {
   };
 }
 
-/** Returns the overall peak and the lane peaks that changed. */
 export function peakChanges(before: StartCounts, after: StartCounts): readonly PeakChange[] {
   const lanes = new Map([...before.lanes(), ...after.lanes()]);
   const changed = [...lanes]

@@ -25,7 +25,7 @@ function marksSchedule({ label, value }: Leaf): boolean {
   return SCHEDULE_KEY.test(label) || (/(?:^|\.)type$/.test(label) && /^cronjob$/i.test(value));
 }
 
-/** The label without the file that holds the value, whose path says little about the value. */
+/** Returns the label without its file name, so that words in the file's path do not count as evidence. */
 function keyPath({ label, path: [first] }: Leaf): string {
   return typeof first === 'string' && /[./]/.test(first) ? label.slice(first.length) : label;
 }
@@ -50,18 +50,21 @@ function isEvidence(leaf: Leaf, marks: readonly Leaf[]): boolean {
   );
 }
 
-/** @param edits the changed values, without images and compute resources */
+/**
+ * Whether an unevaluated change shows evidence of affecting a schedule.
+ * @param edits the changed values, without images and compute resources
+ */
 export function touchesSchedule(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
   edits: readonly Edit[],
 ): boolean {
-  // The change that repairs a build must be able to pass.
+  // A change that repairs a failed build must not trip the guard.
   if (after === undefined && before?.holdsSchedule && isFailure(before)) return false;
   const sides = [before, after].filter((one) => one !== undefined);
   if (sides.some(({ holdsSchedule }) => holdsSchedule)) return true;
   const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
-  // Every input of a ResourceSet goes through its whole template.
+  // Any input of a ResourceSet can affect any part of its template, including a schedule.
   if (marks.length > 0 && sides.some(({ reason }) => reason === 'resource-set')) return true;
   return edits.some((edit) => edit.some((leaf) => leaf !== undefined && isEvidence(leaf, marks)));
 }

@@ -5,7 +5,6 @@ import type { Firing, FiringsOf, Window } from './firings.ts';
 import type { Side } from './merge-effects.ts';
 import { type StartCounts, startCounts } from './peaks.ts';
 
-/** One side's starts per minute and per day. */
 export interface Starts {
   readonly counts: StartCounts;
   readonly days: ReadonlyMap<string, number>;

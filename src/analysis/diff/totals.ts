@@ -6,7 +6,6 @@ export interface TotalsInput {
   readonly referents: readonly ReferentDiff[];
   /** Problems without an object. */
   readonly loose: readonly Diagnostic[];
-  /** The number of unchanged schedules. */
   readonly unchanged: number;
   /** Firings of all schedules in the window. */
   readonly before: number;

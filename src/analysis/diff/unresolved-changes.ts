@@ -78,7 +78,7 @@ function withMovedFiles(
   return { ...before, content: Object.fromEntries(entries) };
 }
 
-/** Empty maps and lists have no values to compare, but they can replace a chart's defaults. */
+/** Lists the empty maps and lists. They have no leaves to compare, but they can override a chart's defaults. */
 function emptiesOf(input: UnresolvedInput | undefined): string {
   return (JSON.stringify(input?.content)?.match(/"[^"]*":(?:\{\}|\[\])/g) ?? []).toSorted().join();
 }
@@ -89,7 +89,7 @@ function relevantEdits(
 ): readonly Edit[] {
   const edits = contentEdits(before?.content, after?.content).filter((edit) => !isContainerChange(edit));
   if (before && after) return edits;
-  // If only one side has the entry, nothing shows that its shared variables or the files of its failed build changed.
+  // An entry on only one side is no evidence that its shared variables or the files of its failed build changed.
   if ([before, after].some((one) => one?.reason === 'build-failed' && one.holdsSchedule)) return [];
   return edits.filter(([a, b]) => (a ?? b)?.path[0] !== 'ConfigMaps');
 }
@@ -155,7 +155,7 @@ export function unresolvedChanges(
 
 export function unresolvedSentence({ object, message, change, target, reason }: UnresolvedChange): string {
   const subject = `${object === undefined ? 'file' : keyText(object)}${target === undefined ? '' : ` in ${target}`}`;
-  // Here it is the failure that was added or removed. The object may exist on both sides.
+  // For these reasons, `change` refers to the failure. The object itself may exist on both sides.
   if (reason === 'build-failed' || reason === 'missing-path') {
     if (change === 'added') return `${subject} does not build: ${message}`;
     if (change === 'removed') return `${subject} did not build before this change: ${message}`;

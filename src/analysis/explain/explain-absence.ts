@@ -16,7 +16,7 @@ function createdAt({ object }: Schedule): Instant | undefined {
   return created.state === 'read' ? created.at : undefined;
 }
 
-/** Pruning deletes the oldest runs of each phase first, so an older run suggests, but does not prove, a gap. */
+/** Whether an older run exists. Pruning deletes the oldest runs first, so this suggests that the slot never ran. */
 function hasOlder(runs: readonly Run[], slot: Instant): boolean {
   return runs.some((run) => !run.manual && run.slot !== undefined && run.slot < slot);
 }

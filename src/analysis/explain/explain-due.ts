@@ -50,7 +50,10 @@ export function slotOutcome(slot: Instant, latest: Instant, input: DueInput): Sl
   };
 }
 
-/** Includes slots before the proved slot, unless that slot came from a different timing. */
+/**
+ * Returns the due slots to explain. They include those before an unrecorded run, unless it came from a different
+ * timing.
+ */
 export function reportedDueWindow({ timing, schedule, proved }: DueInput): DueWindow {
   const { anchor, pin } = schedule;
   const isOdd = pin !== undefined && proved !== undefined && !isNamed(timing, proved);
@@ -60,17 +63,17 @@ export function reportedDueWindow({ timing, schedule, proved }: DueInput): DueWi
 /** Returns the slots in (anchor, now] with their outcomes, or undefined if none is due. */
 export function dueSlots(input: DueInput): DueExplanation | undefined {
   const { now } = input;
-  const owing = reportedDueWindow(input);
-  const latest = owing.latest(now);
+  const dueWindow = reportedDueWindow(input);
+  const latest = dueWindow.latest(now);
   if (latest === undefined) return undefined;
   const slots: Instant[] = [];
   for (let slot: Instant | undefined = latest; slot !== undefined && slots.length < SHOWN; ) {
     slots.push(slot);
-    slot = owing.latest(instant(slot - 1));
+    slot = dueWindow.latest(instant(slot - 1));
   }
   return {
-    count: owing.count(latest, COUNT_LIMIT),
-    oldest: owing.first ?? latest,
+    count: dueWindow.count(latest, COUNT_LIMIT),
+    oldest: dueWindow.first ?? latest,
     latest,
     fates: slots.map((slot) => slotOutcome(slot, latest, input)),
   };

@@ -7,7 +7,6 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { RetentionRule } from '#core/run/history.ts';
 import type { Explanation, RetentionExplanation } from './explanation.ts';
 
-/** The tick's retention decisions. */
 export interface RetentionFacts {
   readonly settings: Pick<Settings, 'retention'>;
   readonly changes: readonly RetentionChanges[];

@@ -61,7 +61,6 @@ export function withManualRuns(
   return more.length === 0 ? explanation : { ...explanation, ...openRuns([...runs, ...more]) };
 }
 
-/** Attaches the existing runs to past slots. */
 export function withRuns(slots: readonly ForecastSlot[], runs: readonly Run[]): readonly PastSlot[] {
   return slots.map((past) => ({
     ...past,

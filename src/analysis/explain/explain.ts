@@ -75,7 +75,10 @@ function replaced({ decision }: Entry): readonly string[] {
   return decision.victims.map(({ key }) => `${key.kind} ${key.name}`);
 }
 
-/** @param graceSeconds the tick's grace period, which does not apply to observed schedules */
+/**
+ * Explains a schedule's timing, runs and verdict.
+ * @param graceSeconds the tick's grace period, which does not apply to observed schedules
+ */
 export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSeconds: number): Explanation {
   const { schedule, runs, proved, decision } = entry;
   const timing = timingOf(entry.decision);

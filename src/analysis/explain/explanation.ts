@@ -11,7 +11,6 @@ import type { TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 
-/** The source of a schedule's time zone. */
 export type ZoneOrigin =
   | { readonly from: 'field'; readonly path: FieldPath }
   | { readonly from: 'prefix' }
@@ -25,7 +24,6 @@ export interface TimingExplanation {
   readonly resolved: string | undefined;
   /** Undefined if the zone or the expression is invalid. */
   readonly zone: Zone | undefined;
-  /** The unparsed zone name. */
   readonly zoneName: string;
   /** Set if the time zone is invalid. */
   readonly zoneProblem: string | undefined;
@@ -41,7 +39,6 @@ export interface TimingExplanation {
   readonly provisional: boolean;
 }
 
-/** The rules from the schedule's spec and its kind. */
 export interface RulesExplanation {
   readonly concurrency: ConcurrencyPolicy;
   readonly deadlineSeconds: number | undefined;
@@ -52,7 +49,6 @@ export interface RulesExplanation {
   readonly history: readonly HistoryPool[];
 }
 
-/** Describes a `RetentionRule`. */
 export interface RetentionExplanation {
   /** The retention's name in the configuration. */
   readonly id: string;
@@ -71,7 +67,6 @@ export interface RetentionExplanation {
   readonly surplus: number;
 }
 
-/** A summary of a run. */
 export interface RunSummary {
   readonly name: string;
   readonly phase: RunPhase;
@@ -86,7 +81,7 @@ export interface LastRun extends RunSummary {
   readonly finishedAt: Instant | undefined;
 }
 
-/** A manual run has no slot. */
+/** A run that was started manually, and so has no slot. */
 export interface ManualRun extends RunSummary {
   readonly madeAt: Instant | undefined;
   readonly finishedAt: Instant | undefined;
@@ -133,7 +128,6 @@ export interface DueExplanation {
   readonly fates: readonly SlotOutcome[];
 }
 
-/** A summary of a Kubernetes Event. */
 export interface EventSummary {
   /** RFC 3339. */
   readonly at: string;
@@ -142,7 +136,6 @@ export interface EventSummary {
   readonly note: string;
 }
 
-/** The result of `explain` for one schedule. */
 export interface Explanation {
   readonly apiVersion: string;
   readonly key: ObjectKey;

@@ -6,7 +6,6 @@ import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
-/** The JSON output of `explain` for an order. */
 export interface OrderDocument extends ObjectDocument {
   readonly formatVersion: 1;
   readonly now: string;

@@ -19,7 +19,7 @@ const START_SECONDS = 60;
 const TIMEOUT_SECONDS = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
 /** How long a run may be pending while its status reports an error. */
 const PENDING_ERROR_SECONDS = 900;
-/** How long a working run may take if there is none to compare it with. */
+/** How long a running run may take if no earlier run shows the usual duration. */
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
 const SPARSE_SECONDS = 6 * HOUR;
@@ -35,7 +35,7 @@ function isJob({ object }: Run): boolean {
 /** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
 function usualSeconds(track: Track, { lastSuccess, active }: Outcomes): number | undefined {
   const measured = longestSuccess(track.runs) ?? track.recordedSeconds;
-  // A run whose slot passed during the last success shows that runs outlast the interval, but not by how much.
+  // If the active run's slot passed during the last successful run, runs outlast the interval, so it is no estimate.
   if (measured !== undefined || lastSuccess === undefined || (active[0]?.slot ?? Infinity) <= lastSuccess)
     return measured;
   const slot = track.previous(lastSuccess) ?? lastSuccess;

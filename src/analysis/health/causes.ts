@@ -42,7 +42,7 @@ function namespaceOf({ metadata }: KubeObject): string {
   return metadata.namespace ?? '';
 }
 
-/** `pods` is undefined if the run has no known pods, or if they could not be read. */
+/** Finds a run's pods and diagnoses them. `pods` is undefined if the kind has none or they could not be read. */
 export function inspectRun(
   track: Track,
   run: Run,

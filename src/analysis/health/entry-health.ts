@@ -44,11 +44,12 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
 }
 
 function absenceOf({ kind, schedule, runs }: Entry): Track['absence'] {
-  // An annotation suspends the kind, and its removal leaves no trace. The slots may have passed while it was set.
+  // This kind is suspended by an annotation, whose removal leaves no trace, so the slots may have been skipped on
+  // purpose.
   if (kind.suspension.field === undefined) return 'warning';
   // The operator may delete a successful run before a tick has recorded it.
   if (Number(memberAt(schedule.object.spec, 'ttlSecondsAfterFinished')) < MIN_TTL_SECONDS) return 'warning';
-  // A kind that keeps skipped slots due moves its anchor only for a run. The status may not have its outcome yet.
+  // If the status still lists an active run, its outcome may not be recorded yet.
   const isPending =
     runs.every(isFinished) && memberAt(memberAt(schedule.object.status, 'active'), 0) !== undefined;
   if (isPending) return 'nothing';
@@ -74,7 +75,7 @@ function trackOf(entry: Entry): Track {
     ...(decision.state === 'held' && { holders: decision.by }),
     next: (after) => slots && firstAfter(slots, after),
     previous: (at) => slots && latestAtOrBefore(slots, at),
-    // The anchor shows the controller's zone only if it is the time of a slot.
+    // The anchor reveals the controller's time zone only if it is a recorded slot.
     zone: schedule.anchorFrom === 'status' ? timing?.zone.name : undefined,
     handled: schedule.anchor,
     absence: absenceOf(entry),
@@ -110,7 +111,6 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
 
 const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
 
-/** The health of a valid schedule whose runs were read. */
 export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const { kind, schedule, runs } = entry;
   const isListed = kind.healthTypes?.every((type) => context.observed.has(typeId(type)));

@@ -24,7 +24,10 @@ import type { Track } from './track.ts';
 
 type Health = Diagnosis & RunFacts;
 type Listed = ReturnType<RunSource['read']> | undefined;
-/** Says why there is no outcome, or finds one in the totals. */
+/**
+ * Handles a schedule without a finished run: infers a success from the status totals, or explains the missing
+ * outcome.
+ */
 function explainNoOutcome(
   { kind }: ForecastEntry,
   { progress }: CompiledTrigger,
@@ -41,7 +44,10 @@ function notRecorded({ operator }: ForecastKind): Diagnosis {
   return { reason: 'NotRecorded', message: `no field is known in which ${operator} records the outcome` };
 }
 
-/** If separate expressions share a kind of run, a run belongs to the one whose slot came last before it. */
+/**
+ * Whether the run belongs to this trigger. If triggers share a run type, the one with the latest preceding slot
+ * owns it.
+ */
 function isStartedBy({ slot }: Run, [own]: Triggers, { triggers }: ForecastEntry): boolean {
   const rivals = own.progress ? [] : triggers.filter((other) => other !== own && other.runs === own.runs);
   return !slot || rivals.every((other) => (previousSlot(other, slot) ?? 0) <= (previousSlot(own, slot) ?? 0));
@@ -71,7 +77,7 @@ function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: Health
   };
 }
 
-/** A slot can end without a failed run and still leave out some of its targets. */
+/** Finds targets that the last slot skipped although none of its runs failed. */
 function findGap(
   { schedule }: ForecastEntry,
   { runs, handled }: Track,
@@ -95,7 +101,7 @@ function operatorProblem(
     status: StatusMessage | undefined,
   ): Diagnosis | undefined =>
     status && { reason, message, since: status.since, cause: excerpt(status.message) || undefined };
-  // Operators retry, so an error may pass.
+  // Operators retry, so a recent error may be transient.
   const isLasting = now - (error?.since ?? 0) > tolerance;
   return (
     of('OperatorError', `${kind.operator} reports an error`, isLasting ? error : undefined) ??
@@ -116,7 +122,7 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
     const triggers = group as unknown as Triggers;
     const health = judgeTriggers(entry, triggers, context);
     const message = groups.length > 1 ? `${triggers[0].name}: ${health.message}` : health.message;
-    // A weekly check that has not been due yet says nothing about the nightly backup.
+    // Rank a series that has never been due last, so that a new weekly check does not mask a healthy nightly backup.
     const isNew =
       health.message === NO_OUTCOME.message &&
       created !== undefined &&
@@ -126,7 +132,10 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
   return all.sort((a, b) => a.rank - b.rank)[0]?.health;
 }
 
-/** A generated CronJob shows that slots start. Only the operator's own runs show that they succeed. */
+/**
+ * Merges in the health of the CronJob that the operator generated. It shows that slots start, but not that runs
+ * succeed.
+ */
 function withDelegate(own: Health, cronJob: Health): Health {
   const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
   if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended')
@@ -139,7 +148,6 @@ function withDelegate(own: Health, cronJob: Health): Health {
   };
 }
 
-/** The health of a valid forecast-only schedule. */
 export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {
   const { schedule, delegate } = entry;
   const own = worstSeries(entry, context);

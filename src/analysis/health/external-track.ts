@@ -34,7 +34,7 @@ function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord |
   ];
 }
 
-/** An operator may hold slots while a run is unfinished. */
+/** Returns the first slot without a run. None counts as missed during an unfinished run, which may be holding it. */
 function missedSlot(
   { schedule, delegate }: ForecastEntry,
   { progress, runs: source }: CompiledTrigger,
@@ -54,11 +54,14 @@ function missedSlot(
   const since = covered ?? (progress && createdAt(schedule.object));
   const slot = since && next(since);
   if (slot === undefined || source !== undefined || progress?.recordsStarts) return slot;
-  // Starts are not recorded, so the slot's run may be active. It gets as long as any other run.
+  // The operator does not record starts, so the run may still be active. Wait until it would count as stuck.
   return now > (next(slot) ?? Infinity) + STUCK_SECONDS ? slot : undefined;
 }
 
-/** @param read the run objects, if there are any to read and they could be read */
+/**
+ * Builds the run history of a forecast-only schedule.
+ * @param read the run objects, if the kind has any and they could be read
+ */
 export function trackOf(
   entry: ForecastEntry,
   triggers: Triggers,
@@ -74,17 +77,17 @@ export function trackOf(
     (run): Run => ({
       ...run,
       ...(source?.fansOut && run.slot && { slot: previous(run.slot) ?? run.slot }),
-      // Earlier runs include their time in the operator's queue, so they are the measure for it.
+      // Treat a queued run as running, because the durations of earlier runs include their time in the queue.
       ...(hasHistory && run.phase === 'pending' && { phase: 'running' }),
     }),
   );
-  // Runs expire in order, so an older success shows that no newer one has.
+  // Runs expire oldest first, so if an older success still exists, no newer one has expired.
   const isTraceless =
     read === undefined ||
     (source?.expires && !hasHistory) ||
     schedule.conditional ||
     (context.isExcerpt && read.length === 0);
-  // A full maintenance, for example, also handles the slot of a quick one.
+  // Another trigger's success can cover this slot: a full maintenance includes a quick one.
   const endsInSuccess = entry.triggers.some((one) => one.progress?.lastSuccess === progress?.anchor);
   const recorded = progress?.recordsSuccess ? progress.anchor : progress?.started;
   return {

@@ -55,9 +55,9 @@ export interface Diagnosis {
   readonly message: string;
   /** When the problem began, if that is known. */
   readonly since?: Instant | undefined;
-  /** What a run, its pods or an event says about the problem. It is untrusted text, masked and shortened. */
+  /** The error reported by a run, its pods or an event. It is untrusted text, masked and shortened. */
   readonly cause?: string | undefined;
-  /** The command that prints the log behind the cause. */
+  /** The command that prints the log of the failing container. */
   readonly logs?: string | undefined;
 }
 
@@ -86,7 +86,10 @@ export interface ScheduleHealth extends Diagnosis, RunFacts {
   readonly metadata?: KubeObject['metadata'] | undefined;
 }
 
-/** Pods and events. They are requested only for suspect runs, so a caller can note the requests, read and ask again. */
+/**
+ * Looks up pods and events. Only suspect runs need them, so a caller can record the lookups, read those and assess
+ * again.
+ */
 export interface Evidence {
   /** Undefined if they were not read. */
   readonly pods: (namespace: string, selector: PodSelector) => readonly KubeObject[] | undefined;
@@ -95,7 +98,7 @@ export interface Evidence {
 
 export interface HealthContext {
   readonly now: Instant;
-  /** How many seconds late a scheduler, or how far ahead its clock, may be. */
+  /** The allowed scheduler delay and clock skew, in seconds. */
   readonly tolerance: number;
   /** Includes the runs of forecast-only kinds. */
   readonly observed: Observed;
@@ -114,7 +117,10 @@ export function isUnhealthyReason({ reason }: Diagnosis): boolean {
   return isUnhealthy(STATE_BY_REASON[reason]);
 }
 
-/** The first unhealthy diagnosis gives the reason. A doubt replaces only a success, or the lack of an outcome. */
+/**
+ * Merges two diagnoses. The first unhealthy one gives the reason. An `unknown` one replaces only a success or
+ * `NoOutcome`.
+ */
 export function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
   if (problem === undefined) return diagnosis;
   const { reason, message, since, cause, logs } = problem;

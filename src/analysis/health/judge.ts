@@ -17,8 +17,9 @@ const ZONE_STEP = 900;
 const RECENT_RUNS = 20;
 
 /**
- * A controller reads an expression without a zone in its own zone, which no object shows. If the last start was off
- * by whole quarters of an hour, later slots are not expected before that offset either.
+ * Returns the slot search that health checks use. A controller evaluates an expression without a zone in its own
+ * zone, which no object shows. If the last start was off by a possible zone offset, later slots may be late by that
+ * offset too.
  */
 function expectedSlots({ next, previous, handled, zone }: Track): SlotSearch {
   if (handled === undefined || zone !== 'UTC') return next;
@@ -93,7 +94,7 @@ function findFailure(judged: Judged): Diagnosis | undefined {
   };
 }
 
-/** Finds slots that ended without a success, although no failed run is left to show it. */
+/** Detects slots that ended without a success and whose failed runs no longer exist. */
 function findSilentFailure(judged: Judged): Diagnosis | undefined {
   const { track, next, edited, lastSuccess, activeRun, context } = judged;
   const { absence, object } = track;
@@ -117,7 +118,7 @@ function findSilentFailure(judged: Judged): Diagnosis | undefined {
   return { reason: 'NoRecentSuccess', message, since: first, ...explainAbsence(judged) };
 }
 
-/** A schedule is healthy only if a success covers its last slot that is over. */
+/** Reports a schedule as healthy only if a success covers its last completed slot. */
 function judgeCoverage(judged: Judged): Diagnosis {
   const { track, next, edited = 0, lastSuccess } = judged;
   if (lastSuccess === undefined) return NO_OUTCOME;
@@ -176,7 +177,7 @@ export function judge(track: Track, context: HealthContext): Diagnosis & RunFact
           findOverdue(judged) ?? findFailure(judged) ?? findSilentFailure(judged) ?? judgeCoverage(judged),
           running,
         );
-  // Some operators hold slots and new runs behind a failed run.
+  // Mention the last failed run, because some operators hold later slots after a failure.
   const failed =
     diagnosis.cause || diagnosis.reason === 'RunFailed' || !isUnhealthyReason(diagnosis)
       ? undefined

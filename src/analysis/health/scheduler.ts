@@ -58,7 +58,7 @@ function stopped(state: string): Problem {
   return { reason: 'NoScheduler', message, unscheduled: message };
 }
 
-/** Checks one of Minutehand's own CronJobs. */
+/** Checks that one of Minutehand's own CronJobs is running ticks. */
 function tickProblem({ spec = {}, status }: KubeObject, now: Instant): Problem | undefined {
   if (valueAt(spec, ['suspend']) === true) return { ...stopped('is suspended'), cronJob: 'suspended' };
   const args = valueAt(spec, ['jobTemplate', 'spec', 'template', 'spec', 'containers', 0, 'args']);
@@ -90,7 +90,7 @@ function schedulerProblem(entry: Entry, installation: Installation, now: Instant
   return problem?.cronJob === 'missing' && hasConfig ? undefined : problem;
 }
 
-/** Earlier successes do not make a schedule healthy if nothing starts its next run. */
+/** Adds a problem to a schedule's health if no tick will start its next run, however its earlier runs ended. */
 export function withSchedulerProblem(
   row: ScheduleHealth,
   entry: Entry,

@@ -8,7 +8,7 @@ import type { RunFacts } from './health.ts';
 
 export type SlotSearch = (at: Instant) => Instant | undefined;
 
-/** One series of slots and its runs, in the same form for every kind. */
+/** A series of slots and its runs, in the form that health checks use for every kind. */
 export interface Track {
   readonly object: KubeObject;
   readonly runs: readonly Run[];
@@ -26,9 +26,9 @@ export interface Track {
   /** The scheduler has handled the slots up to this time. */
   readonly handled: Instant | undefined;
   /**
-   * What a handled slot without a run or a recorded success proves. `failure`: it had a run, which failed.
-   * `streak`: two such slots are a failure. `warning`: it is a failure if an event says so. `nothing`: successful
-   * runs are deleted without a trace.
+   * How to interpret a handled slot that has no run and no recorded success. `failure`: its run failed. `streak`:
+   * two such slots are a failure. `warning`: it is a failure if an event says so. `nothing`: it proves nothing,
+   * because successful runs are deleted without a trace.
    */
   readonly absence: 'failure' | 'streak' | 'warning' | 'nothing';
   /** Each slot deletes the unfinished run of the one before. */
@@ -38,7 +38,6 @@ export interface Track {
   /** Why the scheduler starts no run, if that is known. */
   readonly obstacle?: () => string | undefined;
   readonly podsOf: (run: Run) => PodSelector | undefined;
-  /** The error message in the run's status. */
   readonly messageOf: (run: Run) => string;
 }
 
@@ -55,7 +54,7 @@ export interface Outcomes extends RunFacts {
   readonly failures: readonly Attempt[];
   /** Oldest first. */
   readonly active: readonly Run[];
-  /** The unfinished runs that a later slot has overtaken with a success. */
+  /** Unfinished runs that are older than a successful slot. */
   readonly leftovers: readonly Run[];
 }
 

@@ -9,7 +9,7 @@ export type Ending = (typeof ENDINGS)[number];
 
 export const PROGRESS = ['new', 'sent', 'closed'] as const;
 
-/** A period in which a schedule is unhealthy, as one sink knows it. */
+/** A period in which a schedule is unhealthy, tracked separately for each notification sink. */
 export interface Alert {
   /** The schedule's `keyId`. */
   readonly id: string;
@@ -27,7 +27,7 @@ export interface Alert {
   readonly note?: string | undefined;
 }
 
-/** One tick's health, for one sink. */
+/** The health that one tick observed, with the filters and limits of one notification sink. */
 export interface View {
   readonly now: Instant;
   /** By `keyId`, worst first. */

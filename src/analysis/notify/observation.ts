@@ -21,7 +21,7 @@ export interface Observation {
   readonly isMuted: boolean;
 }
 
-/** The first rejected write of each schedule, by `keyId`. An order counts for the schedule that controls it. */
+/** Returns the first rejected write of each schedule, by `keyId`. An order counts for the schedule that controls it. */
 export function rejectedWrites({ report, works }: TickOutcome): ReadonlyMap<string, string> {
   const scheduleOf = (key: ObjectKey): ObjectKey => {
     const order = works.get(keyId(key))?.work.source.object;
@@ -68,7 +68,7 @@ export function observe(
   );
 }
 
-/** A masked and shortened description, which is safe to store. */
+/** Returns a masked and shortened description of the problem, which is safe to store. */
 export function noteOf({ message, cause }: Observation): string {
   return maskText(cause ?? message, newMask())
     .slice(0, 200)

@@ -72,13 +72,16 @@ function eventOf(alert: Alert, { observations }: View): AlertEvent {
   return { ...event, status, message: current, cause: note };
 }
 
-/** Alertmanager ignores the end of an alert that it never saw, so it gets the end one tick after the start. */
-function delivered(alert: Alert, { repeats }: SinkPolicy): Alert {
+/**
+ * Marks an alert as sent. Alertmanager ignores the end of an alert that it never saw, so that end is sent one tick
+ * later.
+ */
+function markSent(alert: Alert, { repeats }: SinkPolicy): Alert {
   const isClosed = alert.ending !== undefined && !(repeats && alert.progress === 'new');
   return { ...alert, progress: isClosed ? 'closed' : 'sent', note: undefined };
 }
 
-/** Decides the one message, if any, that a sink gets in this tick. */
+/** Plans the message, if any, that a sink receives in this tick. */
 export function planOutbox(before: SinkState, view: View, policy: SinkPolicy, isWhole: boolean): Outbox {
   const { now } = view;
   const { alerts, untracked: counted } = advanceAlerts(before.alerts, view);
@@ -102,7 +105,7 @@ export function planOutbox(before: SinkState, view: View, policy: SinkPolicy, is
     unsent,
     message: { events, untracked, wasTruncated: reported > 0 },
     sent: {
-      alerts: alerts.map((alert) => delivered(alert, policy)),
+      alerts: alerts.map((alert) => markSent(alert, policy)),
       remindedAt: listsAll && !policy.repeats ? now : before.remindedAt,
       overflow: untracked === 0 ? undefined : overflow,
     },

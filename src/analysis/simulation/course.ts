@@ -36,7 +36,6 @@ export interface SimulationInput {
   readonly ignoresPools?: true;
 }
 
-/** A schedule's state in the simulation. */
 export interface Line {
   /** The changes planned in the first tick. */
   readonly changes: ScheduleChanges;
@@ -48,18 +47,15 @@ export interface Line {
   zone: Zone | undefined;
 }
 
-/** The scheduled end of a run. */
 export interface Ending {
   /** `typeId` of the run. */
   readonly type: string;
   readonly id: string;
   readonly uid: string | undefined;
   readonly at: Instant;
-  /** The owning schedule. */
   readonly line: Line | undefined;
 }
 
-/** A run that is about to start. */
 export interface Launch {
   readonly kind: ScheduleKind;
   readonly run: KubeObject;
@@ -74,7 +70,6 @@ export interface PoolState {
   readonly queued: (Launch & { readonly since: Instant })[];
 }
 
-/** The mutable state of a simulation. */
 export interface Course {
   readonly input: SimulationInput;
   readonly world: World;
@@ -139,7 +134,7 @@ export interface PlayedOrders {
   readonly ends: PartEnds;
 }
 
-/** The order part of a simulation. */
+/** The simulation of managed Jobs and their pods. */
 export interface Orders {
   /** Whether the run is a simulated order, which ends with its pods. */
   readonly plays: (run: KubeObject) => boolean;
@@ -147,9 +142,9 @@ export interface Orders {
   readonly add: (order: GivenOrder, line: Line | undefined, at: Instant) => void;
   /** Schedules an evaluation of a changed order. */
   readonly wake: (id: string, tick: Instant) => void;
-  /** Finishes the parts that end by this tick. Call it before `decide`. */
+  /** Finishes the pods that end by this tick. Call it before `decide`. */
   readonly endParts: (tick: Instant) => void;
-  /** @returns whether there was anything to decide */
+  /** Reconciles the orders that are due in this tick, and returns whether there were any. */
   readonly decide: (tick: Instant) => boolean;
   readonly close: (until: Instant) => readonly OrderAccount[];
 }

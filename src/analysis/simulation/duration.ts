@@ -7,7 +7,7 @@ import type { Instant } from '#core/time/instant.ts';
 /** A schedule's run duration and its source. */
 export interface RunDuration {
   readonly seconds: number;
-  /** `parts`: measured from the simulated pods. */
+  /** `parts` means that the duration was measured from the simulated pods. */
   readonly from: 'given' | 'history' | 'assumed' | 'parts';
   readonly runs?: number;
 }

@@ -7,7 +7,7 @@ import type { Course } from './course.ts';
 /** Run names have minute precision, so a slot within a minute can still collide with this run. */
 const MINUTE = 60;
 
-function isSpent({ schedule }: Entry, run: Run, { maxDeletes }: Settings): boolean {
+function isNoLongerNeeded({ schedule }: Entry, run: Run, { maxDeletes }: Settings): boolean {
   return (
     isFinished(run) &&
     !run.terminating &&
@@ -32,7 +32,7 @@ export function forgetCompleted(
 ): void {
   const { kind, schedule, runs } = entry;
   const spent = runs.filter(
-    (run) => isSpent(entry, run, input.settings) && orders?.plays(run.object) !== true,
+    (run) => isNoLongerNeeded(entry, run, input.settings) && orders?.plays(run.object) !== true,
   );
   if (spent.length === 0) return;
   const isJudged = schedule.judged(runs);

@@ -18,7 +18,7 @@ import {
 } from './tally.ts';
 import { dueSlotsOf } from './wake.ts';
 
-/** The outcomes of one schedule's slots. */
+/** The outcomes of one schedule's slots in a simulation. */
 export interface Account {
   readonly fates: Readonly<Partial<Record<OutcomeCode, number>>>;
   readonly started: readonly StartedSlot[];
@@ -41,7 +41,7 @@ export interface Ledger {
   readonly close: (until: Instant) => Account;
 }
 
-/** The latest slot while it waits. */
+/** The latest due slot, while it waits to start. */
 interface Waiting {
   readonly slot: Instant;
   readonly verdict: Verdict;
@@ -126,7 +126,7 @@ export function openLedger(): Ledger {
     return reasons.size === 0 ? {} : { heldSeconds };
   }
 
-  function wordsOf({
+  function verdictDetails({
     reason,
     detail,
     runs: names,
@@ -149,8 +149,8 @@ export function openLedger(): Ledger {
       count: 1,
       settledAt: at,
       ...(by === undefined ? {} : { by }),
-      ...wordsOf(over.verdict),
-      ...(verdict === undefined ? {} : wordsOf(verdict)),
+      ...verdictDetails(over.verdict),
+      ...(verdict === undefined ? {} : verdictDetails(verdict)),
       ...heldPart(over),
     });
     waiting = undefined;
@@ -161,30 +161,30 @@ export function openLedger(): Ledger {
     const isOnly =
       owed.count === 1 || (lastSeen !== undefined && owed.count === 2 && lastSeen === owed.oldest);
     if (isOnly) return;
-    const owing = dueWindowFor(entry);
-    if (owing === undefined) return;
+    const dueWindow = dueWindowFor(entry);
+    if (dueWindow === undefined) return;
     const before = instant(owed.slot - 1);
     const { expired } = owed;
-    if (isPause(entry.decision)) batch({ at, owing, upTo: before }, 'suspended');
+    if (isPause(entry.decision)) batch({ at, dueWindow, upTo: before }, 'suspended');
     else if (expired !== undefined) {
       const upTo = expired.latest < owed.slot ? expired.latest : before;
-      batch({ at, owing, upTo }, 'expired');
+      batch({ at, dueWindow, upTo }, 'expired');
     }
-    batch({ at, owing, upTo: before }, 'superseded', owed.slot);
+    batch({ at, dueWindow, upTo: before }, 'superseded', owed.slot);
   }
 
   interface Batch {
     readonly at: Instant;
-    readonly owing: DueWindow;
+    readonly dueWindow: DueWindow;
     readonly upTo: Instant;
   }
 
-  function batch({ at, owing, upTo }: Batch, fate: OutcomeCode, by?: Instant): void {
-    const first = lastSeen === undefined ? owing.first : owing.next(lastSeen);
-    const last = owing.latest(upTo);
+  function batch({ at, dueWindow, upTo }: Batch, fate: OutcomeCode, by?: Instant): void {
+    const first = lastSeen === undefined ? dueWindow.first : dueWindow.next(lastSeen);
+    const last = dueWindow.latest(upTo);
     if (first === undefined || last === undefined || first > last) return;
-    const seen = lastSeen === undefined ? 0 : owing.count(lastSeen, COUNT_LIMIT);
-    const slots = owing.count(last, COUNT_LIMIT) - seen;
+    const seen = lastSeen === undefined ? 0 : dueWindow.count(lastSeen, COUNT_LIMIT);
+    const slots = dueWindow.count(last, COUNT_LIMIT) - seen;
     miss({ fate, first, last, count: slots, settledAt: at, ...(by === undefined ? {} : { by }) });
     lastSeen = last;
   }
@@ -250,7 +250,7 @@ export function openLedger(): Ledger {
               first: open.slot,
               last: open.slot,
               count: 1,
-              ...wordsOf(open.verdict),
+              ...verdictDetails(open.verdict),
               ...heldPart(open),
             };
       return { fates, started, missed, pending, held, heldBy, runs, replaced, starts, successes, failures };

@@ -20,16 +20,16 @@ function unfinished({ world }: Course, { kind, run }: Launch): KubeObject | unde
   return ['pending', 'running'].includes(kind.phaseOf(current)) ? current : undefined;
 }
 
-function hasRoom(course: Course, state: PoolState): boolean {
-  state.active = state.active.filter((one) => unfinished(course, one) !== undefined);
+function hasCapacity(sim: Course, state: PoolState): boolean {
+  state.active = state.active.filter((one) => unfinished(sim, one) !== undefined);
   return state.active.length < state.pool.limit;
 }
 
-function begin(course: Course, { kind, run, line, seconds }: Launch, tick: Instant): void {
+function begin(sim: Course, { kind, run, line, seconds }: Launch, tick: Instant): void {
   const type = typeId(kind.run);
-  wakeWatchers(course, course.world.begin(run, type, tick), course.tickAt(instant(tick + 1)));
+  wakeWatchers(sim, sim.world.begin(run, type, tick), sim.tickAt(instant(tick + 1)));
   const at = instant(tick + Math.max(1, seconds));
-  planEnding(course, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
+  planEnding(sim, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
 }
 
 function recordWait(line: Line | undefined, pool: Pool, seconds: number): void {
@@ -39,39 +39,39 @@ function recordWait(line: Line | undefined, pool: Pool, seconds: number): void {
 }
 
 /** Starts a run and schedules its end, or queues it if its pool is full. */
-export function launch(course: Course, one: Launch, tick: Instant): void {
-  const state = stateOf(course, one);
-  if (state === undefined || hasRoom(course, state)) {
+export function launch(sim: Course, one: Launch, tick: Instant): void {
+  const state = stateOf(sim, one);
+  if (state === undefined || hasCapacity(sim, state)) {
     if (state !== undefined) state.active = [...state.active, one];
-    begin(course, one, tick);
+    begin(sim, one, tick);
     return;
   }
   const { kind, run } = one;
   state.queued.push({ ...one, since: tick });
-  const changes = course.world.replace(typeId(kind.run), run, kind.lifecycle.queue?.parked(run) ?? run);
-  wakeWatchers(course, changes, course.tickAt(instant(tick + 1)));
+  const changes = sim.world.replace(typeId(kind.run), run, kind.lifecycle.queue?.parked(run) ?? run);
+  wakeWatchers(sim, changes, sim.tickAt(instant(tick + 1)));
 }
 
 /** Adds a run that exists at the start. @returns whether it waits for its pool */
-export function joinPool(course: Course, one: Launch): boolean {
-  const state = stateOf(course, one);
+export function joinPool(sim: Course, one: Launch): boolean {
+  const state = stateOf(sim, one);
   if (state === undefined) return false;
   const waits = one.kind.phaseOf(one.run) === 'pending';
-  if (waits) state.queued.push({ ...one, since: course.input.from });
+  if (waits) state.queued.push({ ...one, since: sim.input.from });
   else state.active = [...state.active, one];
   return waits;
 }
 
 /** Starts waiting runs, oldest first. Kopiur has no fixed order: each waiting run retries within a minute. */
-export function startQueued(course: Course, tick: Instant): void {
-  for (const state of course.pools.values()) {
-    for (let next = state.queued[0]; next !== undefined && hasRoom(course, state); next = state.queued[0]) {
+export function startQueued(sim: Course, tick: Instant): void {
+  for (const state of sim.pools.values()) {
+    for (let next = state.queued[0]; next !== undefined && hasCapacity(sim, state); next = state.queued[0]) {
       state.queued.shift();
-      const run = unfinished(course, next);
+      const run = unfinished(sim, next);
       if (run === undefined) continue;
       state.active = [...state.active, next];
       if (tick - next.since >= 60) recordWait(next.line, state.pool, tick - next.since);
-      begin(course, { ...next, run }, tick);
+      begin(sim, { ...next, run }, tick);
     }
   }
 }

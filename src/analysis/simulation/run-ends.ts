@@ -10,7 +10,7 @@ import { durationOf } from './duration.ts';
 import { joinPool } from './pools.ts';
 import { kindsByRun } from './world.ts';
 
-/** If a run is already overdue, its duration starts again. */
+/** Returns the end of a run that is active at the start. If it is already overdue, its duration starts again. */
 function endOfKnown(run: KubeObject, seconds: number, from: Instant): Instant {
   const created = timeOf(readTimeValue(run.metadata.creationTimestamp));
   const end = created === undefined ? undefined : instant(created + seconds);
@@ -35,8 +35,8 @@ function isRunning({ phaseOf }: ScheduleKind, run: KubeObject): boolean {
 }
 
 /** Schedules the end of each initially active run. A run with an unknown phase never ends. */
-export function planKnownEnds(course: Course, entries: Reconciliation['entries']): void {
-  const { input, world, lines, orders } = course;
+export function planKnownEnds(sim: Course, entries: Reconciliation['entries']): void {
+  const { input, world, lines, orders } = sim;
   const owners = linesOfRuns(lines, entries);
   const played = new Set<string>();
   for (const order of input.played?.orders ?? []) {
@@ -53,23 +53,23 @@ export function planKnownEnds(course: Course, entries: Reconciliation['entries']
     for (const run of active) {
       const line = owners.get(run);
       const { seconds } = line?.duration ?? durationOf(kind, [], input.durations);
-      if (joinPool(course, { kind, run, line, seconds })) continue;
+      if (joinPool(sim, { kind, run, line, seconds })) continue;
       const at = endOfKnown(run, Math.max(1, seconds), input.from);
-      planEnding(course, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
+      planEnding(sim, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
     }
   }
 }
 
 /** Finishes the runs that end by this tick. Call it before deciding the tick. */
-export function endRuns(course: Course, tick: Instant): void {
-  const { world, endings, input } = course;
+export function endRuns(sim: Course, tick: Instant): void {
+  const { world, endings, input } = sim;
   const due = (endings.get(tick) ?? []).sort((a, b) => a.at - b.at);
   endings.delete(tick);
   for (const { type, id, uid, at, line } of due) {
     const run = world.run(type, id);
     if (run === undefined || run.metadata.uid !== uid) continue;
     const isStopped = run.metadata.deletionTimestamp !== undefined;
-    wakeWatchers(course, world.end(run, type, at, input.end), tick);
+    wakeWatchers(sim, world.end(run, type, at, input.end), tick);
     if (!isStopped) line?.ledger.ended(at, input.end === 'succeeded');
   }
 }

@@ -53,7 +53,7 @@ export interface Simulation {
   readonly orders: readonly OrderAccount[];
 }
 
-/** Disables retention, which does not affect slots. */
+/** Manages every kind and disables retention, which does not affect slots. */
 function simulatedSettings(settings: Settings, kinds: readonly ScheduleKind[]): Settings {
   const writers = Object.fromEntries(kinds.map(({ id }) => [id, 'manage'] as const));
   return { ...settings, writers: { ...settings.writers, ...writers }, retention: {} };
@@ -69,9 +69,8 @@ function decideTick(
   return reconcile(extend === undefined ? seen : { ...seen, extend });
 }
 
-/** Schedules the next evaluation. */
-function lookAhead(course: Course, id: string, entry: Entry, tick: Instant): void {
-  const { agenda, waiting, input, tickAt } = course;
+function lookAhead(sim: Course, id: string, entry: Entry, tick: Instant): void {
+  const { agenda, waiting, input, tickAt } = sim;
   const type = typeId(entry.kind.run);
   const isWaiting = entry.decision.state !== 'suspended' && dueSlotsOf(entry.decision) !== undefined;
   if (isWaiting) addTo(waiting, type, id);
@@ -79,9 +78,9 @@ function lookAhead(course: Course, id: string, entry: Entry, tick: Instant): voi
   agenda.wake(id, tickAt(nextTurn(entry, input.settings.graceSeconds, tick)));
 }
 
-function runTick(course: Course, tick: Instant, ids?: ReadonlySet<string>): void {
-  const { lines, agenda, tickAt } = course;
-  const reconciliation = decideTick(course, tick, ids);
+function runTick(sim: Course, tick: Instant, ids?: ReadonlySet<string>): void {
+  const { lines, agenda, tickAt } = sim;
+  const reconciliation = decideTick(sim, tick, ids);
   const { schedules, diagnostics } = reconciliation.changeSet;
   // Deferred changes are retried in the next tick, and the diagnostic does not identify their schedule.
   const isShort = diagnostics.some(({ code }) => code === 'BudgetExhausted');
@@ -93,16 +92,15 @@ function runTick(course: Course, tick: Instant, ids?: ReadonlySet<string>): void
     const { decision } = entry;
     line.ledger.record(tick, entry, schedule);
     if ('timing' in decision) line.zone = decision.timing?.zone;
-    const wrote = writeSchedule(course, reconciliation, schedule, tick);
+    const wrote = writeSchedule(sim, reconciliation, schedule, tick);
     const isLeftOver = isShort || decision.state === 'deferred';
-    if (!isLeftOver) forgetCompleted(course, entry);
+    if (!isLeftOver) forgetCompleted(sim, entry);
     if (wrote || isLeftOver) agenda.wake(id, tickAt(instant(tick + 1)));
-    else lookAhead(course, id, entry, tick);
+    else lookAhead(sim, id, entry, tick);
   }
 }
 
-/** Initializes each schedule's state from the first tick. */
-function openLines(
+function initialSchedules(
   { changeSet, entries }: Reconciliation,
   durations: Durations,
   referents: Referents,
@@ -135,14 +133,14 @@ function openLines(
   );
 }
 
-function setOut(input: SimulationInput, beginning: Instant, tickAt: Course['tickAt']): Course {
+function initialState(input: SimulationInput, beginning: Instant, tickAt: Course['tickAt']): Course {
   const world = openWorld(input.observed, input.kinds, input.played?.driver.orders);
   const first = decideTick({ input, world }, beginning);
   const open: Omit<Course, 'orders'> = {
     input,
     world,
     agenda: openAgenda(),
-    lines: openLines(first, input.durations, world.referents),
+    lines: initialSchedules(first, input.durations, world.referents),
     watchers: new Map(),
     waiting: new Map(),
     endings: new Map(),
@@ -150,16 +148,16 @@ function setOut(input: SimulationInput, beginning: Instant, tickAt: Course['tick
     tickAt,
   };
   const { played } = input;
-  const course: Course = {
+  const sim: Course = {
     ...open,
     orders: played === undefined ? undefined : openOrders(open, played),
   };
   for (const [id, { kind, schedule, decision }] of first.entries) {
     if (decision === undefined) continue;
-    for (const key of schedule.ownKeys) addTo(course.watchers, watchKey(typeId(kind.run), key), id);
+    for (const key of schedule.ownKeys) addTo(sim.watchers, watchKey(typeId(kind.run), key), id);
   }
-  planKnownEnds(course, first.entries);
-  return course;
+  planKnownEnds(sim, first.entries);
+  return sim;
 }
 
 /**
@@ -180,26 +178,26 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
   const input = { ...given, settings: simulatedSettings(given.settings, kinds) };
   const grid = minuteGrid(input.tickOffsetSeconds);
   const beginning = grid.tickAt(from);
-  const course = setOut(input, beginning, grid.tickAt);
-  const { orders } = course;
+  const sim = initialState(input, beginning, grid.tickAt);
+  const { orders } = sim;
   let decidedTicks = 0;
   for (let tick = beginning; tick < until; tick = grid.after(tick)) {
-    endRuns(course, tick);
-    startQueued(course, tick);
+    endRuns(sim, tick);
+    startQueued(sim, tick);
     orders?.endParts(tick);
-    const ids = course.agenda.take(tick);
+    const ids = sim.agenda.take(tick);
     const isFirst = tick === beginning;
-    if (isFirst || ids.size > 0) runTick(course, tick, isFirst ? undefined : ids);
-    // Runs that this tick makes or deletes are seen by the next one.
+    if (isFirst || ids.size > 0) runTick(sim, tick, isFirst ? undefined : ids);
+    // Runs that this tick creates or deletes are seen by the next one.
     const isDriven = orders?.decide(tick) === true;
     if (!isFirst && ids.size === 0 && !isDriven) continue;
     decidedTicks += 1;
     yield tick;
   }
-  closePools(course);
+  closePools(sim);
   const accounts = orders?.close(until) ?? [];
   const bySchedule = Map.groupBy(accounts, ({ schedule }) => schedule && keyId(schedule));
-  const schedules = [...course.lines].map(([id, line]) =>
+  const schedules = [...sim.lines].map(([id, line]) =>
     withRetention(concluded(line, bySchedule.get(id) ?? [], until), line, input),
   );
   const unlimited = schedules.some(mayHaveDropped)

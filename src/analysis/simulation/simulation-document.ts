@@ -52,7 +52,6 @@ export interface SimulationRemarks {
   readonly example?: true;
 }
 
-/** The JSON output of `simulate`. */
 export interface SimulationDocument {
   readonly formatVersion: 1;
   readonly from: string;

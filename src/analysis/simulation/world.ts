@@ -93,12 +93,15 @@ function liveTypes(
 
 const EMPTY: readonly never[] = [];
 
-/** Runs are looked up through the index instead. */
+/** Empties a listing of runs, because the simulation looks them up through its index. */
 function withoutObjects(listing: Listing): Listing {
   return listing.state === 'read' ? { ...listing, objects: EMPTY, unreadable: EMPTY } : listing;
 }
 
-/** @param others mutable types in addition to the schedules' runs */
+/**
+ * Creates the in-memory cluster for a simulation.
+ * @param others mutable types in addition to the schedules' runs
+ */
 export function openWorld(
   observed: Observed,
   kinds: readonly ScheduleKind[],

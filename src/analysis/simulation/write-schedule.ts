@@ -11,18 +11,17 @@ import { launch } from './pools.ts';
 
 const DELETED: DeleteOutcome = { state: 'deleted' };
 
-/** Creates a run and launches it. */
-function start(course: Course, owner: string, change: CreateChange, tick: Instant): KubeObject {
-  const { world, tickAt } = course;
-  const line = course.lines.get(owner);
+function start(sim: Course, owner: string, change: CreateChange, tick: Instant): KubeObject {
+  const { world, tickAt } = sim;
+  const line = sim.lines.get(owner);
   const created = world.create(change, tick);
-  if (course.orders?.plays(created) === true) {
-    course.orders.add({ object: created, type: change.type }, line, tickAt(instant(tick + 1)));
+  if (sim.orders?.plays(created) === true) {
+    sim.orders.add({ object: created, type: change.type }, line, tickAt(instant(tick + 1)));
     return created;
   }
-  const kind = course.input.kinds.find(({ run }) => typeId(run) === typeId(change.type));
+  const kind = sim.input.kinds.find(({ run }) => typeId(run) === typeId(change.type));
   if (kind !== undefined)
-    launch(course, { kind, run: created, line, seconds: line?.duration?.seconds ?? 0 }, tick);
+    launch(sim, { kind, run: created, line, seconds: line?.duration?.seconds ?? 0 }, tick);
   return created;
 }
 
@@ -31,25 +30,25 @@ function start(course: Course, owner: string, change: CreateChange, tick: Instan
  * @returns whether there were any changes
  */
 export function writeSchedule(
-  course: Course,
+  sim: Course,
   reconciliation: Reconciliation,
   schedule: ScheduleChanges,
   tick: Instant,
 ): boolean {
-  const { world } = course;
+  const { world } = sim;
   const owner = keyId(schedule.key);
-  const next = course.tickAt(instant(tick + 1));
+  const next = sim.tickAt(instant(tick + 1));
   const made: KubeObject[] = [];
   let victims = 0;
   let wrote = false;
   for (const change of schedule.changes) {
     if (change.verb === 'event') continue;
     wrote = true;
-    if (change.verb === 'create') made.push(start(course, owner, change, tick));
+    if (change.verb === 'create') made.push(start(sim, owner, change, tick));
     if (change.verb === 'delete' && change.reason === 'Replaced') victims += 1;
     if (change.verb === 'delete' || change.verb === 'annotate') {
-      wakeWatchers(course, world.apply(change), next);
-      course.orders?.wake(keyId(change.key), tick);
+      wakeWatchers(sim, world.apply(change), next);
+      sim.orders?.wake(keyId(change.key), tick);
     }
   }
   if (!wrote) return false;

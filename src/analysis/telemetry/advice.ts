@@ -2,7 +2,7 @@ import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { TickOutcome } from './tick-record.ts';
 
-/** Drops the advice that a log would repeat every minute: about absent kinds, and schedules that the tick does not run. */
+/** Drops diagnostics that the log would repeat every minute: those about absent kinds and observed schedules. */
 export function withoutAdvice(
   diagnostics: readonly Diagnostic[],
   { changeSet }: TickOutcome,

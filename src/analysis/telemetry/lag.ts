@@ -20,7 +20,10 @@ export interface Lag {
 
 const MINUTE = 60;
 
-/** @param lastCompleted the watermark that the last completed tick left, if there is one */
+/**
+ * Measures the gap since the last completed tick.
+ * @param lastCompleted that tick's time as recorded in the Lease, if any
+ */
 export function lagOf(lastCompleted: Instant | undefined, now: Instant): Lag {
   if (lastCompleted === undefined) return { missedMinutes: 0, secondsBack: 0 };
   const first = Math.floor(lastCompleted / MINUTE) + 1;

@@ -10,7 +10,7 @@ import type { Lag } from './lag.ts';
 export const PHASES = ['read', 'decide', 'apply'] as const;
 export type Phase = (typeof PHASES)[number];
 
-/** Milliseconds. */
+/** The duration of each phase of a tick, in milliseconds. */
 export type Durations = Readonly<Record<Phase | 'total', number>>;
 
 /** A tick's change set and the results of applying it. */

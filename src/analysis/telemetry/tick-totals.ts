@@ -20,7 +20,6 @@ const VERBS: Readonly<Record<Verb, true>> = {
 };
 export const CHANGE_VERBS = Object.keys(VERBS) as readonly Verb[];
 
-/** A sparse table of counts. */
 export type Table<Row extends string, Column extends string> = ReadonlyMap<Row, ReadonlyMap<Column, number>>;
 
 function add<Row extends string, Column extends string>(
@@ -51,7 +50,7 @@ export function verdictTable(verdicts: ReturnType<typeof finalVerdicts>): Table<
   return table;
 }
 
-/** Slots that are past their deadline, by kind; each once. */
+/** Counts the expired slots by kind. */
 export function expiredSlots(verdicts: ReturnType<typeof finalVerdicts>): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { kind, verdict } of verdicts) {
@@ -61,7 +60,6 @@ export function expiredSlots(verdicts: ReturnType<typeof finalVerdicts>): Readon
   return counts;
 }
 
-/** Counts changes by verb and outcome. */
 export function changeTable({ report }: Pick<TickOutcome, 'report'>): Table<Verb, Outcome> {
   const table = new Map<Verb, Map<Outcome, number>>();
   for (const { applied } of [...report.schedules, ...report.retention, ...report.works]) {
@@ -80,9 +78,9 @@ export function orderTable({
 }: Pick<TickOutcome, 'works' | 'report'>): Table<string, OrderState> {
   const after = new Map(report.works.map(({ work, state }) => [keyId(work.key), state]));
   const table = new Map<string, Map<OrderState, number>>();
-  for (const [id, driven] of works) {
-    if (isSpent(driven)) continue;
-    const { work } = driven;
+  for (const [id, planned] of works) {
+    if (isSpent(planned)) continue;
+    const { work } = planned;
     add(table, work.source.object.kind, countedState(work, after.get(id) ?? work.state));
   }
   return table;

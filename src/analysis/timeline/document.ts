@@ -49,14 +49,12 @@ interface StartsDocument {
   readonly total: number;
 }
 
-/** The JSON output of `timeline`. */
 export interface TimelineDocument {
   readonly formatVersion: 1;
   readonly now: string;
   readonly from: string;
   /** The exclusive end. */
   readonly end: string;
-  /** The calendar's time zone. */
   readonly timeZone: string;
   readonly schedules: readonly (ObjectDocument & {
     readonly verdict: VerdictCode;
@@ -129,7 +127,7 @@ function toBand({ slot, last, count, step, counts, provisional }: SlotBand): Tim
 function toSchedule(row: TimelineRow, calendarZone: Zone): TimelineDocument['schedules'][number] {
   const { type, key, verdict, expression, suspended, observed, count, notes, why } = row;
   const zone = row.zone ?? calendarZone;
-  const pieces = row.days.flat();
+  const marks = row.days.flat();
   return {
     ...toObjectDocument(apiVersionOf(type), key),
     verdict,
@@ -138,8 +136,8 @@ function toSchedule(row: TimelineRow, calendarZone: Zone): TimelineDocument['sch
     suspended,
     observed,
     count,
-    slots: pieces.flatMap((piece) => (piece.shape === 'mark' ? [toSlot(piece, zone)] : [])),
-    bands: pieces.flatMap((piece) => (piece.shape === 'band' ? [toBand(piece)] : [])),
+    slots: marks.flatMap((mark) => (mark.shape === 'mark' ? [toSlot(mark, zone)] : [])),
+    bands: marks.flatMap((mark) => (mark.shape === 'band' ? [toBand(mark)] : [])),
     notes,
     ...(why === undefined ? {} : { why }),
   };

@@ -46,18 +46,17 @@ export type Piece = SlotMark | SlotBand | SlotRest;
 
 /** Slots closer than this many seconds of local time form one band. */
 export const NEAR = 9000;
-/** A band with mixed outcomes is split only if that gives at most this many pieces. */
+/** A band with mixed outcomes is split only if that gives at most this many marks. */
 const MOST_PARTS = 6;
 
 export interface PieceInput {
   readonly timing: Timing;
-  /** The calendar's time zone. */
   readonly zone: Zone;
   readonly days: readonly CalendarDay[];
   /** By base slot. */
   readonly notes: ReadonlyMap<Instant, string>;
   readonly near: number;
-  /** No band spans this time, so future slots never take the colour of past ones. */
+  /** Bands are split at this time, so that future slots never take the colour of past ones. */
   readonly now: Instant;
 }
 
@@ -111,7 +110,7 @@ function countsOf(slots: readonly TimelineSlot[]): readonly SlotCount[] {
   return [...counts.values()];
 }
 
-function pieceOf(slots: readonly TimelineSlot[], input: PieceInput): Piece | undefined {
+function markOrBand(slots: readonly TimelineSlot[], input: PieceInput): Piece | undefined {
   const [first] = slots;
   const last = slots.at(-1);
   if (first === undefined || last === undefined) return undefined;
@@ -129,12 +128,12 @@ function pieceOf(slots: readonly TimelineSlot[], input: PieceInput): Piece | und
 }
 
 /** Splits a band at each change of outcome, up to `MOST_PARTS`. */
-function parted(cluster: readonly TimelineSlot[]): readonly (readonly TimelineSlot[])[] {
+function splitByOutcome(cluster: readonly TimelineSlot[]): readonly (readonly TimelineSlot[])[] {
   const parts = grouped(cluster, isSame);
   return parts.length > MOST_PARTS ? [cluster] : parts;
 }
 
-function piecesOfDay(slots: readonly TimelineSlot[], input: PieceInput): readonly Piece[] {
+function marksOfDay(slots: readonly TimelineSlot[], input: PieceInput): readonly Piece[] {
   const { zone, near, now } = input;
   const clusters = grouped(
     slots,
@@ -142,7 +141,7 @@ function piecesOfDay(slots: readonly TimelineSlot[], input: PieceInput): readonl
       // Uses local time, so both occurrences of a repeated time share a position.
       secondOfDay(zone, slot) - secondOfDay(zone, before.slot) < near && (slot <= now || before.slot > now),
   );
-  return clusters.flatMap(parted).flatMap((part) => pieceOf(part, input) ?? []);
+  return clusters.flatMap(splitByOutcome).flatMap((part) => markOrBand(part, input) ?? []);
 }
 
 /** Returns the ranges that continue from earlier days. */
@@ -162,8 +161,8 @@ export function piecesByDay(
   return input.days.map((day) => {
     const first = next;
     while (next < slots.length && (slots[next]?.slot ?? day.end) < day.end) next += 1;
-    const pieces = piecesOfDay(slots.slice(first, next), input);
+    const marks = marksOfDay(slots.slice(first, next), input);
     const rests = ranged.length === 0 ? [] : restsIn(day, ranged);
-    return rests.length === 0 ? pieces : [...rests, ...pieces];
+    return rests.length === 0 ? marks : [...rests, ...marks];
   });
 }

@@ -38,7 +38,7 @@ export interface TimelineWindow {
   readonly end: Instant;
 }
 
-/** A schedule with a valid timing, and its tick. */
+/** A schedule with a valid timing, and the tick's verdict on it. */
 export interface SlotSource<E extends AnyEntry = Entry> {
   readonly entry: E;
   readonly timing: Timing;
@@ -89,7 +89,7 @@ function dueInput({ entry, timing, verdict, now, graceSeconds }: SlotSource): Du
   return { timing, schedule, runs, proved, verdict, now, rules };
 }
 
-function owedSlot(
+function dueSlot(
   slot: Instant,
   latest: Instant,
   input: DueInput,
@@ -113,9 +113,9 @@ function pastSlots(source: SlotSource, { from, end }: TimelineWindow): readonly 
   const last = instant(Math.min(end - 1, now));
   if (last < from) return [];
   const input = dueInput(source);
-  const owing = reportedDueWindow(input);
-  const latest = owing.latest(now);
-  const oldest = latest === undefined ? Number.POSITIVE_INFINITY : (owing.first ?? latest);
+  const dueWindow = reportedDueWindow(input);
+  const latest = dueWindow.latest(now);
+  const oldest = latest === undefined ? Number.POSITIVE_INFINITY : (dueWindow.first ?? latest);
   const ran = runsBySlot(entry, { from, end: instant(last + 1) });
   const whole = unbound(timing);
   const named = first > last ? [] : enumerateSlots(whole, instant(first - 1), last, Number.POSITIVE_INFINITY);
@@ -124,12 +124,12 @@ function pastSlots(source: SlotSource, { from, end }: TimelineWindow): readonly 
   const slots = [...new Set([...named, ...odd, ...ran.keys()])].sort((a, b) => a - b);
   return slots.map((slot): TimelineSlot => {
     const own = ran.get(slot);
-    if (latest !== undefined && slot >= oldest && slot <= latest) return owedSlot(slot, latest, input, own);
+    if (latest !== undefined && slot >= oldest && slot <= latest) return dueSlot(slot, latest, input, own);
     return own === undefined ? settledSlot(slot, source) : ranSlot(slot, own);
   });
 }
 
-function codeToCome({ entry, verdict }: SlotSource<AnyEntry>): SlotCode {
+function futureSlotCode({ entry, verdict }: SlotSource<AnyEntry>): SlotCode {
   if (entry.schedule.suspended) return 'suspended';
   return verdict.code === 'observed' ? 'observed' : 'foretold';
 }
@@ -140,7 +140,7 @@ export function slotsIn(
   { from, end }: TimelineWindow,
 ): readonly TimelineSlot[] {
   const { entry, now } = source;
-  const future = codeToCome(source);
+  const future = futureSlotCode(source);
   const slotsAfter = (after: number): readonly TimelineSlot[] =>
     mergedSlots(triggersOf(entry), instant(after), instant(end - 1)).map(({ slot, until }) => {
       const code = slot > now ? future : 'settled';

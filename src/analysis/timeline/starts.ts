@@ -15,7 +15,7 @@ export interface MinuteStarts {
   readonly total: number;
 }
 
-/** A minute in which several start at once. */
+/** A minute in which several runs start. */
 export interface Peak extends MinuteStarts {
   /** Minutes since local midnight. */
   readonly minute: number;

@@ -20,7 +20,6 @@ import { slotsIn, type TimelineSlot, type TimelineWindow } from './slots.ts';
 import type { StartSource } from './starts.ts';
 import { countStarts, type Starts } from './starts.ts';
 
-/** One schedule over the window. */
 export interface TimelineRow {
   readonly type: ResourceType;
   readonly key: ObjectKey;
@@ -33,7 +32,6 @@ export interface TimelineRow {
   readonly suspendedSlots: KindRules['suspendedSlots'];
   /** Another controller manages it. */
   readonly observed: boolean;
-  /** Slots in the window. */
   readonly count: number;
   /** The marks and bands of each day. */
   readonly days: readonly (readonly Piece[])[];
@@ -43,10 +41,8 @@ export interface TimelineRow {
   readonly why?: string;
 }
 
-/** The slots of all schedules over a window of a calendar. */
 export interface Timeline extends TimelineWindow {
   readonly now: Instant;
-  /** The calendar's time zone. */
   readonly zone: Zone;
   readonly days: readonly CalendarDay[];
   readonly rows: readonly TimelineRow[];
@@ -67,8 +63,8 @@ type TimelineInput = EntryList & {
 
 const DAY = 86_400;
 /** Above this limit, each schedule gets one band per day. */
-const MOST_PIECES = 40_000;
-const NO_PIECES: readonly Piece[] = [];
+const MAX_MARKS = 40_000;
+const NO_MARKS: readonly Piece[] = [];
 
 interface Read {
   readonly schedule: ScheduleChanges;
@@ -83,7 +79,7 @@ function read(
   schedule: ScheduleChanges,
   input: TimelineInput,
   window: TimelineWindow,
-  teller: SlotEventFinder,
+  findEvents: SlotEventFinder,
 ): Read {
   const { changeSet, entries } = input;
   const { now, graceSeconds } = changeSet;
@@ -92,7 +88,10 @@ function read(
   const timing = triggersOf(entry)[0]?.compiled;
   const within = (part: TimelineWindow): readonly TimelineSlot[] => {
     if (entry === undefined || timing === undefined) return [];
-    return slotsIn({ entry, timing, verdict, now, graceSeconds, tell: teller(entry.schedule.object) }, part);
+    return slotsIn(
+      { entry, timing, verdict, now, graceSeconds, tell: findEvents(entry.schedule.object) },
+      part,
+    );
   };
   return {
     schedule,
@@ -144,36 +143,35 @@ function rowOf(
     count: slots.length,
     days:
       timing === undefined
-        ? calendar.days.map(() => NO_PIECES)
+        ? calendar.days.map(() => NO_MARKS)
         : piecesByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
     notes: notes.all,
   };
   return slots.length > 0 ? row : { ...row, why: whyNone(schedule, timing) };
 }
 
-function pieceCount(rows: readonly TimelineRow[]): number {
-  return rows.reduce((sum, { days }) => sum + days.reduce((all, pieces) => all + pieces.length, 0), 0);
+function markCount(rows: readonly TimelineRow[]): number {
+  return rows.reduce((sum, { days }) => sum + days.reduce((all, marks) => all + marks.length, 0), 0);
 }
 
-/** Builds the timeline, with rows in change set order. */
 export function timelineOf(input: TimelineInput, { from, end, zone }: TimelineRequest): Timeline {
   const calendar: Calendar = { now: input.changeSet.now, from, end, zone, days: daysOf(zone, from, end) };
   const counter = countStarts({ from, end }, zone);
-  const teller = slotEventFinder(input.observed ?? new Map());
+  const findEvents = slotEventFinder(input.observed ?? new Map());
   const sources: StartSource[] = [];
   const build = (distance: number): readonly TimelineRow[] =>
     input.changeSet.schedules.map((schedule) =>
-      rowOf(read(schedule, input, calendar, teller), calendar, distance),
+      rowOf(read(schedule, input, calendar, findEvents), calendar, distance),
     );
   const rows = input.changeSet.schedules.map((schedule) => {
-    const found = read(schedule, input, calendar, teller);
+    const found = read(schedule, input, calendar, findEvents);
     counter.add(found.slots);
     sources.push(found.source);
     return rowOf(found, calendar, NEAR);
   });
   return {
     ...calendar,
-    rows: pieceCount(rows) > MOST_PIECES ? build(DAY) : rows,
+    rows: markCount(rows) > MAX_MARKS ? build(DAY) : rows,
     starts: counter.result(sources),
   };
 }

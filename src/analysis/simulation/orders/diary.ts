@@ -6,7 +6,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { keepSpans, type OpenSpan, type PartSpan, type SpanRoom } from './kept-spans.ts';
 
 export interface PartCounts {
-  /** Includes parts that existed at the start. */
+  /** Includes pods that existed at the start. */
   readonly started: number;
   readonly succeeded: number;
   readonly failed: number;
@@ -14,11 +14,10 @@ export interface PartCounts {
   readonly running: number;
 }
 
-/** The results of one order and its parts. */
+/** The simulation results of one order and its pods. */
 export interface OrderAccount {
   readonly type: ResourceType;
   readonly key: ObjectKey;
-  /** The schedule that created it. */
   readonly schedule?: ObjectKey;
   /** The creation time, if known. */
   readonly made?: Instant;
@@ -31,7 +30,6 @@ export interface OrderAccount {
   /** Delays caused by failure back-off. */
   readonly waits: { readonly count: number; readonly seconds: number };
   readonly state: OrderState | 'deleted';
-  /** The latest status. */
   readonly status: Json | undefined;
   readonly outcome?: 'succeeded' | 'failed';
   readonly reason?: string;
@@ -41,11 +39,10 @@ export interface OrderAccount {
   readonly endedAt?: Instant;
   /** Set if it was deleted, by TTL, by a history limit or before finishing. */
   readonly deletedAt?: Instant;
-  /** The first parts, or all parts of the lowest indexes. The rest are only counted. */
+  /** The lifetimes of the first pods, or of all pods of the lowest indexes. The rest are only counted. */
   readonly spans: readonly PartSpan[];
 }
 
-/** Records the history of one order. */
 export interface Diary {
   readonly began: (name: string, state: PartState, at: Instant) => void;
   readonly ended: (name: string, state: PartState, at: Instant) => void;
@@ -68,30 +65,30 @@ function endingOf({ state, outcome: recorded, reason, detail }: OrderPlan): Endi
   };
 }
 
-/** Whether the outcome is decided but some parts are still stopping. */
+/** Whether the outcome is decided but some pods are still stopping. */
 function isStopping({ state, reason }: OrderPlan): boolean {
   return state === 'running' && reason !== undefined;
 }
 
 export function openDiary(
   subject: Pick<OrderAccount, 'type' | 'key' | 'schedule' | 'made' | 'seen'>,
-  room: SpanRoom,
+  budget: SpanRoom,
 ): Diary {
   const counts = { started: 0, succeeded: 0, failed: 0, stopped: 0 };
-  const spans = keepSpans(room);
+  const spans = keepSpans(budget);
   const places = new Set<number>();
   const open = new Map<string, OpenSpan>();
   const waits = { count: 0, seconds: 0 };
   let restarts = 0;
   let waitsSince: Instant | undefined;
-  let standing: Ending = { state: 'pending' };
+  let latestState: Ending = { state: 'pending' };
   let decidedAt: Instant | undefined;
   let endedAt: Instant | undefined;
   let deletedAt: Instant | undefined;
 
   function end(name: string, how: 'succeeded' | 'failed' | 'stopped', at: Instant): OpenSpan | undefined {
     const span = open.get(name);
-    // A stopped part also ends later, but counts only once.
+    // A stopped pod also ends later, but counts only once.
     if (span === undefined) return undefined;
     open.delete(name);
     counts[how] += 1;
@@ -122,7 +119,7 @@ export function openDiary(
     for (const name of [...open.keys()]) end(name, 'stopped', at);
     wait(at, false);
     deletedAt ??= at;
-    if (standing.outcome === undefined) standing = { state: 'deleted' };
+    if (latestState.outcome === undefined) latestState = { state: 'deleted' };
   }
 
   return {
@@ -151,11 +148,11 @@ export function openDiary(
     },
     decided(at, work) {
       wait(at, work.turns?.some(({ reason }) => reason === 'backoff') === true);
-      if (standing.outcome !== undefined) return;
-      standing = endingOf(work);
+      if (latestState.outcome !== undefined) return;
+      latestState = endingOf(work);
       // An order that was finished at the start has no decision time.
       if (work.state === 'finished') return;
-      if (standing.outcome !== undefined) endedAt = at;
+      if (latestState.outcome !== undefined) endedAt = at;
       if (endedAt !== undefined || isStopping(work)) decidedAt ??= at;
     },
     gone,
@@ -167,7 +164,7 @@ export function openDiary(
         ...(places.size === 0 ? {} : { places: places.size }),
         restarts,
         waits,
-        ...standing,
+        ...latestState,
         ...(decidedAt === undefined ? {} : { decidedAt }),
         ...(endedAt === undefined ? {} : { endedAt }),
         ...(deletedAt === undefined ? {} : { deletedAt }),

@@ -1,29 +1,27 @@
 import type { Instant } from '#core/time/instant.ts';
 
-/** The lifetime of a part. */
+/** The lifetime of a simulated pod. */
 export interface PartSpan {
   readonly name: string;
   readonly place?: number;
   readonly from: Instant;
-  /** Omitted while the part is running. */
+  /** Omitted while the pod is running. */
   readonly until?: Instant;
   readonly end: 'succeeded' | 'failed' | 'stopped' | 'running';
   readonly exitCode?: number;
   /** The pod failed because of a disruption. */
   readonly disrupted?: true;
-  /** The number of container restarts. */
   readonly restarts: number;
 }
 
-/** A mutable span. */
 export type OpenSpan = { -readonly [Member in keyof PartSpan]: PartSpan[Member] };
 
-/** The span limit shared by all orders. */
+/** The number of pod lifetimes that may still be stored, shared by all orders. */
 export interface SpanRoom {
   left: number;
 }
 
-/** The spans of an order that are reported individually. */
+/** The pod lifetimes of an order that are reported individually. */
 export interface KeptSpans {
   readonly add: (span: OpenSpan) => void;
   /** In start order. */
@@ -34,26 +32,26 @@ export interface KeptSpans {
 const MOST_SPANS = 500;
 
 /**
- * Keeps all attempts of the lowest indexes, because a partial row would hide failures. At the limit, the
- * highest index is dropped.
+ * Stores an order's pod lifetimes. At the limit it drops the highest index whole, because a partial one would hide
+ * failures.
  */
-export function keepSpans(room: SpanRoom): KeptSpans {
+export function keepSpans(budget: SpanRoom): KeptSpans {
   let spans: OpenSpan[] = [];
   const counts = new Map<number, number>();
   /** Indexes at or above this are dropped. */
   let ceiling = Number.POSITIVE_INFINITY;
 
-  const isFull = (): boolean => spans.length >= MOST_SPANS || room.left === 0;
+  const isFull = (): boolean => spans.length >= MOST_SPANS || budget.left === 0;
 
   function keep(span: OpenSpan): void {
-    room.left -= 1;
+    budget.left -= 1;
     spans.push(span);
     if (span.place !== undefined) counts.set(span.place, (counts.get(span.place) ?? 0) + 1);
   }
 
   function dropHighest(highest: number): void {
     ceiling = highest;
-    room.left += counts.get(highest) ?? 0;
+    budget.left += counts.get(highest) ?? 0;
     counts.delete(highest);
     spans = spans.filter(({ place }) => place !== highest);
   }

@@ -24,15 +24,12 @@ interface PodDocument {
 
 interface JobCountsDocument {
   readonly pods: PartCounts;
-  /** The number of container restarts. */
   readonly restarts: number;
-  /** Delays caused by failure back-off. */
   readonly backoffWaits: OrderAccount['waits'];
 }
 
 export type JobDocument = ObjectDocument &
   JobCountsDocument & {
-    /** The schedule that created it. */
     readonly schedule?: ObjectDocument['name'];
     readonly seenAt: string;
     readonly state: OrderAccount['state'];
@@ -44,7 +41,6 @@ export type JobDocument = ObjectDocument &
     readonly endedAt?: string;
     /** Set if it was deleted, by TTL, by a history limit or before finishing. */
     readonly deletedAt?: string;
-    /** The latest status. */
     readonly status?: Json;
     readonly podList: readonly PodDocument[];
     /** Pods that are counted and not listed. */

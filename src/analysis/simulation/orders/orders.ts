@@ -14,20 +14,20 @@ import type { SpanRoom } from './kept-spans.ts';
 import { endParts, meetPart, openParts, type Parts, type PlayedOrder } from './parts.ts';
 import { writeOrder } from './write-order.ts';
 
-/** The limit across all orders. */
+/** The maximum number of pod lifetimes stored across all orders. */
 const MOST_SPANS = 5000;
 
-/** Sorts parts by creation, the order in which they receive the configured results. */
-function inTheirTurn(parts: readonly KubeObject[]): readonly KubeObject[] {
+/** Sorts pods by creation time, the order in which they receive the configured results. */
+function sortByCreation(parts: readonly KubeObject[]): readonly KubeObject[] {
   const made = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp ?? ''} ${metadata.name}`;
   return [...parts].sort((a, b) => compareText(made(a), made(b)));
 }
 
-export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders): Orders {
-  const { world, input, tickAt } = course;
+export function openOrders(sim: Omit<Course, 'orders'>, played: PlayedOrders): Orders {
+  const { world, input, tickAt } = sim;
   const { driver, play, ends } = played;
   const agenda = openAgenda();
-  const room: SpanRoom = { left: MOST_SPANS };
+  const spanBudget: SpanRoom = { left: MOST_SPANS };
   const all: PlayedOrder[] = [];
   const open = new Map<string, PlayedOrder>();
   const parts: Parts = openParts(play, ends, tickAt);
@@ -53,7 +53,7 @@ export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders)
       names: [key.name, ...(owner === undefined ? [] : [owner])],
       seconds: line?.duration?.seconds ?? ends.seconds,
       line,
-      diary: openDiary(subject, room),
+      diary: openDiary(subject, spanBudget),
       status: object.status,
       parts: new Map(),
       begun: new Map(),
@@ -62,12 +62,12 @@ export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders)
     open.get(id)?.diary.gone(at);
     all.push(order);
     open.set(id, order);
-    for (const part of inTheirTurn(found.get(order.uid) ?? [])) meetPart(parts, order, part, at);
+    for (const part of sortByCreation(found.get(order.uid) ?? [])) meetPart(parts, order, part, at);
     agenda.wake(id, tickAt(at));
   }
 
   /** Returns the current object, or undefined if it was deleted or replaced. */
-  function standing({ id, type, uid }: PlayedOrder): KubeObject | undefined {
+  function currentObject({ id, type, uid }: PlayedOrder): KubeObject | undefined {
     const object = world.run(typeId(type), id);
     return object?.metadata.uid === uid ? object : undefined;
   }
@@ -82,7 +82,7 @@ export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders)
     const byType = Map.groupBy(due, ({ type }) => typeId(type));
     const observed: Observed = new Map(
       [...byType].map(([type, orders]) => {
-        const objects = orders.flatMap((order) => standing(order) ?? []).map((object) => ({ object }));
+        const objects = orders.flatMap((order) => currentObject(order) ?? []).map((object) => ({ object }));
         return [type, { state: 'read', objects }];
       }),
     );
@@ -105,7 +105,7 @@ export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders)
     order.diary.decided(tick, work);
     if (state === 'succeeded' || state === 'failed') order.line?.ledger.ended(tick, state === 'succeeded');
     const next = tickAt(instant(tick + 1));
-    switch (writeOrder({ course, parts, order, next }, steps, tick)) {
+    switch (writeOrder({ sim, parts, order, next }, steps, tick)) {
       case 'deleted':
         leave(order, tick);
         break;
@@ -132,7 +132,7 @@ export function openOrders(course: Omit<Course, 'orders'>, played: PlayedOrders)
       for (const id of agenda.take(tick)) {
         const order = open.get(id);
         if (order === undefined) continue;
-        if (standing(order) === undefined) leave(order, tick);
+        if (currentObject(order) === undefined) leave(order, tick);
         else due.push(order);
       }
       if (due.length === 0) return false;

@@ -1,7 +1,7 @@
 import type { RunEnd } from '#core/run/lifecycle.ts';
 import type { PartEnd } from '#core/run/part-play.ts';
 
-/** A part's duration and result. */
+/** The configured duration and result of a simulated pod. */
 export interface GivenEnd {
   readonly seconds: number;
   readonly end: PartEnd;
@@ -12,7 +12,7 @@ export interface PlaceRange {
   readonly last: number;
 }
 
-/** Results for parts in start order. The last one repeats. */
+/** Results for simulated pods, in start order. The last one repeats. */
 export interface PartRule {
   /** The name of an order or its schedule. Defaults to all orders. */
   readonly order?: string;
@@ -23,7 +23,7 @@ export interface PartRule {
 
 export interface PartEnds {
   readonly rules: readonly PartRule[];
-  /** The default duration of a part. */
+  /** The default duration of a pod. */
   readonly seconds: number;
   readonly outcome: RunEnd;
 }
@@ -32,7 +32,7 @@ export interface PartTurn {
   /** The names that rules can match: the order's and its schedule's. */
   readonly names: readonly string[];
   readonly place: number | undefined;
-  /** The number of earlier parts with this index, or in the order if it is not indexed. */
+  /** The number of earlier pods with this index, or in the order if it is not indexed. */
   readonly before: number;
 }
 
@@ -52,7 +52,7 @@ function closeness({ order, places }: PartRule): number {
 }
 
 /**
- * Uses the most specific rule (index, then order, then global). The last one wins ties.
+ * Returns a pod's result from the most specific rule (index, then order, then global). The last one wins ties.
  * @param seconds the default duration
  */
 export function endOfPart({ rules, outcome }: PartEnds, turn: PartTurn, seconds: number): GivenEnd {

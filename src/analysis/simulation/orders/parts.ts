@@ -6,23 +6,21 @@ import { formatInstant, type Instant, instant, later } from '#core/time/instant.
 import type { Diary } from './diary.ts';
 import { endOfPart, type GivenEnd, type PartEnds } from './part-ends.ts';
 
-/** A simulated order and its parts. */
+/** A simulated order and its pods. */
 export interface PlayedOrder {
   readonly id: string;
   readonly type: ResourceType;
   readonly uid: string | undefined;
   /** The names that rules can match: the order's and its schedule's. */
   readonly names: readonly string[];
-  /** The default duration of a part. */
+  /** The default duration of a pod. */
   readonly seconds: number;
-  /** The owning schedule. */
   readonly line: Line | undefined;
   readonly diary: Diary;
-  /** The latest status. */
   status: Json | undefined;
   /** By name. */
   readonly parts: Map<string, KubeObject>;
-  /** The number of started parts per index. */
+  /** The number of started pods per index. */
   readonly begun: Map<number | undefined, number>;
 }
 
@@ -31,11 +29,10 @@ interface Ending {
   readonly name: string;
   readonly uid: string | undefined;
   readonly at: Instant;
-  /** `stop`: the part is being deleted. `restart`: its failed container restarts. */
+  /** `stop`: the pod is being deleted. `restart`: its failed container restarts. */
   readonly end: PartEnd | 'stop' | 'restart';
 }
 
-/** The state of the simulated kubelet. */
 export interface Parts {
   readonly play: PartPlay;
   readonly ends: PartEnds;
@@ -69,7 +66,7 @@ function end(parts: Parts, order: PlayedOrder, part: KubeObject, at: Instant, gi
   schedule(parts, { order, name, uid, at, end: given });
 }
 
-/** A new part starts immediately. */
+/** Starts a new pod immediately and schedules its end. */
 export function beginPart(parts: Parts, order: PlayedOrder, object: KubeObject, at: Instant): void {
   const { play } = parts;
   parts.born += 1;
@@ -87,7 +84,7 @@ export function beginPart(parts: Parts, order: PlayedOrder, object: KubeObject, 
   end(parts, order, part, instant(at + Math.max(1, given.seconds)), given.end);
 }
 
-/** Adds a part that exists at the start. If it is overdue, its duration starts again. */
+/** Adds a pod that exists at the start. If it is overdue, its duration starts again. */
 export function meetPart(parts: Parts, order: PlayedOrder, part: KubeObject, from: Instant): void {
   const { play } = parts;
   const { name } = part.metadata;
@@ -111,20 +108,20 @@ export function meetPart(parts: Parts, order: PlayedOrder, part: KubeObject, fro
   }
 }
 
-/** A terminating part stops one second later. */
+/** Schedules a terminating pod to stop one second later. */
 function stopLater(parts: Parts, order: PlayedOrder, part: KubeObject, at: Instant): void {
   const { name, uid } = part.metadata;
   order.diary.stopped(name, at);
   schedule(parts, { order, name, uid, at: instant(at + 1), end: 'stop' });
 }
 
-/** A restart counts towards the limit only when it happens. */
+/** Schedules a container restart. It counts towards the backoff limit only when it happens. */
 function restartLater(parts: Parts, order: PlayedOrder, part: KubeObject, at: Instant): void {
   const { name, uid } = part.metadata;
   schedule(parts, { order, name, uid, at, end: 'restart' });
 }
 
-function restartPart(parts: Parts, order: PlayedOrder, part: KubeObject, at: Instant): void {
+function restartPod(parts: Parts, order: PlayedOrder, part: KubeObject, at: Instant): void {
   const { play } = parts;
   const again = play.restarted(part, at);
   order.diary.restarted(part.metadata.name);
@@ -133,8 +130,8 @@ function restartPart(parts: Parts, order: PlayedOrder, part: KubeObject, at: Ins
   end(parts, order, again, instant(at + Math.max(1, seconds)), next);
 }
 
-/** Stores the part, or drops it if it is deleted and finished. */
-function keepPart({ play }: Parts, order: PlayedOrder, part: KubeObject): void {
+/** Stores the pod, or drops it if it is deleted and finished. */
+function storePod({ play }: Parts, order: PlayedOrder, part: KubeObject): void {
   const { name, deletionTimestamp, finalizers = [] } = part.metadata;
   const isOver = play.read(part).phase !== 'running';
   const isGone = isOver && deletionTimestamp !== undefined && finalizers.length === 0;
@@ -142,15 +139,15 @@ function keepPart({ play }: Parts, order: PlayedOrder, part: KubeObject): void {
   else order.parts.set(name, part);
 }
 
-function endPart(parts: Parts, { order, name, at, end: given }: Ending, part: KubeObject): void {
+function finishPod(parts: Parts, { order, name, at, end: given }: Ending, part: KubeObject): void {
   const { play } = parts;
   const isDeleted = part.metadata.deletionTimestamp !== undefined;
   if (given === 'stop' || isDeleted) {
-    keepPart(parts, order, play.stopped(part, at));
+    storePod(parts, order, play.stopped(part, at));
     return;
   }
   if (given === 'restart') {
-    restartPart(parts, order, part, at);
+    restartPod(parts, order, part, at);
     return;
   }
   const waiting = play.failed(part, at, given);
@@ -161,33 +158,30 @@ function endPart(parts: Parts, { order, name, at, end: given }: Ending, part: Ku
   }
   const over = play.ended(part, at, given);
   order.diary.ended(name, play.read(over), at);
-  keepPart(parts, order, over);
+  storePod(parts, order, over);
 }
 
-/** A restarted container can end again before the same tick. */
+/** Takes one ending at a time, because a restarted container can add another before the same tick. */
 function nextEnding({ endings }: Parts, tick: Instant): Ending | undefined {
   const due = endings.get(tick) ?? [];
   if (due.length === 0) endings.delete(tick);
   return due.shift();
 }
 
-/**
- * Finishes the parts that end by this tick.
- * @returns the affected orders
- */
+/** Finishes the pods that end by this tick, and returns the affected orders. */
 export function endParts(parts: Parts, tick: Instant): ReadonlySet<PlayedOrder> {
   const touched = new Set<PlayedOrder>();
   for (let ending = nextEnding(parts, tick); ending !== undefined; ending = nextEnding(parts, tick)) {
     const part = ending.order.parts.get(ending.name);
     if (part === undefined || part.metadata.uid !== ending.uid) continue;
     if (parts.play.read(part).phase !== 'running') continue;
-    endPart(parts, ending, part);
+    finishPod(parts, ending, part);
     touched.add(ending.order);
   }
   return touched;
 }
 
-/** Deletes a part immediately, unless it still has to be counted. */
+/** Deletes a pod immediately, unless its finalizer shows that it still has to be counted. */
 export function removePart(parts: Parts, order: PlayedOrder, name: string, at: Instant): void {
   const part = order.parts.get(name);
   if (part === undefined) return;
@@ -197,7 +191,7 @@ export function removePart(parts: Parts, order: PlayedOrder, name: string, at: I
     order.parts.delete(name);
   } else if (deletionTimestamp === undefined) {
     const stopping = parts.play.stopping(part, at);
-    keepPart(parts, order, stopping);
+    storePod(parts, order, stopping);
     stopLater(parts, order, stopping, at);
   }
 }
@@ -206,5 +200,5 @@ export function freePart(parts: Parts, order: PlayedOrder, name: string, freed: 
   const part = order.parts.get(name);
   if (part === undefined) return;
   const finalizers = (part.metadata.finalizers ?? []).filter((one) => !freed.includes(one));
-  keepPart(parts, order, { ...part, metadata: { ...part.metadata, finalizers } });
+  storePod(parts, order, { ...part, metadata: { ...part.metadata, finalizers } });
 }

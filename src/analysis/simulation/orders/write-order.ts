@@ -7,8 +7,8 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { beginPart, freePart, type Parts, type PlayedOrder, removePart } from './parts.ts';
 
-interface Place {
-  readonly course: Omit<Course, 'orders'>;
+interface WriteContext {
+  readonly sim: Omit<Course, 'orders'>;
   readonly parts: Parts;
   readonly order: PlayedOrder;
   /** The first tick that sees the writes. */
@@ -23,8 +23,8 @@ function annotated(object: KubeObject, { annotations = {} }: OrderApply): KubeOb
   return kept.length === 0 ? others : { ...others, annotations: Object.fromEntries(kept) };
 }
 
-function replaceOrder({ course, order, next }: Place, change: OrderApply | undefined): void {
-  const { world } = course;
+function replaceOrder({ sim, order, next }: WriteContext, change: OrderApply | undefined): void {
+  const { world } = sim;
   const type = typeId(order.type);
   const before = world.run(type, order.id);
   if (before === undefined) return;
@@ -33,10 +33,10 @@ function replaceOrder({ course, order, next }: Place, change: OrderApply | undef
       ? undefined
       : { ...before, metadata: annotated(before, change), status: change.fields };
   order.status = after?.status ?? before.status;
-  wakeWatchers(course, world.replace(type, before, after), next);
+  wakeWatchers(sim, world.replace(type, before, after), next);
 }
 
-function writeStep(place: Place, step: OrderStep, at: Instant): void {
+function writeStep(place: WriteContext, step: OrderStep, at: Instant): void {
   const { parts, order } = place;
   switch (step.verb) {
     case 'add':
@@ -65,7 +65,7 @@ function writeStep(place: Place, step: OrderStep, at: Instant): void {
 
 /** Applies an order's steps, assuming that every write succeeds. */
 export function writeOrder(
-  place: Place,
+  place: WriteContext,
   steps: readonly OrderStep[],
   at: Instant,
 ): 'nothing' | 'written' | 'deleted' {
