@@ -16,7 +16,7 @@ import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 
-/** With many Backups, only the hourly sweeps start and finish deletions. */
+/** How long a deletion may take. With many Backups, only the hourly sweeps start and finish deletions. */
 const DELETION_SECONDS = 2 * 3600;
 /** After this time, a failed restore is only a warning. */
 const RESTORE_ALARM_SECONDS = 86_400;
@@ -29,7 +29,10 @@ function backupsNamed(
   return backupsIn(referents, plan.metadata.namespace)?.byPlan.get(name) ?? [];
 }
 
-/** Backups of any driver count. Some drivers do not record the Plan. */
+/**
+ * Reports a Plan that has succeeded but has no Ready Backup. Backups without a Plan count, because some drivers
+ * omit it.
+ */
 export function missingBackup(
   plan: KubeObject,
   context: OpenContext,
@@ -49,7 +52,7 @@ export function missingBackup(
       };
 }
 
-/** The latest finished restore of the Plan's Backups, if it failed. */
+/** Reports the latest finished restore of the Plan's Backups, if it failed. */
 export function failedRestore(
   plan: KubeObject,
   verification: Verification | undefined,

@@ -20,14 +20,14 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 
-function classReservation(name: string, application: Application, inventory: Inventory): Reservation {
+function classCaveat(name: string, application: Application, inventory: Inventory): Reservation {
   const { state } = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', name), application);
   if (state === 'matched') return {};
   if (state === 'missing') return absence(`BackupClass ${name}`, inventory);
   return { obstacle: `BackupClass ${name} has no usable strategy for ${application.kind}` };
 }
 
-/** Cozystack labels the objects of an application. */
+/** Whether the object has the labels that Cozystack sets on the objects of this application. */
 function belongsTo(
   { metadata: { labels = {} } }: KubeObject,
   { apiGroup, kind, name }: Application,
@@ -41,7 +41,7 @@ export const PLAN_RULES: BackupRules = {
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));
     const { apiGroup, kind, name } = application;
-    const shared = classReservation(textMember(spec, 'backupClassName') ?? '', application, inventory);
+    const shared = classCaveat(textMember(spec, 'backupClassName') ?? '', application, inventory);
     const type = DATA_TYPES.find((one) => one.group === apiGroup && one.kind === kind);
     const labelled = DATA_TYPES.flatMap((one) => inventory.list(one, namespace)).filter((one) =>
       belongsTo(one, application),

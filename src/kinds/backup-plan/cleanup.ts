@@ -28,7 +28,10 @@ export function historyOf({
   return pools;
 }
 
-/** Another driver may make its BackupJob the owner of the Backup. Pruning the BackupJob would delete both. */
+/**
+ * Returns a test for whether a BackupJob can be pruned. It cannot if it owns its Backup, which would be deleted
+ * too.
+ */
 export function prunableTest(referents: Referents, namespace: string): (run: Run) => boolean {
   const backups = backupsIn(referents, namespace);
   if (backups === undefined) return () => false;
@@ -41,7 +44,10 @@ export function prunableTest(referents: Referents, namespace: string): (run: Run
   };
 }
 
-/** A strategy that is not among the manifests is assumed to have a delete template. */
+/**
+ * Whether the Backup's strategy has a delete template. A strategy that is not in the manifests is assumed to have
+ * one.
+ */
 function canDelete(backup: KubeObject, referents: Referents): boolean {
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRefOf(backup).name);
   return (

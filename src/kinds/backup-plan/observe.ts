@@ -25,7 +25,10 @@ function slotOf({ metadata }: KubeObject, plan: KubeObject): Instant | undefined
   return /^\d{1,10}$/.test(suffix) ? instant(Number(suffix) * 60) : undefined;
 }
 
-/** Ready is false until a BackupJob ends. The Job driver appends the trouble of a Job to the message of its creation. */
+/**
+ * Whether the Ready condition reports a problem. The Job driver appends a Job's problem to the `JobCreated`
+ * message.
+ */
 function isObstructed({ status }: KubeObject): boolean {
   const { reason, message } = conditionOf(status, 'Ready') ?? {};
   if (reason === 'JobCreated') return !String(message).endsWith(' was created');

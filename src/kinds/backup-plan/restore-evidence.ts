@@ -15,10 +15,10 @@ import type { Instant } from '#core/time/instant.ts';
 import { blockedRetention, failedRestore, missingBackup } from './backup-problems.ts';
 import { passphraseWarning, storageProblem } from './storage-problems.ts';
 
-/** With many Backups, only the hourly sweeps start tests and record their results. */
+/** How late a restore test may be, in seconds. With many Backups, only the hourly sweeps start and record tests. */
 const TOLERANCE = 2 * 3600;
 
-/** The test of the newest tested Backup, unless an older Backup has failed one since. */
+/** Returns the test of the newest tested Backup, or a later failed test of an older Backup. */
 function decidingTest(backups: readonly ReadyBackup[]): Verification | undefined {
   const [newest, ...older] = backups.flatMap(({ verification }) => verification ?? []);
   return (

@@ -17,14 +17,14 @@ const CONDITION = 'Error';
 
 type Reason = 'InvalidSchedule' | 'NameConflict' | 'CreateRefused';
 
-interface Trouble {
+interface PlanProblem {
   readonly reason: Reason;
   readonly message: string;
 }
 
 interface Outcome {
   /** `undecided`: this tick could not determine whether the conflict or rejection persists. */
-  readonly trouble: Trouble | 'none' | 'undecided' | 'untouched';
+  readonly trouble: PlanProblem | 'none' | 'undecided' | 'untouched';
   /** The slot to record as handled. */
   readonly settled?: Instant;
   readonly event?: EventDraft;
@@ -39,7 +39,7 @@ function onSlot(type: EventDraft['type'], reason: string, slot: Instant, note: s
   return { type, reason, action: 'Schedule', note, slot, identity: String(slot) };
 }
 
-function wasTold(plan: KubeObject, { reason, message }: Trouble): boolean {
+function wasReported(plan: KubeObject, { reason, message }: PlanProblem): boolean {
   const condition = conditionOf(plan.status, CONDITION);
   return condition?.status === 'True' && condition.reason === reason && condition.message === message;
 }
@@ -47,8 +47,8 @@ function wasTold(plan: KubeObject, { reason, message }: Trouble): boolean {
 /** The event is emitted once each time the schedule becomes invalid. */
 function invalid(plan: KubeObject, message: string): Outcome {
   const reason = 'InvalidSchedule';
-  const trouble: Trouble = { reason, message };
-  if (wasTold(plan, trouble)) return { trouble, reason };
+  const trouble: PlanProblem = { reason, message };
+  if (wasReported(plan, trouble)) return { trouble, reason };
   const identity = `generation ${plan.metadata.generation ?? 0}: ${message}`;
   return { trouble, reason, event: { type: 'Warning', reason, action: 'Schedule', note: message, identity } };
 }

@@ -44,7 +44,7 @@ export function storageProblem(
   };
 }
 
-/** Unlike a missing artifact, which a lifecycle rule may have removed on purpose, a lost passphrase can be put back. */
+/** Warns about Backups that cannot be decrypted. Unlike a missing artifact, a lost passphrase can be restored. */
 export function passphraseWarning(backups: readonly ReadyBackup[]): readonly string[] {
   const locked = backups.filter(({ observation }) => observation?.state === 'Undecryptable');
   return locked

@@ -64,7 +64,6 @@ function refOf({ object }: Run): JobRef {
   return { name, ...(uid === undefined ? {} : { uid }) };
 }
 
-/** Events for finished, unexpected and missing Jobs. */
 function jobEvents(input: SettleInput, tracked: readonly Tracked[]): EventDraft[] {
   const events: EventDraft[] = [];
   for (const run of input.runs) {

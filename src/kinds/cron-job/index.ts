@@ -72,7 +72,7 @@ function timingFields({ schedule, timeZone }: JsonObject): TimingFields | undefi
   return typeof timeZone === 'string' ? { schedule, timeZone } : undefined;
 }
 
-/** Reports an unknown annotation value, which would otherwise go unnoticed until the next clock change. */
+/** Reports an unknown value of the DST annotation, which would otherwise go unnoticed until the next clock change. */
 function dstFindings(object: KubeObject): Finding[] {
   const value = object.metadata.annotations?.[DST_ANNOTATION];
   if (value === undefined || value === 'safe') return [];
@@ -115,13 +115,13 @@ function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened
   return { state: 'open', schedule: scheduleOf(object, parsed.data, { anchor, settings, findings }) };
 }
 
-interface Reading {
+interface ScheduleContext {
   readonly anchor: Anchor;
   readonly settings: Settings;
   readonly findings: readonly Finding[];
 }
 
-function scheduleOf(object: KubeObject, spec: CronJobSpec, context: Reading): Schedule {
+function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleContext): Schedule {
   const { anchor, settings } = context;
   const deadline = spec.startingDeadlineSeconds;
   const managed = isManaged(settings);
@@ -153,8 +153,8 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: Reading): Sc
     isRunName: (name, slot) => name === runName(object.metadata.name, slot),
     planRuns: (slot) => oneRun(runName(object.metadata.name, slot), () => buildRun(object, slot)),
     manualRuns: (at) => {
-      const room = hostNameRoom(jobSpecOf(specOf(object)));
-      const name = manualName(object.metadata.name, at, MAX_RUN_NAME - room);
+      const reserved = hostNameRoom(jobSpecOf(specOf(object)));
+      const name = manualName(object.metadata.name, at, MAX_RUN_NAME - reserved);
       return oneRun(name, () => buildManualRun(object, name));
     },
     settle: (input) => settleCronJob(object, input, { anchor: anchor.at, now: input.now, seconds }),

@@ -62,8 +62,8 @@ export function readRun(job: KubeObject, cronJob: KubeObject): Run | undefined {
   if (!isControlledBy(job, cronJob.metadata.uid)) return undefined;
   const phase = jobPhase(job);
   const { annotations } = job.metadata;
-  const byHand = annotations?.[INSTANTIATE] === 'manual' || annotations?.[MANUAL_ANNOTATION] === 'true';
-  const slot = byHand ? undefined : slotOf(job, cronJob);
+  const isManual = annotations?.[INSTANTIATE] === 'manual' || annotations?.[MANUAL_ANNOTATION] === 'true';
+  const slot = isManual ? undefined : slotOf(job, cronJob);
   const finishedAt = endOf(job, phase);
   const historyTime = timeOf(readTime(job.status, 'startTime'));
   const ttl = isObject(job.spec) ? job.spec.ttlSecondsAfterFinished : undefined;

@@ -88,12 +88,12 @@ function openPolicy(object: KubeObject, { settings, now }: OpenContext): Opened 
   ];
   if (findings.length > 0 || anchor.unreadable)
     return { state: 'invalid', findings: [...findings, ...anchor.findings], timing: timingOf(parsed.data) };
-  const told = [
+  const nonFatal = [
     ...anchor.findings,
     ...nameWarnings(object.metadata.name),
     ...warnings(parsed.data, settings),
   ];
-  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings: told }) };
+  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings: nonFatal }) };
 }
 
 /** Runs on the same cluster share a lane, even across policies. */

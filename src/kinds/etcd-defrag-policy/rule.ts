@@ -32,7 +32,6 @@ function exceeds(a: string | number, b: string | number): boolean {
   return left !== undefined && right !== undefined && compareQuantity(left, right) > 0;
 }
 
-/** Cross-field validation of a defragmentation rule. */
 export function ruleFindings(rule: DefragRule | undefined): Finding[] {
   if (rule === undefined) return [];
   const { all, freeSpaceAbove, quotaUsageAbove, minReclaim } = rule;

@@ -15,7 +15,6 @@ import {
 } from './rules.ts';
 import { ARGO_WORKFLOWS, CLOUD_NATIVE_PG_BACKUPS, K8UP_RUNS, LONGHORN_RUNS, VELERO_BACKUPS } from './runs.ts';
 
-/** The built-in forecast-only kinds. */
 export const FORECAST_RECORDS: readonly ForecastRecord[] = [
   {
     operator: 'Velero',

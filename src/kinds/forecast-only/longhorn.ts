@@ -7,7 +7,10 @@ import { plural } from '#core/text/plural.ts';
 export const VOLUME = resourceType('longhorn.io', 'v1beta2', 'Volume', 'volumes');
 const MOST_NAMED = 3;
 
-/** Longhorn itself labels a volume without any job or group as a member of the group `default`. */
+/**
+ * Whether a volume's labels select this RecurringJob or one of its groups. Longhorn adds the `default` group
+ * itself.
+ */
 export function isSelected(labels: Readonly<Record<string, string>>, job: KubeObject): boolean {
   const groups = fieldsAt(job, 'spec.groups[]').map(
     ({ value }) => `recurring-job-group.longhorn.io/${value}`,
@@ -26,7 +29,10 @@ function describeVolume(volume: KubeObject): string {
   return `${volume.metadata.name} (${claim ? `claim ${namespace}/${claim}, ` : ''}${state})`;
 }
 
-/** The Job succeeds even if it skips a volume, or fails on one before its Backup is created. */
+/**
+ * Adds a check for volumes without a Backup. Longhorn's Job succeeds even if it skips a volume or fails on one
+ * early.
+ */
 export function checkLonghornVolumes(schedule: ForecastSchedule): ForecastSchedule {
   const { object, triggers } = schedule;
   if (triggers[0]?.runs?.type.kind !== 'Backup') return schedule;

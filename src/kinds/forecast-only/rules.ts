@@ -53,7 +53,10 @@ const warnAboutDifference: Rule = checkEach((trigger) => {
   };
 });
 
-/** An expression that only earlier versions accept is forecast as they read it, because the version is not known. */
+/**
+ * Warns if Velero versions read the expression differently. One that only old versions accept is forecast by their
+ * rules.
+ */
 export const warnAboutVeleroVersion: Rule = (schedule) => {
   const triggers = schedule.triggers.map((trigger) => {
     const { refused, ...timing } = trigger.timing;

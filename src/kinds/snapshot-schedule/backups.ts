@@ -21,8 +21,8 @@ import { findRepository, type Policy, whyUnusable } from './policy.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
 import { type Target, targetsOf } from './targets.ts';
 
-/** One usable repository is enough. */
-function repositoryReservation({ name, repositories }: Policy, inventory: Inventory): Reservation {
+/** Checks the policy's repositories. One usable repository is enough. */
+function repositoryCaveat({ name, repositories }: Policy, inventory: Inventory): Reservation {
   const all = repositories.map((repository): Reservation => {
     const found = findRepository(inventory.referents, repository);
     const what = `${repository.kind} ${repository.name}`;
@@ -43,7 +43,7 @@ function policySources(policy: Policy, inventory: Inventory): readonly BackupSou
   const obstacle = spec.suspend
     ? `SnapshotPolicy ${name} is suspended`
     : omitted?.severity === 'error' && omitted.what;
-  const shared = obstacle ? { obstacle } : repositoryReservation(policy, inventory);
+  const shared = obstacle ? { obstacle } : repositoryCaveat(policy, inventory);
   const hasSelector = sources.some(({ pvcSelector }) => pvcSelector !== undefined);
   const unused: Reservation = hasSelector
     ? { doubt: 'the Kopiur operator skips a pvc source next to a pvcSelector' }

@@ -84,7 +84,6 @@ export interface Member {
   readonly repository: PolicyRepository | undefined;
 }
 
-/** A PVC selected by a policy. */
 export interface Claim {
   readonly sourceIndex: number;
   readonly namespace: string;

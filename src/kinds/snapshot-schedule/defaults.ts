@@ -13,7 +13,6 @@ export interface Effective {
   readonly zoneIsOwn: boolean;
   /** Describes the origin of an inherited zone. */
   readonly zoneFrom?: string;
-  /** The unparsed jitter window. */
   readonly jitter?: string;
   readonly jitterSeconds: number;
   readonly jitterFrom?: string;

@@ -7,7 +7,7 @@ import { wasRecorded } from './conditions.ts';
 import { SNAPSHOT } from './resources.ts';
 
 /** Bytes available for names in an event note, which is limited to 1024. */
-const ROOM = 850;
+const MAX_NAMES_BYTES = 850;
 
 function onSlot(
   type: EventDraft['type'],
@@ -22,7 +22,7 @@ function onSlot(
 function listed(names: readonly string[]): string {
   let shown = names.length;
   let length = names.join(', ').length;
-  while (shown > 1 && length > ROOM) {
+  while (shown > 1 && length > MAX_NAMES_BYTES) {
     shown -= 1;
     length -= (names[shown]?.length ?? 0) + 2;
   }
@@ -86,7 +86,6 @@ function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   }
 }
 
-/** Events for a slot that is blocked by a missing or unusable referent. */
 function blockedEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   const blockers = blockersOf(decision);
   if (blockers.length === 0 || !('owed' in decision) || decision.owed === undefined) return [];
@@ -154,7 +153,7 @@ function refused(action: string, slot: Instant, name: string, note: string): Eve
 }
 
 /** Reports permanently rejected deletes. Transient failures are retried without an event. */
-function refusedVictims(
+function rejectedDeleteEvents(
   decision: Decision & { readonly state: 'fire' },
   { outcomes }: SettleInput,
 ): EventDraft[] {
@@ -187,7 +186,6 @@ function createEvents(
   return [...events, refused('CreateSnapshot', slot, names[0] ?? '', note)];
 }
 
-/** Events for the outcomes of the deletes and creates. */
 function fireEvents(input: SettleInput): EventDraft[] {
   const { decision } = input;
   if (decision.state !== 'fire') return [];
@@ -200,7 +198,7 @@ function fireEvents(input: SettleInput): EventDraft[] {
     ...(cancelled.length > 0
       ? [{ ...onSlot('Normal', words, slot, note), identity: `${slot}/${cancelled.join('/')}` }]
       : []),
-    ...refusedVictims(decision, input),
+    ...rejectedDeleteEvents(decision, input),
     ...createEvents(decision, input),
   ];
 }

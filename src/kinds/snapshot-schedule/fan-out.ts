@@ -146,7 +146,6 @@ interface Start {
   readonly byHand?: true;
 }
 
-/** Plans the Snapshots for a slot or a manual run. */
 export function planSnapshots(
   schedule: KubeObject,
   targets: Targets,

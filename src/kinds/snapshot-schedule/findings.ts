@@ -85,7 +85,7 @@ function nothingToStart(severity: Finding['severity'], what: string): Finding {
 
 type Outlook = Pick<Reading, 'effective' | 'unmatched' | 'suspended'>;
 
-/** Also reported before the slot is due, so that users can fix it before a backup is missed. */
+/** Reports the targets that a slot skips. An unmatched selector is reported early, so that no backup is missed. */
 function omissions({ decision }: SettleInput, { unmatched, suspended }: Outlook): Finding[] {
   if (decision.state !== 'fire' && decision.state !== 'empty' && decision.state !== 'done') {
     return unmatched === undefined || suspended ? [] : [nothingToStart('warning', unmatched)];

@@ -68,7 +68,7 @@ function timeFindings(object: KubeObject, pin: SlotField | undefined): Finding[]
 }
 
 /** Rejects a non-object status. Treating it as empty would lose the record of handled slots. */
-function oddStatus({ status }: KubeObject): Finding[] {
+function invalidStatus({ status }: KubeObject): Finding[] {
   if (status === undefined || status === null || isObject(status)) return [];
   return [
     {
@@ -86,7 +86,7 @@ function openSchedule(object: KubeObject, context: OpenContext): Opened {
   const value = withoutNulls(object.spec ?? {});
   const parsed = parseSpec(value);
   const pin = slotField(object.status, 'nextSchedule');
-  const times = [...oddStatus(object), ...timeFindings(object, pin)];
+  const times = [...invalidStatus(object), ...timeFindings(object, pin)];
   if (!parsed.ok) {
     const { readable } = parsed;
     const rest =
@@ -101,7 +101,7 @@ function openSchedule(object: KubeObject, context: OpenContext): Opened {
   const { spec } = parsed;
   const shared = sharedFindings(spec, object.metadata.namespace);
   const admission = admissionFindings(spec, context.settings);
-  const blocking = [...shared, ...oddStatus(object)];
+  const blocking = [...shared, ...invalidStatus(object)];
   if (blocking.length > 0) {
     return { state: 'invalid', findings: [...shared, ...admission, ...times], ...readableTiming(value) };
   }
@@ -109,21 +109,21 @@ function openSchedule(object: KubeObject, context: OpenContext): Opened {
   return { state: 'open', schedule: scheduleOf(object, spec, pin, { context, findings }) };
 }
 
-function aimOf(spec: ScheduleSpec): Parameters<typeof targetsOf>[2] {
+function policySelectionOf(spec: ScheduleSpec): Parameters<typeof targetsOf>[2] {
   if (spec.policyRef !== undefined) return { policy: spec.policyRef.name };
   return { matches: readLabelSelector(spec.policySelector, ['spec', 'policySelector']).matches };
 }
 
 /** The point from which slots are due: the creation time, the pin or now. */
-type Debt = Pick<Schedule, 'anchor' | 'anchorFrom' | 'pin'> & { readonly repins: boolean };
+type DueFrom = Pick<Schedule, 'anchor' | 'anchorFrom' | 'pin'> & { readonly repins: boolean };
 
-function debtOf(
+function dueFromOf(
   object: KubeObject,
   spec: ScheduleSpec,
   pin: SlotField | undefined,
   stale: boolean,
   now: Instant,
-): Debt {
+): DueFrom {
   const { runOnCreate = false, suspend = false } = spec.schedule;
   const created = timeOf(readTimeValue(object.metadata.creationTimestamp));
   if (runOnCreate && !suspend && created !== undefined && isArmed(object)) {
@@ -140,7 +140,7 @@ function debtOf(
   return { anchor: later(instant(at - 1), last), anchorFrom: 'pin', pin: { at, alone }, repins: false };
 }
 
-/** Other runs of these policies hold the schedule's slots. */
+/** Returns the names of the active target policies. Their runs from other schedules hold this schedule's slots. */
 function policyNames(targets: Targets): readonly string[] {
   if (targets.form === 'unknown') return [];
   return targets.targets.filter((target) => !isSuspended(target)).map(({ name }) => name);
@@ -160,11 +160,11 @@ function scheduleOf(
   const { now, referents } = context;
   const { name, namespace, uid } = object.metadata;
   const { cron, timezone, jitter, suspend = false, startingDeadlineSeconds } = spec.schedule;
-  const targets = targetsOf(referents, namespace ?? '', aimOf(spec));
+  const targets = targetsOf(referents, namespace ?? '', policySelectionOf(spec));
   const recorded = { timezone: pin?.timezone, jitter: pin?.jitter };
   const effective = effectiveValues({ timezone, jitter, recorded }, referents, targets);
   const voidedBy = pin === undefined ? undefined : whatChanged(pin, cron, effective);
-  const { repins, ...debt } = debtOf(object, spec, pin, voidedBy !== undefined, now);
+  const { repins, ...debt } = dueFromOf(object, spec, pin, voidedBy !== undefined, now);
   const onCreate = debt.anchorFrom === 'creation';
   const deadline = onCreate ? undefined : startingDeadlineSeconds;
   const policies = (): readonly string[] => policyNames(targets);
@@ -188,7 +188,7 @@ function scheduleOf(
     object,
     suspended: suspend,
     concurrency: spec.schedule.concurrencyPolicy ?? DEFAULTS.concurrencyPolicy,
-    // A new pin must derive from a slot whose time before jitter is in the future.
+    // Compute a new pin only from base slots in the future, so that jitter cannot repeat a past slot.
     timing: timingOf(
       cron,
       effective,

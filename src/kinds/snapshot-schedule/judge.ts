@@ -1,7 +1,6 @@
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-/** The recorded results of finished slots. */
 export interface Judgement {
   readonly success: Instant | undefined;
   /** The newest failed slot that was counted. */

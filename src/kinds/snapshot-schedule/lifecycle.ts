@@ -3,7 +3,7 @@ import type { RunLifecycle } from '#core/run/lifecycle.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { queue } from './queue.ts';
 
-/** A failed Snapshot is simulated without stored data. */
+/** Simulates Kopiur's status writes. A failed Snapshot has no stored data. */
 export const lifecycle: RunLifecycle = {
   queue,
   begun: (run, at) => ({ ...run, status: { phase: 'Running', timing: { startTime: formatInstant(at) } } }),

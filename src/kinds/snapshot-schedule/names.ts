@@ -6,7 +6,7 @@ export interface RunNameParts {
   readonly schedule: string;
   /** Set only if the schedule uses policySelector. */
   readonly policy?: string;
-  /** Jitter included. */
+  /** The slot, including its jitter. */
   readonly slot: Instant;
   /** A manual run requested at `slot`. Its name never collides with a scheduled run. */
   readonly byHand?: boolean;
@@ -17,11 +17,11 @@ export interface RunNameParts {
   readonly policyNamespace: string;
 }
 
-/** The Job has the same name, and its pods carry it as a label value. */
+/** Snapshot names must be valid label values, because their Jobs have the same name and put it in a pod label. */
 const MAX_NAME = 63;
 const HASH = 8;
 
-interface Pieces {
+interface NameSegments {
   readonly owner: string;
   /** Empty if there is no PVC. */
   readonly claim: string;
@@ -57,17 +57,18 @@ function joined(parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join('-');
 }
 
-function cut(piece: string, length: number): string {
-  return piece.slice(0, length).replace(/[-.]+$/, '');
+function cut(segment: string, length: number): string {
+  return segment.slice(0, length).replace(/[-.]+$/, '');
 }
 
 /** Divides the available length. Each slug gets a capped share, and the schedule and policy get the rest. */
-function shared({ owner, claim, repository }: Pieces, room: number): Pieces {
-  const ofRepository = cut(repository, Math.floor(room / 3));
-  const forClaim = repository === '' ? Math.floor(room / 3) : Math.floor((room - ofRepository.length) / 2);
+function shared({ owner, claim, repository }: NameSegments, available: number): NameSegments {
+  const ofRepository = cut(repository, Math.floor(available / 3));
+  const forClaim =
+    repository === '' ? Math.floor(available / 3) : Math.floor((available - ofRepository.length) / 2);
   const ofClaim = cut(claim, forClaim);
   return {
-    owner: cut(owner, room - ofRepository.length - ofClaim.length),
+    owner: cut(owner, available - ofRepository.length - ofClaim.length),
     claim: ofClaim,
     repository: ofRepository,
   };
@@ -81,19 +82,19 @@ export function snapshotName(parts: RunNameParts): string {
   const stamp = slotStamp(parts.slot);
   const owner = parts.policy === undefined ? parts.schedule : `${parts.schedule}-${parts.policy}`;
   const tag = suffixHash(`${owner}-${stamp}`, parts);
-  const assembled = (pieces: Pieces, hash: string): string =>
+  const assembled = (segments: NameSegments, hash: string): string =>
     joined([
-      pieces.owner,
+      segments.owner,
       hash,
       stamp,
       parts.byHand === true ? 'manual' : '',
       parts.claim === undefined ? '' : 'pvc',
-      pieces.claim,
+      segments.claim,
       parts.repository === undefined ? '' : 'repo',
-      pieces.repository,
+      segments.repository,
       tag,
     ]);
-  const whole: Pieces = {
+  const whole: NameSegments = {
     owner,
     claim: claimSlug(parts),
     repository: slug(parts.repository?.name ?? ''),
@@ -118,9 +119,9 @@ export function groupName(
   if (parts.repository !== undefined) hashed.push(parts.repository.key);
   const tag = `-${fnv1a64(hashed.join('#')).slice(-HASH)}${GROUP_TAIL}`;
   const base = `${owner}-${stamp}`;
-  const room = MAX_NAME - tag.length;
-  if (base.length <= room) return base + tag;
-  const kept = cut(owner, room - stamp.length - HASH - 2);
+  const available = MAX_NAME - tag.length;
+  if (base.length <= available) return base + tag;
+  const kept = cut(owner, available - stamp.length - HASH - 2);
   return `${joined([kept, fnv1a32(base), stamp])}${tag}`;
 }
 

@@ -110,7 +110,7 @@ function isParked(run: KubeObject, phase: RunPhase): boolean {
   return phase === 'pending' && conditionOf(run.status, 'RepositorySlotAvailable')?.status === 'False';
 }
 
-/** A failed run that stored data is never pruned. */
+/** Whether the Snapshot stored data. History limits never prune such a run, even if it failed. */
 export function hasCommitted({ status }: KubeObject): boolean {
   const snapshot = isObject(status) ? status.snapshot : undefined;
   return snapshot !== undefined && snapshot !== null;

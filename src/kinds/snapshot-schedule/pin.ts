@@ -13,7 +13,6 @@ export interface SlotField {
   readonly jitter?: string | undefined;
   /** Base slots up to this time do not run again. */
   readonly basesAfter?: Instant | undefined;
-  /** The raw value. */
   readonly value: JsonObject;
 }
 
@@ -71,7 +70,7 @@ export function pinRecord(
   };
 }
 
-/** runOnCreate applies only if the schedule has never pinned or started a slot. */
+/** Whether the schedule has never pinned or started a slot. Only then does runOnCreate apply. */
 export function isArmed(object: KubeObject): boolean {
   return (
     slotField(object.status, 'nextSchedule') === undefined &&

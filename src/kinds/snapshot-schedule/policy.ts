@@ -42,7 +42,6 @@ function repositoriesOf(
   namespace: string,
 ): readonly PolicyRepository[] {
   const refs = repositories ?? (repository === undefined ? [] : [repository]);
-  // Removes duplicates.
   return [...new Map(refs.map((ref) => repositoryOf(ref, namespace)).map((one) => [one.key, one])).values()];
 }
 
@@ -53,7 +52,7 @@ function isOdd(selector: Json | undefined): boolean {
 
 const read = new WeakMap<KubeObject, PolicyState>();
 
-/** Cached, because many schedules can share a policy. */
+/** Parses a SnapshotPolicy. The result is cached, because many schedules can share a policy. */
 export function readPolicy(object: KubeObject): PolicyState {
   const known = read.get(object);
   if (known !== undefined) return known;

@@ -47,7 +47,10 @@ export function jitterFindings(text: string, path: FieldPath): Finding[] {
 }
 
 /** Requires exactly one of policyRef and policySelector, and rejects cross-namespace references. */
-function aimFindings({ policyRef, policySelector }: Readable, namespace: string | undefined): Finding[] {
+function policySelectionFindings(
+  { policyRef, policySelector }: Readable,
+  namespace: string | undefined,
+): Finding[] {
   const fix = ADVICE.aim;
   if (policyRef === undefined && policySelector === undefined)
     return [invalid(['spec'], 'spec.policyRef and spec.policySelector are both missing', fix)];
@@ -85,7 +88,7 @@ function selectorFindings({ policySelector }: Readable): Finding[] {
 export function sharedFindings(spec: Readable, namespace: string | undefined): Finding[] {
   const { jitter } = spec.schedule;
   return [
-    ...aimFindings(spec, namespace),
+    ...policySelectionFindings(spec, namespace),
     ...selectorFindings(spec),
     ...(jitter === undefined ? [] : durationFindings(jitter, JITTER_PATH)),
   ];

@@ -4,7 +4,7 @@ import type { GfsRule } from '#core/run/gfs.ts';
 const MAX_UINT32 = 4_294_967_295;
 
 const Count = z.int().check(z.minimum(0), z.maximum(MAX_UINT32));
-/** An int64. Precision loss above 2^53 seconds does not matter. */
+/** Accepts any int64, unlike `z.int()`. Precision loss above 2^53 seconds does not matter. */
 const Whole = z.number().check(z.multipleOf(1));
 const Text = z.string();
 const Name = z.string().check(z.minLength(1));
@@ -13,10 +13,10 @@ const Jitter = z.string('a string such as "30m"').check(z.maxLength(64));
 
 export const PolicyRef = z.object({ name: Name, namespace: z.optional(Text) });
 
-/** Validated separately as a Kubernetes label selector. A recursive schema would overflow the stack on deep values. */
+/** Label selectors are validated separately, because a recursive schema would overflow the stack on deep values. */
 const Selector = z.record(z.string(), z.any());
 
-/** A negative deadline is rejected only at admission. */
+/** The schema of `spec.schedule`. It accepts a negative deadline, which only admission rejects. */
 export const Timetable = z.object({
   cron: Name,
   jitter: z.optional(Jitter),
@@ -52,7 +52,7 @@ const ClaimSelector = z.object({
   namespaceSelector: z.optional(z.object({ matchNames: z.optional(z.array(Name)) })),
 });
 
-/** The part of a source that decides how many Snapshots a slot has. */
+/** The fields of a policy's source that determine how many Snapshots a slot has. */
 export const Source = z.looseObject({
   pvc: z.optional(z.looseObject({ name: Name })),
   pvcSelector: z.optional(ClaimSelector),
@@ -70,7 +70,7 @@ export const RetentionBlock = z.object({
   keepAnnual: z.optional(Count),
 });
 
-/** A missing bucket keeps nothing. */
+/** Converts `spec.retention` to a retention rule. A missing bucket keeps nothing. */
 export function gfsRule(block: z.infer<typeof RetentionBlock>): GfsRule {
   return Object.fromEntries(Object.entries(block).filter(([, count]) => count !== undefined));
 }

@@ -14,7 +14,6 @@ const HOLDS: Readonly<Record<HoldReason, string | undefined>> = {
   RunActive: undefined,
 };
 
-/** Maps a decision to its condition and event reason. */
 function reasonOf(input: SettleInput): string | undefined {
   const { decision } = input;
   switch (decision.state) {

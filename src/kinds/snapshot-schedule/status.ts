@@ -47,7 +47,7 @@ export interface Reading {
   readonly single: boolean;
 }
 
-/** An undefined `at` removes the pin. */
+/** How the pin changes in this tick. An undefined `at` removes it. */
 type PinMove = 'stays' | { readonly at: Instant | undefined };
 
 /** Whether all runs of the slot exist. */
@@ -228,7 +228,8 @@ export function statusOf(input: SettleInput, reading: Reading): JsonObject {
   };
   // A terminating schedule only updates its run results.
   if (decision.state === 'deleting') return { ...ownedFields(schedule.status), ...fields };
-  // The operator's conditions still say Ready, so only an old observedGeneration shows that the spec is invalid.
+  // Kopiur owns the conditions and still reports Ready, so leave observedGeneration stale to show that the spec is
+  // invalid.
   if (reading.handedOver && (decision.state === 'badTiming' || decision.state === 'never'))
     return { ...ownedFields(schedule.status), ...fields };
   return {

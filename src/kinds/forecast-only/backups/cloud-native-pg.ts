@@ -26,8 +26,8 @@ function objectStoreOf(cluster: KubeObject): string | undefined {
   return textMember(memberAt(pluginOf(cluster, BARMAN), 'parameters'), 'barmanObjectName');
 }
 
-/** The operator fails a Backup whose method the Cluster does not configure. */
-function methodReservation(schedule: KubeObject, cluster: KubeObject): Reservation {
+/** Checks that the Cluster configures the schedule's backup method. Otherwise the operator fails the Backup. */
+function methodCaveat(schedule: KubeObject, cluster: KubeObject): Reservation {
   if (cluster.metadata.annotations?.['cnpg.io/hibernation'] === 'on')
     return { obstacle: 'the Cluster is hibernated' };
   const method = String(readPath(schedule, 'spec.method') ?? 'barmanObjectStore');
@@ -68,6 +68,6 @@ export const CLOUD_NATIVE_PG_RULES: BackupRules = {
     if (typeof name !== 'string') return [];
     const key = keyIn(DATABASE, schedule.metadata.namespace, name);
     const cluster = find(DATABASE, key.namespace, name);
-    return [{ key, isNamed: true, ...(cluster && methodReservation(schedule, cluster)) }];
+    return [{ key, isNamed: true, ...(cluster && methodCaveat(schedule, cluster)) }];
   },
 };

@@ -16,7 +16,7 @@ export function valuesAt(object: KubeObject, path: string): readonly Json[] {
   return fieldsAt(object, `${path}[]`).map(({ value }) => value);
 }
 
-/** The Secret that the schedule names at the first of these paths that is set. */
+/** Returns a dependency on the Secret that the schedule names at the first of these paths that is set. */
 export function secretAt(
   schedule: KubeObject,
   { secrets }: Declared,

@@ -19,7 +19,7 @@ const ANNOTATION = 'k8up.io/backup';
 const BACKENDS = ['spec.backup.backend', 'spec.backend'];
 const SKIP_SETTING = 'BACKUP_SKIP_WITHOUT_ANNOTATION';
 
-/** The operator's setting decides about claims without the annotation. */
+/** Checks whether the operator backs up claims without the annotation, which depends on its environment. */
 function withoutAnnotation(inventory: Inventory): Reservation {
   const container = findOperator(inventory, 'k8up', 'operator')?.container;
   const entry = [memberAt(container, 'env')].flat().find((one) => textMember(one, 'name') === SKIP_SETTING);
@@ -31,7 +31,7 @@ function withoutAnnotation(inventory: Inventory): Reservation {
   return isTrue(value) ? { obstacle: `the operator skips claims without the annotation ${ANNOTATION}` } : {};
 }
 
-function claimReservation(claim: KubeObject, fallback: Reservation): Reservation {
+function claimCaveat(claim: KubeObject, fallback: Reservation): Reservation {
   const annotation = claim.metadata.annotations?.[ANNOTATION];
   if (isUncertain(annotation)) return { doubt: `${ANNOTATION} has an unknown variable` };
   if (annotation !== undefined)
@@ -72,7 +72,7 @@ export const K8UP_RULES: BackupRules = {
     return inventory.list(CLAIM, schedule.metadata.namespace ?? '').flatMap((claim) => {
       const key = keyOf(claim);
       if (isUncertain(selectors)) return { key, doubt: 'its selector has an unknown variable' };
-      const own = matches(claim) ? claimReservation(claim, fallback) : undefined;
+      const own = matches(claim) ? claimCaveat(claim, fallback) : undefined;
       const isDumped = inventory
         .mountsOf(claim)
         .some(({ pod }) => matches(pod) && pod.metadata.annotations?.['k8up.io/backupcommand']);

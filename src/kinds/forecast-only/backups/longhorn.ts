@@ -40,7 +40,7 @@ function classLabels(storageClass: KubeObject | undefined): Labels | undefined {
   }
 }
 
-/** The labels of a claim replace those of its Volume only with the source label. */
+/** Returns the claim's labels if its source label makes them override those of its Longhorn Volume. */
 function claimLabels({ metadata: { labels } }: KubeObject): Labels | undefined {
   return labels?.[SOURCE_LABEL] === 'enabled' ? labels : undefined;
 }

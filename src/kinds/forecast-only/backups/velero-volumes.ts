@@ -25,7 +25,10 @@ interface Context {
   readonly serverArgs: readonly string[] | undefined;
 }
 
-/** Undefined if that depends on something that is not known. */
+/**
+ * Whether Velero uses file system backup for the claim. Undefined if that depends on an unknown pod or server
+ * setting.
+ */
 function copiesFiles({ schedule, mounts, isPodHidden, serverArgs }: Context): boolean | undefined {
   if (isPodHidden) return undefined;
   const byDefault =
@@ -42,7 +45,7 @@ function copiesFiles({ schedule, mounts, isPodHidden, serverArgs }: Context): bo
   return byDefault ? notOptedOut : optedIn;
 }
 
-function fileReservation(claim: KubeObject, { className, volume, driver }: Storage): Reservation {
+function fileBackupCaveat(claim: KubeObject, { className, volume, driver }: Storage): Reservation {
   if (readPath(claim, 'spec.volumeMode') === 'Block')
     return { obstacle: 'file system backup skips block volumes' };
   const limit = 'file system backup skips hostPath volumes';
@@ -78,7 +81,7 @@ export function volumeReservation(claim: KubeObject, context: Context): Reservat
     return { doubt: 'the label velero.io/exclude-from-backup excludes the PersistentVolume' };
   if (!hasVolumes) return { doubt: 'it leaves out the PersistentVolume' };
   const files = copiesFiles(context);
-  if (files) return fileReservation(claim, storage);
+  if (files) return fileBackupCaveat(claim, storage);
   if (readPath(schedule, 'spec.template.snapshotVolumes') === false)
     return files === false
       ? { obstacle: 'it takes no snapshots, and no running pod has a file system backup of the claim' }

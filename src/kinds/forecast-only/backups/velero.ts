@@ -56,7 +56,7 @@ function isExcluded(object: KubeObject | undefined): boolean {
   return object?.metadata.labels?.[EXCLUDE_LABEL] === 'true';
 }
 
-/** Returns a function that gives undefined for a claim that the schedule does not select. */
+/** Returns a function that checks how the schedule backs up a claim. It returns undefined for an unselected claim. */
 function selectionOf(
   schedule: KubeObject,
   inventory: Inventory,

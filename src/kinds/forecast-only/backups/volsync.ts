@@ -7,7 +7,7 @@ import { secretAt } from './cluster-facts.ts';
 const VERSIONED_MOVERS = ['restic', 'kopia'];
 const MIRRORS = ['rsync', 'rsyncTLS', 'rclone', 'syncthing'];
 
-function moverReservation(source: KubeObject): Reservation {
+function moverCaveat(source: KubeObject): Reservation {
   const movers = [...VERSIONED_MOVERS, ...MIRRORS, 'external'].filter((name) =>
     readPath(source, `spec.${name}`),
   );
@@ -36,8 +36,6 @@ export const VOLSYNC_RULES: BackupRules = {
   sources: (source) => {
     const name = readPath(source, 'spec.sourcePVC');
     if (typeof name !== 'string') return [];
-    return [
-      { key: keyIn(CLAIM, source.metadata.namespace, name), isNamed: true, ...moverReservation(source) },
-    ];
+    return [{ key: keyIn(CLAIM, source.metadata.namespace, name), isNamed: true, ...moverCaveat(source) }];
   },
 };

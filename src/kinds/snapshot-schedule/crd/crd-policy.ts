@@ -67,7 +67,10 @@ function isClusterWide(ref: string): string {
   return `(has(${ref}.kind) && ${ref}.kind == 'ClusterRepository')`;
 }
 
-/** An approximation, because the rule cannot read the policy's namespace. */
+/**
+ * A CEL test for two references to one repository. It is approximate, because the rule cannot read the policy's
+ * namespace.
+ */
 const SAME_REPOSITORY = [
   'one.name == other.name',
   `${isClusterWide('one')} == ${isClusterWide('other')}`,
