@@ -17,7 +17,7 @@ import { MODE_LABEL } from './resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
 import { renderValue } from './templates/render-template.ts';
 
-/** A Job that belongs to a Backup and works on its stored data. */
+/** A Job that deletes, tests or checks the stored data of a Backup. */
 interface ArtifactTask {
   readonly mode: ArtifactMode;
   readonly name: string;
@@ -28,14 +28,14 @@ interface ArtifactTask {
   readonly defaults?: Pick<JobBackupStrategySpec, 'activeDeadlineSeconds' | 'ttlSecondsAfterFinished'>;
 }
 
-/** The part of a Backup's plan that a deletion, restore test or storage check decides. */
+/** The fields of a Backup's `OrderPlan` that result from a deletion, restore test or storage check. */
 export type BackupDecision = Pick<OrderPlan, 'state'> & Partial<OrderPlan>;
 
-/** A tick without unfinished orders does not list the strategies and classes by itself. */
+/** Requests all strategies. A tick lists strategies and classes by default only if an order is unfinished. */
 export const ALL_STRATEGIES: LabelledReference = { type: JOB_BACKUP_STRATEGY, namespace: '', labels: {} };
 export const ALL_CLASSES: LabelledReference = { type: BACKUP_CLASS, namespace: '', labels: {} };
 
-/** Says which of the lists that every such Job needs could not be read. */
+/** Returns the read error if the strategies or BackupClasses could not be listed. */
 export function unreadDefinitions(live: Live): string | undefined {
   return [ALL_STRATEGIES, ALL_CLASSES].flatMap((list) => {
     const read = live.labelled(list);
@@ -82,7 +82,10 @@ export function createJobStep(
   };
 }
 
-/** The strategy's time to live does not apply, because a tick may see the result only in its hourly sweep. */
+/**
+ * Builds a Backup's delete, verify or check Job. The strategy's TTL is dropped, because only an hourly sweep may
+ * see the result.
+ */
 export function buildArtifactJob(
   backup: KubeObject,
   task: ArtifactTask,

@@ -69,7 +69,7 @@ export function backupReads(input: DriverInput): BackupReads {
   };
 }
 
-/** Runs the Plan's checks, and records what any Job has found out about an artifact. */
+/** Plans a Plan's storage checks, and records the artifact states that check and delete Jobs have reported. */
 function decideStorage(
   group: BackupGroup,
   input: OrderInput,
@@ -92,7 +92,7 @@ function decideStorage(
   ];
 }
 
-/** Puts a decision before those in the plan. It gives the state, and its writes come first. */
+/** Merges a decision into a plan. The decision sets the state, and its writes come first. */
 function merged(
   plan: OrderPlan,
   { steps = [], events = [], findings = [], ...rest }: BackupDecision,
@@ -114,13 +114,13 @@ export function planBackups(input: OrderInput): readonly OrderPlan[] {
       ...groups
         .flatMap((group) => restoreTestsOf(group, input))
         .map((test) => [test.backup, decideTest(test, input)] as const),
-      // Last, because these writes accept a Backup that has changed, and a deletion must not.
+      // These writes come last because they tolerate a changed resourceVersion, and a deletion must not.
       ...groups.flatMap((group) => decideStorage(group, input)),
     ],
     ([backup]) => backup,
   );
   const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
-  // Nothing reports the idle Backups of a large archive.
+  // If there are too many Backups to list, only those that need attention get a plan.
   const isLarge = isPartial(listingOf(input.observed, BACKUP));
   return objectsOf(input.observed, BACKUP)
     .filter(({ object }) => !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object))

@@ -52,29 +52,29 @@ export function lookAtBackupJob(source: SourcedObject, input: DriverInput): Look
   const spec = parsed.data;
   const application = applicationOf(spec.applicationRef);
   const facts = [referenceFact('application', application)];
-  return lookAtRead({ order, spec, application, facts }, input);
+  return evaluateParsed({ order, spec, application, facts }, input);
 }
 
 /** An existing or recorded Job proves that this driver owns the order, regardless of the BackupClass. */
-function lookAtRead(read: BackupOrder, input: DriverInput): Look {
+function evaluateParsed(read: BackupOrder, input: DriverInput): Look {
   const { order, spec, facts } = read;
 
   const job = findJob(order, input);
   if (job.state === 'own' && job.pinned.state === 'read') {
     const { strategy: pinned } = job.pinned;
-    const told = [...facts, referenceFact('strategy', pinned.strategyRef), ...startedFacts(order)];
-    const barred = planBlocked(order, input, told);
-    if (barred !== undefined) return { at: 'rest', work: barred };
-    return { at: 'job', running: { order, job: job.job, pinned, backup: spec, facts: told } };
+    const allFacts = [...facts, referenceFact('strategy', pinned.strategyRef), ...startedFacts(order)];
+    const blocked = planBlocked(order, input, allFacts);
+    if (blocked !== undefined) return { at: 'rest', work: blocked };
+    return { at: 'job', running: { order, job: job.job, pinned, backup: spec, facts: allFacts } };
   }
   const recorded = recordedResult(order);
   if (recorded !== undefined) return { at: 'rest', work: planBlocked(order, input, facts) ?? recorded };
   if (job.state === 'missing' && wasRecorded(order))
     return { at: 'rest', work: planBlocked(order, input, facts) ?? planVanished(order, facts) };
-  return lookAtClass(read, job, input);
+  return evaluateClass(read, job, input);
 }
 
-function lookAtClass(read: BackupOrder, job: JobState, input: DriverInput): Look {
+function evaluateClass(read: BackupOrder, job: JobState, input: DriverInput): Look {
   const { order, spec, application } = read;
   const name = spec.backupClassName;
   const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', name), application);
@@ -89,13 +89,13 @@ function lookAtClass(read: BackupOrder, job: JobState, input: DriverInput): Look
         facts: [...facts, referenceFact('strategy', resolution.strategyRef)],
       }),
     };
-  const barred = planBlocked(order, input, facts);
-  if (barred?.state === 'observed' && resolution.state === 'missing')
+  const blocked = planBlocked(order, input, facts);
+  if (blocked?.state === 'observed' && resolution.state === 'missing')
     return {
       at: 'rest',
-      work: { ...barred, detail: `BackupClass ${name} does not exist; ${barred.detail}` },
+      work: { ...blocked, detail: `BackupClass ${name} does not exist; ${blocked.detail}` },
     };
-  if (barred !== undefined) return { at: 'rest', work: barred };
+  if (blocked !== undefined) return { at: 'rest', work: blocked };
   // A backup that has already started no longer depends on its BackupClass.
   if (job.state === 'unreadable')
     return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
@@ -126,14 +126,14 @@ function lookAtClass(read: BackupOrder, job: JobState, input: DriverInput): Look
       const stopped = importedBackupJob(order, input, facts) ?? heldByRestore({ ...read, facts }, input);
       if (stopped !== undefined) return { at: 'rest', work: stopped };
       const { strategyRef, parameters } = resolution;
-      const told = [...facts, referenceFact('strategy', strategyRef), ...startedFacts(order)];
-      const start = { order, strategyRef, parameters, application, backup: undefined, facts: told };
+      const allFacts = [...facts, referenceFact('strategy', strategyRef), ...startedFacts(order)];
+      const start = { order, strategyRef, parameters, application, backup: undefined, facts: allFacts };
       return lookAtStart(start, job, input);
     }
   }
 }
 
-/** Covers a restore that began after the Plan fired. */
+/** Holds a scheduled BackupJob if a restore of its application began after the Plan fired. */
 function heldByRestore(
   { order, application, facts }: BackupOrder,
   { referents }: DriverInput,

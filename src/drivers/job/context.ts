@@ -48,7 +48,10 @@ function backupContext({ name, namespace, application, artifact }: SourceBackup)
   };
 }
 
-/** Identifies a backup in the storage. It omits the parameters, which could hold secrets. */
+/**
+ * Builds the `Record` variable, which identifies a backup in the storage. It omits parameters, which may hold
+ * secrets.
+ */
 function recordText({ name, namespace, object }: Order): string {
   const { applicationRef, planRef, backupClassName } = isObject(object.spec) ? object.spec : {};
   return canonicalJson({ name, namespace, applicationRef, planRef, backupClassName });
@@ -74,7 +77,10 @@ export function templateContext(
   };
 }
 
-/** One line for each artifact: size, checksum, the depth of its check, and URI. Only its content clears a lost one. */
+/**
+ * Formats one line per artifact: size, checksum, check depth and URI. A lost artifact needs a content check to
+ * count as found.
+ */
 export function artifactLines(backups: readonly RestorePoint[]): string {
   return backups
     .filter(({ uri }) => uri)
@@ -86,7 +92,7 @@ export function artifactLines(backups: readonly RestorePoint[]): string {
     .join('\n');
 }
 
-/** The template variable `Replacement`. The first Backup gives the parameters of all. */
+/** Builds the template variable `Replacement`. All replacements use the parameters of the first Backup. */
 export function replacementContext(replacements: readonly RestorePoint[]): JsonObject {
   const [first] = replacements;
   return {
@@ -95,7 +101,10 @@ export function replacementContext(replacements: readonly RestorePoint[]): JsonO
   };
 }
 
-/** These Jobs have no `Application`: a Backup can outlive it, and a test must not reach it. */
+/**
+ * Returns the template variables of a delete, verify or check Job. `Application` is omitted: it may be gone, and a
+ * test must not use it.
+ */
 export function artifactContext(
   mode: ArtifactMode,
   backup: SourceBackup,

@@ -19,7 +19,7 @@ import { cozystackWarnings } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from './resources.ts';
 import { trialFindings } from './templates/trial.ts';
 
-interface Read {
+interface ReferenceInput {
   readonly spec: Json;
   readonly namespace: string;
   readonly referents: Referents;
@@ -49,7 +49,7 @@ function strategyFindings(
   ];
 }
 
-function classFindings({ spec, referents }: Read): readonly Finding[] {
+function classFindings({ spec, referents }: ReferenceInput): readonly Finding[] {
   const parsed = BackupClassSpec.safeParse(spec);
   if (!parsed.success) return [];
   return parsed.data.strategies.flatMap((entry, index) => [
@@ -65,7 +65,7 @@ function classFindings({ spec, referents }: Read): readonly Finding[] {
   ]);
 }
 
-function backupJobFindings({ spec, namespace, referents }: Read): readonly Finding[] {
+function backupJobFindings({ spec, namespace, referents }: ReferenceInput): readonly Finding[] {
   const parsed = BackupJobSpec.safeParse(spec);
   if (!parsed.success) return [];
   const path = ['spec', 'applicationRef'];
@@ -79,7 +79,7 @@ function backupJobFindings({ spec, namespace, referents }: Read): readonly Findi
 function targetFindings(
   target: TypedReference,
   backupName: string,
-  { namespace, referents }: Read,
+  { namespace, referents }: ReferenceInput,
 ): readonly Finding[] {
   const found = referents.find(BACKUP, namespace, backupName);
   const spec = found.state === 'found' && isObject(found.object.spec) ? found.object.spec : {};
@@ -87,7 +87,7 @@ function targetFindings(
   return absentApplication(application, { namespace, path: ['spec', 'targetApplicationRef'], referents });
 }
 
-function restoreJobFindings(read: Read): readonly Finding[] {
+function restoreJobFindings(read: ReferenceInput): readonly Finding[] {
   const { spec, namespace, referents } = read;
   const parsed = RestoreJobSpec.safeParse(spec);
   if (!parsed.success) return [];
@@ -101,12 +101,12 @@ function restoreJobFindings(read: Read): readonly Finding[] {
   ];
 }
 
-function backupFindings({ spec, referents }: Read): readonly Finding[] {
+function backupFindings({ spec, referents }: ReferenceInput): readonly Finding[] {
   const parsed = BackupSpec.safeParse(spec);
   return parsed.success ? strategyFindings(parsed.data.strategyRef, ['spec', 'strategyRef'], referents) : [];
 }
 
-const FOLLOW: ReadonlyMap<string, (read: Read) => readonly Finding[]> = new Map([
+const FOLLOW: ReadonlyMap<string, (read: ReferenceInput) => readonly Finding[]> = new Map([
   [typeId(BACKUP_CLASS), classFindings],
   [typeId(BACKUP_JOB), backupJobFindings],
   [typeId(RESTORE_JOB), restoreJobFindings],

@@ -27,7 +27,7 @@ import { planRunning, wantsPods } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
 
-function looksOf(input: DriverInput): readonly Look[] {
+function evaluateOrders(input: DriverInput): readonly Look[] {
   const { observed } = input;
   return [
     ...objectsOf(observed, BACKUP_JOB).map((source) => lookAtBackupJob(source, input)),
@@ -54,35 +54,39 @@ function openIn(observed: Observed): readonly string[] {
 }
 
 function wants(input: DriverInput): Wants {
-  const looks = looksOf(input);
+  const evaluations = evaluateOrders(input);
   const backups = backupReads(input);
   return {
-    templates: (live) => backups.needsTemplates(live) || looks.some(({ at }) => at === 'start'),
-    objects: looks.flatMap((look) => (look.at === 'start' ? [applicationReference(look.start)] : [])),
+    templates: (live) => backups.needsTemplates(live) || evaluations.some(({ at }) => at === 'start'),
+    objects: evaluations.flatMap((evaluation) =>
+      evaluation.at === 'start' ? [applicationReference(evaluation.start)] : [],
+    ),
     labelled: [
       ...backups.first,
-      ...looks.flatMap((look) =>
-        look.at === 'job' && wantsPods(look.running, input) ? [podsOf(look.running.order)] : [],
+      ...evaluations.flatMap((evaluation) =>
+        evaluation.at === 'job' && wantsPods(evaluation.running, input)
+          ? [podsOf(evaluation.running.order)]
+          : [],
       ),
     ],
     followUp: (live) => [
       ...backups.next(live),
       ...[
-        ...looks.flatMap((look) => (look.at === 'job' ? look.running.job : [])),
+        ...evaluations.flatMap((evaluation) => (evaluation.at === 'job' ? evaluation.running.job : [])),
         ...backups.jobs(live),
       ].flatMap((job) => causeReads(job, input.now, live)),
     ],
   };
 }
 
-function finish(look: Look, input: OrderInput): OrderPlan {
-  switch (look.at) {
+function finish(evaluation: Look, input: OrderInput): OrderPlan {
+  switch (evaluation.at) {
     case 'rest':
-      return look.work;
+      return evaluation.work;
     case 'start':
-      return planStart(look.start, input);
+      return planStart(evaluation.start, input);
     case 'job':
-      return planRunning(look.running, input);
+      return planRunning(evaluation.running, input);
   }
 }
 
@@ -96,8 +100,8 @@ function works(input: OrderInput): readonly OrderPlan[] {
       .flatMap((one) => surplusRestores(one, input))
       .slice(0, input.settings.maxDeletes),
   );
-  const orders = looksOf(input).map((look) => {
-    const work = finish(look, input);
+  const orders = evaluateOrders(input).map((evaluation) => {
+    const work = finish(evaluation, input);
     const isRestore = work.type === RESTORE_JOB;
     const order = orderOf(isRestore ? RESTORE_ORDER : BACKUP_ORDER, work.source, input);
     return isRestore && work.state === 'finished' && work.steps.length === 0

@@ -21,7 +21,7 @@ export function readPods(job: KubeObject, live: Live): readonly KubeObject[] | u
   return read.state === 'read' ? ownPods(read.objects, job) : undefined;
 }
 
-/** The next read that the cause of a failed or suspect Job needs: its pods, and then possibly events. */
+/** Returns the reads needed to diagnose a failed or stalled Job: first its pods, then possibly events. */
 export function causeReads(job: KubeObject, now: Instant, live: Live): readonly LabelledReference[] {
   if (jobPhase(job) !== 'failed' && !isSuspect(job, now)) return [];
   const pods = readPods(job, live);
@@ -29,39 +29,48 @@ export function causeReads(job: KubeObject, now: Instant, live: Live): readonly 
 }
 
 /** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
-function essence(cause: string): string {
+function normalizedCause(cause: string): string {
   return cause.replace(/(ErrImagePull|ImagePullBackOff).*|-[a-z0-9]{5}\b|\d+/g, '');
 }
 
-/** The cause to store for an unfinished Job. The stored one stays until a pod works or another cause appears. */
+/**
+ * Returns the cause to store for an unfinished Job. The stored one is kept until a pod runs or another cause
+ * appears.
+ */
 export function currentCause(
   job: KubeObject,
   stored: string | undefined,
   { live, now }: OrderInput,
 ): string | undefined {
-  // The controller is deleting the pods, whose status then shows only that.
+  // Keep the stored cause while the pods are being deleted, because their status no longer shows it.
   if (stored && (isLeaving(job) || isConditionTrue(job.status, 'FailureTarget'))) return stored;
   if (!isSuspect(job, now)) return undefined;
   const pods = readPods(job, live);
   if (pods === undefined) return stored;
   const cause = troubleOf(job, pods, live);
   if (cause === undefined) return pods.some(isWorking) ? undefined : stored;
-  return stored && essence(stored) === essence(causeText(cause)) ? stored : causeText(cause);
+  return stored && normalizedCause(stored) === normalizedCause(causeText(cause)) ? stored : causeText(cause);
 }
 
-/** Describes a failed Job. The stored cause and events stand in for pods that are gone. */
+/** Describes a failed Job. If its pods are gone, it uses the stored cause and events. */
 export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
   const pods = readPods(job, live) ?? [];
   return failureOf(pods, job, stored ?? (pods.length === 0 ? troubleOf(job, pods, live)?.text : undefined));
 }
 
-/** The cause that a Backup holds for its restore test or delete Job. The uid tells it from an earlier Job's. */
+/**
+ * Returns the cause stored on a Backup for this verify or delete Job. The uid prefix excludes the cause of an
+ * earlier Job.
+ */
 export function causeOnBackup({ metadata }: KubeObject, job: KubeObject): string | undefined {
   const [prefix, text] = [`${job.metadata.uid} `, metadata.annotations?.[CAUSE_ANNOTATION]];
   return text?.startsWith(prefix) ? text.slice(prefix.length) : undefined;
 }
 
-/** Follows an unfinished Job of a Backup, which has no conditions, and keeps its cause in an annotation. */
+/**
+ * Tracks an unfinished Job of a Backup. The cause is stored in an annotation, because the Backup has no condition
+ * for it.
+ */
 export function followBackupJob(
   backup: KubeObject,
   job: KubeObject,

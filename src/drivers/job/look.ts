@@ -7,7 +7,7 @@ import type { Order } from './order.ts';
 import type { Running } from './running.ts';
 import type { JobBackupStrategySpec } from './strategy.ts';
 
-/** The result of evaluating an order before any live reads. */
+/** The result of evaluating an order before any live reads. `rest` means that the plan is already final. */
 export type Look =
   | { readonly at: 'rest'; readonly work: OrderPlan }
   /** Starting needs the application and the template engine. */
@@ -15,7 +15,7 @@ export type Look =
   /** The Job exists. Its pod's termination message may be needed. */
   | { readonly at: 'job'; readonly running: Running };
 
-/** A `Start` that only needs its live reads. */
+/** An order whose strategy is resolved. It can start once its application has been read. */
 export interface ReadyStart extends Start {
   readonly strategy: JobBackupStrategySpec;
 }

@@ -21,7 +21,7 @@ interface PlanDetails {
   readonly events?: readonly EventDraft[];
 }
 
-export function orderPlan({ sort, source }: Order, state: OrderState, telling: PlanDetails = {}): OrderPlan {
+export function orderPlan({ sort, source }: Order, state: OrderState, details: PlanDetails = {}): OrderPlan {
   const {
     outcome,
     reason,
@@ -30,7 +30,7 @@ export function orderPlan({ sort, source }: Order, state: OrderState, telling: P
     findings = NO_FINDINGS,
     steps = NO_STEPS,
     events = NO_EVENTS,
-  } = telling;
+  } = details;
   return {
     type: sort.type,
     source,
@@ -151,7 +151,10 @@ function failedStatus(order: Order, message: string, at: Instant): StatusDraft {
   };
 }
 
-/** @param more the end time (default: now), facts and findings */
+/**
+ * Plans the status write and event that fail an order.
+ * @param more the end time (default: now), facts and findings
+ */
 export function planFailure(
   order: Order,
   message: string,

@@ -40,13 +40,13 @@ const JOB_FAILURES = [
   'PodFailurePolicy',
 ] as const;
 
-interface Ran {
+interface UsedStrategy {
   readonly ref: TypedReference;
   readonly byClass: boolean;
 }
 
 /** An order can fail before its Job is created. */
-function hadJob(order: Order, ran: Ran | undefined, input: DriverInput): boolean {
+function hadJob(order: Order, ran: UsedStrategy | undefined, input: DriverInput): boolean {
   if (findJob(order, input).state === 'own') return true;
   // This driver creates no Jobs for other drivers' orders.
   if (ran?.ref.apiGroup !== JOB_DRIVER_GROUP) return false;
@@ -57,7 +57,7 @@ function hadJob(order: Order, ran: Ran | undefined, input: DriverInput): boolean
 }
 
 /** Takes the strategy from the Job's annotation, then from the Backup, then from the current BackupClass. */
-function strategyOf(order: Order, input: DriverInput): Ran | undefined {
+function strategyOf(order: Order, input: DriverInput): UsedStrategy | undefined {
   const job = findJob(order, input);
   if (job.state === 'own' && job.pinned.state === 'read')
     return { ref: job.pinned.strategy.strategyRef, byClass: false };
@@ -71,7 +71,7 @@ function strategyOf(order: Order, input: DriverInput): Ran | undefined {
   return resolution.state === 'matched' ? { ref: resolution.strategyRef, byClass: true } : undefined;
 }
 
-function strategyText({ ref, byClass }: Ran): string {
+function strategyText({ ref, byClass }: UsedStrategy): string {
   return byClass ? `${referenceText(ref)} (from the current BackupClass)` : referenceText(ref);
 }
 

@@ -22,7 +22,7 @@ const CheckReport = z.object({ artifacts: z.string() });
 const SizeBytes = z.int().check(z.minimum(0));
 const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
-/** The end of a container. */
+/** The exit code and termination message of a container. */
 interface Termination {
   readonly exitCode: Json | undefined;
   readonly message: string;
@@ -44,7 +44,7 @@ function terminationsOf({ status }: KubeObject): readonly Termination[] {
   });
 }
 
-/** Oldest first. */
+/** Returns the pods that the Job owns, oldest first. */
 export function ownPods(pods: readonly KubeObject[], job: KubeObject): readonly KubeObject[] {
   const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods
@@ -60,17 +60,17 @@ function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly
     .map(({ message }) => message);
 }
 
-/** The JSON of a termination message, which can also have warnings and notes. */
+/** Parses the JSON in a termination message, ignoring its warning and note lines. */
 function reportIn(message: string): unknown {
   return parseJson(message.replace(/^(warning|note): .*/gm, ''));
 }
 
 /** Parses the size and checksum from a termination message. */
 function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
-  const told = reportIn(message);
-  if (!isObject(told)) return undefined;
-  const size = SizeBytes.safeParse(told.sizeBytes);
-  const checksum = Checksum.safeParse(told.checksum);
+  const report = reportIn(message);
+  if (!isObject(report)) return undefined;
+  const size = SizeBytes.safeParse(report.sizeBytes);
+  const checksum = Checksum.safeParse(report.checksum);
   if (!size.success && !checksum.success) return undefined;
   return {
     ...(size.success ? { sizeBytes: size.data } : {}),
@@ -90,7 +90,7 @@ export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): 
   return seconds && Math.round(seconds);
 }
 
-/** One letter for each artifact that a storage check was given. */
+/** Returns a storage check's report: one letter per artifact, the initial of its state. */
 export function artifactLettersOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
   return successMessages(pods, job)
     .map((message) => CheckReport.safeParse(reportIn(message)).data)
@@ -108,7 +108,8 @@ export function linesOf(word: 'warning' | 'note', pods: readonly KubeObject[], j
 }
 
 /**
- * Gives the Job's reason, and the cause of each attempt: an earlier one may have changed a restore's target.
+ * Describes a Job's failure with the cause of each attempt, because an earlier attempt may have changed a restore's
+ * target.
  * @param known the last cause from before the failure
  */
 export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: string): string {

@@ -43,26 +43,26 @@ export function lookAtRestoreJob(source: SourcedObject, input: DriverInput): Loo
     return { at: 'rest', work: planInvalid(order, zodFindings(parsed.error.issues, raw, ['spec'])) };
   const spec = parsed.data;
   const facts = [{ label: 'backup', text: spec.backupRef.name }];
-  return lookAtRead({ order, spec, facts }, input);
+  return evaluateParsed({ order, spec, facts }, input);
 }
 
 /** An existing or recorded Job proves that this driver owns the order, regardless of the Backup. */
-function lookAtRead(read: RestoreOrder, input: DriverInput): Look {
+function evaluateParsed(read: RestoreOrder, input: DriverInput): Look {
   const { order, facts } = read;
   const job = findJob(order, input);
   if (job.state === 'own' && job.pinned.state === 'read') {
     const { strategy: pinned } = job.pinned;
     const strategy = { label: 'strategy', text: referenceText(pinned.strategyRef) };
     const target = targetText(order, input);
-    const told = [
+    const allFacts = [
       ...facts,
       strategy,
       ...(target === undefined ? [] : [{ label: 'target', text: target }]),
       ...startedFacts(order),
     ];
-    const barred = planBlocked(order, input, told);
-    if (barred !== undefined) return { at: 'rest', work: barred };
-    return { at: 'job', running: { order, job: job.job, pinned, backup: undefined, facts: told } };
+    const blocked = planBlocked(order, input, allFacts);
+    if (blocked !== undefined) return { at: 'rest', work: blocked };
+    return { at: 'job', running: { order, job: job.job, pinned, backup: undefined, facts: allFacts } };
   }
   const stopped =
     job.state === 'unreadable' ? undefined : (recordedResult(order) ?? heldRestore(order, input, facts));
@@ -72,7 +72,7 @@ function lookAtRead(read: RestoreOrder, input: DriverInput): Look {
   const found = input.referents.find(BACKUP, order.namespace, read.spec.backupRef.name);
   if (found.state === 'unreadable')
     return { at: 'rest', work: planUnreadable(order, `backups: ${found.reason}`, facts) };
-  if (found.state === 'found') return lookAtBackup(read, job, { backup: found.object, input });
+  if (found.state === 'found') return evaluateBackup(read, job, { backup: found.object, input });
   return notReady(read, job, { input, what: 'does not exist' });
 }
 
@@ -82,8 +82,8 @@ function notReady(
   job: JobState,
   { input, what }: { readonly input: DriverInput; readonly what: string },
 ): Look {
-  const barred = planBlocked(order, input, facts);
-  if (barred !== undefined) return { at: 'rest', work: barred };
+  const blocked = planBlocked(order, input, facts);
+  if (blocked !== undefined) return { at: 'rest', work: blocked };
   if (job.state === 'unreadable')
     return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
   const since = timeOf(readTimeValue(order.object.metadata.creationTimestamp));
@@ -95,7 +95,7 @@ function member(object: KubeObject, key: string): Json | undefined {
   return isObject(object.spec) ? object.spec[key] : undefined;
 }
 
-function lookAtBackup(
+function evaluateBackup(
   read: RestoreOrder,
   job: JobState,
   { backup, input }: { readonly backup: KubeObject; readonly input: DriverInput },
@@ -108,8 +108,8 @@ function lookAtBackup(
     const detail = `handled by the driver for ${apiGroup}`;
     return { at: 'rest', work: orderPlan(order, 'foreign', { detail, facts }) };
   }
-  const barred = planBlocked(order, input, facts);
-  if (barred !== undefined) return { at: 'rest', work: barred };
+  const blocked = planBlocked(order, input, facts);
+  if (blocked !== undefined) return { at: 'rest', work: blocked };
   if (job.state === 'unreadable')
     return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
   const backupName = spec.backupRef.name;
@@ -150,7 +150,10 @@ function lookAtBackup(
   return lookAtStart(start, job, input);
 }
 
-/** A running backup could read half-restored data. `minutehand run` makes this check itself, and can skip it. */
+/**
+ * Holds a restore while a backup of its target runs. Manual restores are exempt, because the command checks this
+ * itself.
+ */
 function heldByBackup(
   { order, facts }: RestoreOrder,
   target: Application,

@@ -40,7 +40,10 @@ import { podsOf, restoreSecondsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 
 const DAY = 86_400;
-/** A hung test would hold all later ones. A Job that expires unseen runs again, which is harmless. */
+/**
+ * The deadline stops a hung test from blocking later ones. If the TTL deletes a Job before a tick sees it, the test
+ * repeats.
+ */
 const JOB_DEFAULTS = { activeDeadlineSeconds: DAY, ttlSecondsAfterFinished: DAY };
 
 /** A test that is due or has no result yet. */
@@ -75,7 +78,7 @@ export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly
   });
 }
 
-/** The Backup of a Plan's latest manual test, which must not wait for a sweep. */
+/** Looks up the Backup of a Plan's latest manual test, so that the test starts without waiting for the hourly sweep. */
 export function hintedBackup({ metadata: { annotations, namespace = '' } }: KubeObject): readonly Lookup[] {
   const name = annotations?.[VERIFY_HINT_ANNOTATION];
   return name ? [{ type: BACKUP, namespace, name }] : [];

@@ -45,12 +45,12 @@ function jobFact({ job }: Running, text: string): OrderFact {
 }
 
 /** Conditions of a Job that is suspended or about to finish. */
-const ON_THE_WAY = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'] as const;
+const TRANSITIONAL_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'] as const;
 
 function stageOf(job: KubeObject): string {
   if (isLeaving(job)) return 'being deleted';
   const status = statusOfJob(job);
-  return ON_THE_WAY.find((type) => isConditionTrue(status, type)) ?? 'running';
+  return TRANSITIONAL_CONDITIONS.find((type) => isConditionTrue(status, type)) ?? 'running';
 }
 
 function unreadPods({ order, job }: Running, { live, now }: OrderInput): readonly OrderFact[] {
@@ -59,13 +59,13 @@ function unreadPods({ order, job }: Running, { live, now }: OrderInput): readonl
   return [{ label: 'pods', text: `none is ready, and they could not be read: ${pods.reason}` }];
 }
 
-/** The driver has no timeout of its own. The strategy can set activeDeadlineSeconds. */
+/** Plans the status of an order whose Job is unfinished. Only the strategy's activeDeadlineSeconds can time it out. */
 function stillRunning(running: Running, input: OrderInput): OrderPlan {
   const { order, job, facts } = running;
   const isSuspended = isConditionTrue(statusOfJob(job), 'Suspended');
   const stored = storedCause(order);
   const cause = currentCause(job, stored, input);
-  // A cause keeps the reason, which tells every release that the Job must not be created again.
+  // Keep the reason even if the Job has a problem, because all releases rely on it to avoid recreating the Job.
   const reason = isSuspended ? JOB_SUSPENDED : JOB_CREATED;
   const message = isSuspended ? `Job ${job.metadata.name} is suspended` : createdMessage(order, cause);
   const status = statusOf(order, {
@@ -105,7 +105,6 @@ function oddJob(running: Running): OrderPlan {
 interface Done {
   readonly steps: readonly OrderStep[];
   readonly message: string;
-  /** The name of the Backup. */
   readonly backup?: string;
   readonly warnings?: string;
 }
@@ -133,7 +132,7 @@ function succeeded(running: Running, { steps, backup, warnings, ...done }: Done)
   });
 }
 
-/** The pods of a complete Job are needed for their termination messages, unless a Backup has recorded those. */
+/** Whether to read a complete Job's pods for their termination messages. Not needed once a Backup has recorded them. */
 export function wantsPods({ order, job, pinned, backup }: Running, { referents }: DriverInput): boolean {
   if (jobPhase(job) !== 'succeeded') return false;
   if (backup === undefined) return true;
@@ -144,7 +143,7 @@ export function wantsPods({ order, job, pinned, backup }: Running, { referents }
   return state === 'missing' || state === 'withoutStatus';
 }
 
-/** A result does not wait for pods that would only explain it. */
+/** Returns no pods if they could not be read, so that a failed read does not delay the result. */
 function knownPods({ order }: Running, { live }: OrderInput): readonly KubeObject[] {
   const pods = live.labelled(podsOf(order));
   return pods.state === 'read' ? pods.objects : [];

@@ -174,7 +174,6 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
   ];
 }
 
-/** Starts the order, or reports the missing prerequisite. */
 export function planStart(start: ReadyStart, { live, render, referents }: OrderInput): OrderPlan {
   const { order, application, facts, strategyRef, strategy, parameters, backup } = start;
   const found = live.object(applicationReference(start));

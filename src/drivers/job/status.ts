@@ -16,7 +16,6 @@ export interface StatusDraft {
   readonly startedAt?: Instant;
   readonly completedAt?: Instant;
   readonly message?: string;
-  /** The name of the Backup. */
   readonly backup?: string;
   readonly condition: Pick<ConditionDraft, 'status' | 'reason' | 'message'>;
 }

@@ -38,9 +38,9 @@ import { artifactLettersOf, podsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 import { CHECKED_BACKUPS_ANNOTATION } from './resources.ts';
 
-/** The list of this many Backups fits into one rendered string. */
+/** The maximum number of Backups per check, so that their list fits into one rendered string. */
 const MAX_BACKUPS = 200;
-/** The Job outlives an hourly sweep. If it expires unseen, it runs again. */
+/** The TTL exceeds the interval of the hourly sweep. If it deletes a Job before a tick sees it, the check repeats. */
 const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * 3600, ttlSecondsAfterFinished: 3 * 3600 };
 
 /** A check that is due or has no result yet. */
@@ -53,13 +53,13 @@ export interface OpenCheck {
   readonly jobName: string;
 }
 
-/** The next step of a check, and what its Job has seen. */
+/** The next writes of a storage check, and the artifact states that its Job reported. */
 export interface CheckProgress {
   readonly decisions: readonly (readonly [KubeObject, BackupDecision])[];
   readonly seen?: readonly (readonly [ReadyBackup, Observation])[];
 }
 
-/** The Backups that each check of one storage covers, by the request. */
+/** Returns the open or due checks of one storage location, each with the Backups that it covers. */
 function checksOfStorage(
   all: readonly ReadyBackup[],
   now: Instant,
@@ -97,7 +97,10 @@ export function openChecksOf(
     );
 }
 
-/** A requested check needs a result even if its strategy has lost the template since. */
+/**
+ * Whether the check can proceed. One that is already requested needs a result even if the strategy has lost its
+ * template.
+ */
 export function canRun({ owner }: OpenCheck, live: Live): boolean {
   return isBeingChecked(owner) || Boolean(memberAt(strategyOf(owner.object, live)?.spec, 'checkTemplate'));
 }
@@ -115,7 +118,7 @@ export function jobOfCheck({ owner, jobName }: OpenCheck, live: Live): KubeObjec
   return ownArtifactJobs(owner.object, 'check', live).find(({ metadata }) => metadata.name === jobName);
 }
 
-/** A restore may write another annotation of the Backup in the same tick. */
+/** Retries on a conflict unless this annotation changed, because a restore may write another one in the same tick. */
 function annotateStep(backup: KubeObject, name: string, text: string): OrderStep {
   const isStill = ({ metadata }: KubeObject): boolean =>
     metadata.annotations?.[name] === backup.metadata.annotations?.[name];
@@ -199,7 +202,7 @@ function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): C
   if (seen.some(([backup, observation]) => recordObservation(backup, observation)))
     return { decisions: [], seen };
   const detail = `${states.filter((one) => one === 'Present').length} of ${plural(states.length, 'artifact')} can be read`;
-  // Retention soon deletes either the newest or the oldest Backup, depending on its rule.
+  // Record the result on both the newest and the oldest Backup, because retention may soon delete either.
   const ends = [...new Set([owner, backups.findLast((one) => !isBeingChecked(one)) ?? owner])];
   return {
     decisions: ends.map((one) => [

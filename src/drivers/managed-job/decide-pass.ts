@@ -26,7 +26,10 @@ function countReady(pods: readonly Pod[]): number {
 
 type FindCause = () => string | undefined;
 
-/** A deadline, or too many restarts, deletes the pods and with them the only record of the cause. */
+/**
+ * Adds the pods' error to a failure message. A deadline or too many restarts deletes the pods, which hold the only
+ * record.
+ */
 function withCause(
   { spec }: Pass,
   verdict: Verdict | undefined,

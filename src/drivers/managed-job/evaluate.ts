@@ -101,8 +101,8 @@ function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): Evalu
 
 /** Prefers the API server's validation errors, which are more specific than parse errors. */
 function unreadableFields(job: KubeObject, problems: readonly Finding[]): readonly Finding[] {
-  const refused = validateJob(job);
-  return [...refused, ...problems.filter(({ path }) => refused.length === 0 || path[0] !== 'spec')];
+  const rejections = validateJob(job);
+  return [...rejections, ...problems.filter(({ path }) => rejections.length === 0 || path[0] !== 'spec')];
 }
 
 /**
@@ -117,12 +117,12 @@ export function evaluateJob(input: EvaluationInput): Evaluation {
   if (manager !== settings.managedBy) return resting(input, 'skipped');
   if (problems.length > 0) return { ...resting(input, 'invalid'), findings: unreadableFields(job, problems) };
   if (isFinished(read.status)) return finishedJob(input, read);
-  const refused = validateJob(job);
+  const rejections = validateJob(job);
   const { completionMode } = read.spec;
   if (completionMode !== 'Indexed' && completionMode !== 'NonIndexed')
-    return { ...resting(input, 'unknownMode'), events: [unknownModeEvent()], findings: refused };
+    return { ...resting(input, 'unknownMode'), events: [unknownModeEvent()], findings: rejections };
   // An invalid Job that is being deleted still needs its pods' finalizers removed.
   const isGoing = job.metadata.deletionTimestamp !== undefined;
-  if (refused.length > 0 && !isGoing) return { ...resting(input, 'invalid'), findings: refused };
+  if (rejections.length > 0 && !isGoing) return { ...resting(input, 'invalid'), findings: rejections };
   return unfinishedJob(input, read);
 }

@@ -56,13 +56,13 @@ export interface Requeue {
 
 export interface Evaluation {
   readonly state: EvaluationState;
-  /** The errors behind `invalid` or `unknownMode`, most specific first. */
+  /** The errors that caused `invalid` or `unknownMode`, most specific first. */
   readonly findings: readonly Finding[];
   /** The whole status once every step is done. */
   readonly status: JsonObject;
   readonly backoff: string | undefined;
   readonly verdict?: Verdict;
-  /** In this order. */
+  /** The writes, in the order in which they must be applied. */
   readonly steps: readonly JobStep[];
   /** Emitted after all steps succeed. */
   readonly events: readonly EventDraft[];

@@ -4,7 +4,6 @@ import { type Pod, statusList, terminatedState } from './pods/pod.ts';
 
 export interface PolicyMatch {
   readonly action: string;
-  /** Position of the rule. */
   readonly rule: number;
   /** The message, worded as in Kubernetes. */
   readonly message: string;
@@ -51,7 +50,6 @@ function ruleMessage(pod: Pod, rule: FailureRule, position: number): string | un
   return `Pod ${podText(pod)} has condition ${textMember(condition, 'type') ?? ''} ${end}`;
 }
 
-/** Returns the first matching rule, if any. */
 export function matchFailurePolicy(
   rules: readonly FailureRule[] | undefined,
   pod: Pod,

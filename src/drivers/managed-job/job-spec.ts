@@ -78,7 +78,10 @@ function readCompletions(spec: FieldReader): Pick<JobSpec, 'completions' | 'para
   return { completions, parallelism: parallelism ?? 1 };
 }
 
-/** @param problems collects invalid fields; the caller must not act on the spec if there are any */
+/**
+ * Parses a Job's spec and applies the API defaults.
+ * @param problems collects invalid fields; the caller must not act on the spec if there are any
+ */
 export function readJobSpec(job: KubeObject, problems: Finding[]): JobSpec {
   const whole: FieldReader = { value: { spec: job.spec ?? null }, path: '', problems };
   const spec: FieldReader = { ...readPart(whole, 'spec'), path: 'spec' };

@@ -10,8 +10,8 @@ export function planObserved(source: SourcedObject): OrderPlan {
   const { object } = source;
   const base = { type: JOB, source, steps: [], events: [], findings: [], facts: recordedFacts(object) };
   if (hasEnded(object)) return { ...base, state: 'finished', ...endOf(object.status) };
-  const refused = rejectedState(object);
-  if (refused !== undefined) return { ...base, ...refused };
+  const rejected = rejectedState(object);
+  if (rejected !== undefined) return { ...base, ...rejected };
   return {
     ...base,
     state: 'observed',

@@ -48,7 +48,7 @@ function reasonOf({ reason, message }: Verdict): Pick<OrderPlan, 'reason' | 'det
   return { reason, detail: message };
 }
 
-function openStanding(job: KubeObject, { state, steps }: Evaluation): JobState {
+function unfinishedState(job: KubeObject, { state, steps }: Evaluation): JobState {
   if (job.metadata.deletionTimestamp !== undefined)
     return { state: steps.length > 0 ? 'releasing' : 'deleting', detail: 'its pods are counted' };
   if (state === 'suspended') return { state: 'suspended', reason: 'JobSuspended' };
@@ -84,7 +84,7 @@ function jobStateOf(job: KubeObject, evaluation: Evaluation): JobState {
       return { state: 'running', ...(verdict === undefined ? {} : reasonOf(verdict)) };
     case 'suspended':
     case 'active':
-      return openStanding(job, evaluation);
+      return unfinishedState(job, evaluation);
   }
 }
 
@@ -99,7 +99,6 @@ function decidedBy({ verdict, state, status }: Evaluation): Decided {
   return { reason, message: detail };
 }
 
-/** Plans this tick's writes for one Job and its pods. */
 export function planJob(
   source: SourcedObject,
   pods: readonly KubeObject[],

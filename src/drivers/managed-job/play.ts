@@ -41,12 +41,16 @@ interface RestartState {
   readonly lastState?: JsonObject;
 }
 
-function containerStatuses(pod: KubeObject, state: JsonObject, beside: RestartState): readonly JsonObject[] {
+function containerStatuses(
+  pod: KubeObject,
+  state: JsonObject,
+  restarts: RestartState,
+): readonly JsonObject[] {
   const ready = state.running !== undefined;
-  return containerNames(pod).map((name) => ({ name, ready, state, ...beside }));
+  return containerNames(pod).map((name) => ({ name, ready, state, ...restarts }));
 }
 
-/** A container in this state counts as restarted only when it starts again. */
+/** The state of a container that waits to restart. Its restart count increases only when it starts again. */
 const BACKING_OFF: JsonObject = { waiting: { reason: 'CrashLoopBackOff' } };
 
 /** The delay doubles with each restart. */

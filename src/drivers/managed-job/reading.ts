@@ -12,13 +12,16 @@ export interface FieldReader {
 
 const MOST_SHOWN = 40;
 
-/** Fields of a Job have no dots in their names. */
+/** Splits a dotted path. This is safe because Job field names contain no dots. */
 function fieldPath(text: string): FieldPath {
   const keys = text.split(/[.[\]]+/).filter((key) => key !== '');
   return keys.map((key) => (/^\d+$/.test(key) ? Number(key) : key));
 }
 
-/** @param field the dotted path that starts the message */
+/**
+ * Builds the finding for an invalid field.
+ * @param field the dotted path that starts the message
+ */
 export function unreadable(field: string, rest: string): Finding {
   return { code: 'InvalidField', severity: 'error', path: fieldPath(field), what: `${field} ${rest}` };
 }

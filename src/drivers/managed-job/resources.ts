@@ -15,7 +15,7 @@ export const JOB_NAME_LABEL = 'batch.kubernetes.io/job-name';
 export const OLD_CONTROLLER_UID_LABEL = 'controller-uid';
 export const OLD_JOB_NAME_LABEL = 'job-name';
 
-/** An annotation and a label of the same name. */
+/** The key of both the annotation and the label that hold a pod's completion index. */
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 export const INDEX_FAILURES_ANNOTATION = 'batch.kubernetes.io/job-index-failure-count';
 export const INDEX_IGNORED_FAILURES_ANNOTATION = 'batch.kubernetes.io/job-index-ignored-failure-count';

@@ -36,7 +36,7 @@ function recordedVerdict({ status }: Pass): Verdict | undefined {
   return undefined;
 }
 
-/** Also checks pods that were already counted. */
+/** Applies the FailJob rules of podFailurePolicy, including to pods that were already counted. */
 function failJob(pass: Pass): Verdict | undefined {
   const { failureRules } = pass.spec;
   if (failureRules === undefined) return undefined;
@@ -115,7 +115,7 @@ export function verdictOf(pass: Pass, tally: Tally): Verdict | undefined {
   );
 }
 
-/** Checked last, after the number of pods has been adjusted. */
+/** Returns a success if enough pods have succeeded and none is active. Call it after adjusting the number of pods. */
 export function completion({ spec }: Pass, { succeeded }: Tally, active: number): Verdict | undefined {
   const wanted = spec.completions ?? 1;
   if (succeeded < wanted || active > 0) return undefined;

@@ -29,13 +29,13 @@ import { causeOnBackup, failureCause, followBackupJob } from '#drivers/job/job-c
 import { isLeaving, jobEnd } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
 
-/** Seconds for which a failed delete Job and its logs are kept. */
+/** Seconds before a failed delete Job is removed and retried. Its logs are available until then. */
 const RETRY_AFTER = 3600;
-/** Concurrent deletions per Plan. Each recent Backup allows one more, so that hourly sweeps keep up with any schedule. */
+/** The base limit on concurrent deletions per Plan. Each recent Backup adds one, so that hourly sweeps keep up. */
 const MIN_DELETIONS = 10;
 const RECENT = 2 * 3600;
 
-/** A delete Job says this when it has stopped before it touched the data. */
+/** A delete Job prints this if it stopped before changing any data. */
 const UNTOUCHED = 'Nothing was deleted.';
 
 /** The Backups that are being deleted or have expired. */
@@ -43,7 +43,7 @@ export function deletionsOf({ backups, expired }: BackupGroup): readonly KubeObj
   return [...backups.filter(isMarkedDeleting), ...expired];
 }
 
-/** The losses because of which the Job has failed. */
+/** Returns the lost artifacts that a failed delete Job reported. */
 function seenByJob(
   job: KubeObject,
   { ready }: BackupGroup,
@@ -158,7 +158,10 @@ function followJob(
   return afterFailure(backup, job, group, input);
 }
 
-/** A Backup whose data is untouched becomes restorable again. After a loss, retention decides anew at once. */
+/**
+ * Handles a failed delete Job. A Backup with untouched data becomes restorable again. If the Job found a lost
+ * replacement, it is removed at once so that retention can be re-evaluated.
+ */
 function afterFailure(
   backup: KubeObject,
   job: KubeObject,
@@ -213,13 +216,13 @@ function continueDeletion(backup: KubeObject, group: BackupGroup, input: OrderIn
 function startDeletions(
   expired: readonly KubeObject[],
   group: BackupGroup,
-  room: number,
+  capacity: number,
   input: OrderInput,
 ): ReadonlyMap<KubeObject, BackupDecision> {
   const deletions = new Map<KubeObject, BackupDecision>();
   let started = 0;
   for (const backup of expired) {
-    if (started >= room) break;
+    if (started >= capacity) break;
     const deletion = startDeletion(backup, group, input);
     if (deletion.steps !== undefined || deletions.size === started) deletions.set(backup, deletion);
     if (deletion.steps !== undefined) started += 1;
@@ -240,13 +243,13 @@ function decideGroup(
     const failed = ownArtifactJobs(backup, 'delete', input.live).find((job) => jobPhase(job) === 'failed');
     if (failed !== undefined) deletions.set(backup, afterFailure(backup, failed, group, input));
   }
-  // A loss that is not recorded yet changes what has expired.
+  // Start no deletions while a reported loss is unrecorded, because it changes which Backups have expired.
   if (seenByDeletions(group, input).length > 0) return deletions;
   const active = [...deletions.values()].filter(({ reason }) => reason !== 'DeleteCompleted').length;
   const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
-  const room = Math.min(budget, MIN_DELETIONS + recent.length - active);
+  const capacity = Math.min(budget, MIN_DELETIONS + recent.length - active);
   const waiting = [...expired].filter((backup) => !deletions.has(backup));
-  return new Map([...deletions, ...startDeletions(waiting, group, room, input)]);
+  return new Map([...deletions, ...startDeletions(waiting, group, capacity, input)]);
 }
 
 /** Decides the next step for each Backup that is expired or being deleted. */

@@ -9,7 +9,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
-/** 5 January 1970. */
+/** 5 January 1970, the first Monday after the epoch. */
 const FIRST_MONDAY = 4 * 86_400;
 const PERIODS: readonly (readonly [keyof GfsRule, (at: Instant) => string | number])[] = [
   ['keepHourly', (at) => Math.floor(at / 3600)],
@@ -29,7 +29,10 @@ function isWithinRule({ takenAt }: ReadyBackup, newer: readonly ReadyBackup[], r
   );
 }
 
-/** @param newer the later Backups of the application that remain after the tick */
+/**
+ * Returns the reason why a Backup must not be deleted, if there is one.
+ * @param newer the later Backups of the application that remain after the tick
+ */
 function reasonToKeep(
   backup: ReadyBackup,
   newer: readonly ReadyBackup[],
@@ -43,7 +46,10 @@ function reasonToKeep(
   return isWithinRule(backup, newer, retention) ? 'a Backup that its retention keeps' : undefined;
 }
 
-/** Asks of each Backup whether the later ones replace it. This shares no rule with the code that selects Backups. */
+/**
+ * Self-check: reports expiring Backups that later ones do not replace. It is deliberately independent of
+ * retention's code.
+ */
 export function checkExpiry(
   expiring: readonly KubeObject[],
   { referents, settings, now }: Omit<DriverInput, 'observed'>,

@@ -6,7 +6,10 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { BackupGroup } from '#drivers/job/backup-groups.ts';
 
-/** Warns about the Backups that stay until a person acts. */
+/**
+ * Warns about Backups that retention keeps until a user acts: those of a deleted Plan, and those before a size
+ * collapse.
+ */
 export function retentionWarnings(
   { backups, plan, isPlanGone, settings }: BackupGroup,
   { referents, now }: DriverInput,

@@ -20,7 +20,7 @@ function unsupported(path: FieldPath, what: string): Finding {
   };
 }
 
-/** Cozystack installs a BackupClass with its own strategies together with that controller. */
+/** Warns if Cozystack's strategy controller seems installed, judging by a BackupClass that uses its strategies. */
 export function cozystackWarnings(referents: Referents, path: FieldPath): readonly Finding[] {
   const classes = referents.inNamespace(BACKUP_CLASS, '');
   const entries = (classes.state === 'read' ? classes.objects : []).flatMap(

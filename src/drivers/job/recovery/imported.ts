@@ -37,7 +37,7 @@ function hasImportMark({ object: { metadata }, uid }: Order): boolean {
   return isObject(applied) && (textMember(applied.metadata, 'uid') || uid) !== uid;
 }
 
-/** Emits no event, because the result is not new. */
+/** Restores the final status of an imported order. It emits no event, because the result is not new. */
 function recovered(
   order: Order,
   phase: 'Succeeded' | 'Failed',
@@ -65,7 +65,7 @@ function recovered(
   });
 }
 
-/** Gives an imported order its recorded result back. */
+/** Restores an imported order's result from its record annotation. */
 export function recordedResult(order: Order): OrderPlan | undefined {
   const { phase, startedAt = '', completedAt = '' } = importedRecord(order) ?? {};
   if (phase !== 'Succeeded' && phase !== 'Failed') return undefined;
@@ -133,7 +133,8 @@ export function heldRestore(
     detail: what,
     facts: [...facts, { label: 'awaits', text: 'confirmation, no timeout' }],
     findings: [{ code: 'RestoreHeld', severity: 'warning', path: ['metadata', 'name'], what, fix }],
-    // The claim also holds the next RestoreJob of this name, which will be newer than the Backup.
+    // Record the name on the Backup, so that a re-created RestoreJob is held too although it is newer than the
+    // Backup.
     steps: [
       ...statusSteps(order, status),
       ...(reason === PREDATES_BACKUP ? claimSteps(order, sourceBackup(order, input)) : []),

@@ -88,7 +88,8 @@ export function recordSteps(order: Order, status: JsonObject, input: DriverInput
   const claims = claimSteps(order, backup);
   if (object.metadata.annotations?.[RECORD_ANNOTATION] === text) return claims;
   const change = annotation(sort.type, object, RECORD_ANNOTATION, text);
-  // Older roles and admission policies deny the record. The claim alone prevents a second restore.
+  // Older roles and admission policies deny this write. The annotation on the Backup is enough to prevent a second
+  // restore.
   return [...claims, { verb: 'annotate', change, optional: true }];
 }
 

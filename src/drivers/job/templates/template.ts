@@ -36,7 +36,7 @@ const TAGS = [
 /* Only pure filters with bounded cost are allowed: no clock, randomness or expression evaluation. */
 
 /** Filters with constant cost. */
-const GLANCES = ['default', 'first', 'last', 'size'];
+const CONSTANT_COST_FILTERS = ['default', 'first', 'last', 'size'];
 /** Filters that iterate over a list and may read a property of each item. */
 const LIST_FILTERS = [
   ...['compact', 'concat', 'find', 'has', 'map', 'reject', 'reverse', 'slice', 'sort', 'sum', 'uniq'],
@@ -173,7 +173,7 @@ function createEngine(): Liquid {
     const handler = typeof filter === 'function' ? filter : filter.handler;
     if (LIST_FILTERS.includes(name) || TEXT_FILTERS.includes(name))
       engine.registerFilter(name, bounded(name, handler));
-    else if (!GLANCES.includes(name)) engine.unregisterFilter(name);
+    else if (!CONSTANT_COST_FILTERS.includes(name)) engine.unregisterFilter(name);
   }
   engine.registerFilter('json', asJson);
   return engine;
@@ -248,7 +248,6 @@ export const renderTemplate: RenderTemplate = (variables) => {
   return (template) => render(template, variables, budget);
 };
 
-/** Returns the template's syntax error, if any. */
 export function syntaxProblem(template: string): string | undefined {
   try {
     ENGINE.parse(template);

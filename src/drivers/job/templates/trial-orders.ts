@@ -23,7 +23,6 @@ import { BACKUP_ORDER, type OrderSort, orderOf, RESTORE_ORDER } from '#drivers/j
 import { parameterSources } from '#drivers/job/parameter-sources.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#drivers/job/resources.ts';
 
-/** A sample order for test-rendering a strategy. */
 export interface TrialOrder {
   readonly mode: Mode;
   /** The order's name in messages. */

@@ -26,7 +26,7 @@ function textsFor(spec: JsonObject, mode: TrialOrder['mode']): readonly Text[] {
   return fields.flatMap((field) => textsIn(spec[field], ['spec', field]));
 }
 
-/** `undefined variable: Parameters.buckt` */
+/** Matches a LiquidJS error such as `undefined variable: Parameters.buckt`. */
 const UNDEFINED = /^undefined variable: ([\w.]+)/;
 
 /** Suggests the closest defined variable. */

@@ -62,7 +62,7 @@ function isReleasable({ pass, tally, verdict }: CountInput, pod: Pod): boolean {
   return pod.index === undefined || tally.kept.get(pod.index)?.uid !== pod.uid;
 }
 
-/** Successes come in the order of their indexes. */
+/** Sorts the pods of an Indexed Job by index, so that successes are recorded in that order. */
 function inIndexOrder({ spec }: Pass, pods: readonly Pod[]): readonly Pod[] {
   return spec.indexed ? [...pods].sort((a, b) => (a.index ?? -1) - (b.index ?? -1)) : pods;
 }

@@ -95,7 +95,7 @@ function partText({ first, last }: Interval): string {
   return last === first + 1 ? `${first},${last}` : `${first}-${last}`;
 }
 
-/** `2,4,5,7-9`: two in a row with a comma, three and more with a hyphen. */
+/** Formats indexes as `2,4,5,7-9`. Only three or more consecutive indexes become a range. */
 export function formatIntervals(intervals: Intervals): string {
   return intervals.map(partText).join(',');
 }

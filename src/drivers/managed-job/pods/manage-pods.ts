@@ -100,7 +100,10 @@ function createPods(pass: Pass, tally: Tally, missing: number, names: ReadonlySe
   return { ...NOTHING, creates: start.indexes.map((index) => indexedPod(pass, tally, index, taken)) };
 }
 
-/** @param names names of other pods in the namespace */
+/**
+ * Decides which pods to create or delete.
+ * @param names names of other pods in the namespace
+ */
 export function managePods(pass: Pass, tally: Tally, names: ReadonlySet<string>): Managed {
   if (pass.deleting) return NOTHING;
   const wanted = wantedActive(pass, tally);

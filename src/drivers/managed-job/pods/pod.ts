@@ -58,7 +58,7 @@ export function ignoredIndexFailures({ object }: Pod): number {
   return annotationNumber(object, INDEX_IGNORED_FAILURES_ANNOTATION) ?? 0;
 }
 
-/** Includes ignored failures, which count for the backoff. */
+/** Counts the earlier failures of the pod's index, including ignored ones, which count for the backoff. */
 export function allIndexFailures(pod: Pod): number {
   return indexFailures(pod) + ignoredIndexFailures(pod);
 }

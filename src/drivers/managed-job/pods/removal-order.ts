@@ -4,7 +4,7 @@ import { compareText } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { ceilingInstant, isAssigned, type Pod, restartCount, sidecarStatuses, statusList } from './pod.ts';
 
-/** Kubernetes ranks them like this; a phase that is not known ranks with Pending. */
+/** The removal rank of each pod phase, as in Kubernetes. An unrecognized phase ranks with Pending. */
 const PHASES = new Map([
   ['Pending', 0],
   ['Unknown', 1],

@@ -12,7 +12,7 @@ import {
   readStrings,
 } from '#drivers/managed-job/reading.ts';
 
-/** Keeps the original text, because reformatting it would change the status. */
+/** A time with its original text, because reformatting it would change the status. */
 export interface Moment {
   readonly at: Instant;
   readonly text: string;
@@ -56,7 +56,10 @@ function readCondition(condition: FieldReader): JsonObject {
   return condition.value;
 }
 
-/** @param problems collects invalid fields; treating them as absent would decrease the counters */
+/**
+ * Parses a Job's status.
+ * @param problems collects invalid fields; treating them as absent would decrease the counters
+ */
 export function readJobStatus(job: KubeObject, problems: Finding[]): JobStatus {
   const whole: FieldReader = { value: { status: job.status ?? null }, path: '', problems };
   const status: FieldReader = { ...readPart(whole, 'status'), path: 'status' };

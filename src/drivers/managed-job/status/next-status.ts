@@ -33,7 +33,7 @@ function suspension(suspended: boolean): JobCondition {
  * Computes the Suspended condition and startTime. The API server allows a new startTime only in the write
  * that resumes the Job.
  */
-function standing(pass: Pass, verdict: Verdict | undefined): JobState {
+function suspensionState(pass: Pass, verdict: Verdict | undefined): JobState {
   const { spec, status, now, deleting } = pass;
   const started = status.startTime ?? (spec.suspended ? undefined : momentOf(now));
   // The API server requires a startTime on a finished Job, even if it never ran.
@@ -51,7 +51,7 @@ function verdictCondition({ reason, message }: Verdict, type: string): JobCondit
 
 function statusBefore(pass: Pass, decisions: PassDecisions): JobStatus {
   const { verdict, count, active, terminating, ready } = decisions;
-  const { conditions, startTime } = standing(pass, verdict);
+  const { conditions, startTime } = suspensionState(pass, verdict);
   const status = { ...pass.status, ...count.before.counters, active, ready, terminating, startTime };
   if (verdict === undefined || verdict.recorded) return { ...status, conditions };
   const condition = verdictCondition(verdict, INTERIM[verdict.ending]);
