@@ -43,12 +43,11 @@ export type Notes<Schema> =
         ? Note & { readonly items: Notes<Item> }
         : Note);
 
-/** A column of `kubectl get`. */
 export interface Column {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'boolean' | 'date';
   readonly jsonPath: string;
-  /** 1 = only with `-o wide`. */
+  /** Priority 1 shows the column only with `-o wide`. */
   readonly priority?: 1;
 }
 
@@ -66,7 +65,6 @@ interface Described {
   readonly nullable: boolean;
 }
 
-/** The spec or status of a custom resource. */
 export interface Part<Schema = z.ZodMiniType> {
   readonly schema: Schema;
   readonly notes: NoteTree & Notes<Schema>;

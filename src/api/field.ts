@@ -45,7 +45,6 @@ export function pathOf(field: Field, keys: FieldPath): FieldPath {
   return [...field.check.base, ...path.reverse(), ...keys];
 }
 
-/** Returns the value at a path, if any. */
 export function valueAt(value: Json | undefined, path: readonly string[]): Json | undefined {
   let at = value;
   for (const key of path) {
@@ -55,7 +54,10 @@ export function valueAt(value: Json | undefined, path: readonly string[]): Json 
   return at;
 }
 
-/** @param keys the path from the field to the invalid value; empty for the field itself */
+/**
+ * Records a validation issue.
+ * @param keys the path from the field to the invalid value; empty for the field itself
+ */
 export function report(field: Field, keys: FieldPath, fault: Fault): void {
   field.check.issues.push(issueAt(pathOf(field, keys), fault));
 }
@@ -89,7 +91,6 @@ export function readStruct(parent: ObjectField, key: string): ObjectField | unde
   return readObject(parent, key);
 }
 
-/** Validates one field of an object. */
 export type FieldCheck = (parent: ObjectField, key: string) => void;
 
 /** Runs only the checks for fields that are set, which is faster because most are not. */

@@ -17,7 +17,6 @@ export interface Issue {
   readonly path: FieldPath;
   /** The message without the path, in the API server's wording if possible. */
   readonly message: string;
-  /** The suggested fix. */
   readonly fix?: string;
   readonly kind: IssueKind;
 }
@@ -66,7 +65,10 @@ export function issueAt(path: FieldPath, fault: Fault): Issue {
   return fault.fix === undefined ? issue : { ...issue, fix: fault.fix };
 }
 
-/** @param expected a type with its article, such as 'a string' */
+/**
+ * Describes a value of the wrong type.
+ * @param expected a type with its article, such as 'a string'
+ */
 export function wrongType(value: Json, expected: string): Fault {
   const detail = `must be ${expected}, not ${typeName(value)}`;
   if (typeof value === 'number' && expected === 'a string') {
@@ -78,7 +80,10 @@ export function wrongType(value: Json, expected: string): Fault {
   return { kind: 'type', value, detail };
 }
 
-/** @param supported in the order in which the API server lists them */
+/**
+ * Describes an unsupported enum value.
+ * @param supported the values, in the order in which the API server lists them
+ */
 export function unsupported(value: Json, supported: readonly string[]): Fault {
   const list = supported.map((one) => `"${one}"`).join(', ');
   return { kind: 'unsupported', value, detail: `supported values: ${list}` };

@@ -32,7 +32,7 @@ export function isWorking(pod: KubeObject): boolean {
   );
 }
 
-/** The Warning events are needed only if the Job's pods neither work nor give a cause. */
+/** Requests Warning events, but only if no pod of the Job is running or shows a cause. */
 export function eventsFor(
   { metadata }: KubeObject,
   pods: readonly KubeObject[],
@@ -41,7 +41,10 @@ export function eventsFor(
   return [{ type: WARNING_EVENT, namespace: metadata.namespace ?? '', labels: {} }];
 }
 
-/** @param pods the Job's own */
+/**
+ * Diagnoses a Job from its pods and Warning events.
+ * @param pods the pods that the Job owns
+ */
 export function troubleOf(job: KubeObject, pods: readonly KubeObject[], live: Live): Cause | undefined {
   const { name, creationTimestamp = '' } = job.metadata;
   const events = eventsFor(job, pods)

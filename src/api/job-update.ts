@@ -27,14 +27,14 @@ function objectAt(value: Json | undefined, path: readonly string[]): JsonObject 
 }
 
 /** Unlike the API server, this omits non-scalar values from the message. */
-function refused(field: FieldPath, value: Json, fault: Pick<Fault, 'detail' | 'fix'>): Issue {
+function rejected(field: FieldPath, value: Json, fault: Pick<Fault, 'detail' | 'fix'>): Issue {
   const isShown = value === null || typeof value !== 'object';
   return issueAt(['spec', ...field], { kind: 'invalid', ...fault, ...(isShown ? { value } : {}) });
 }
 
 function immutable(field: FieldPath, value: Json, note = ''): Issue {
   const fix = `revert the change, or create a Job with a different name${note}`;
-  return refused(field, value, { detail: 'field is immutable', fix });
+  return rejected(field, value, { detail: 'field is immutable', fix });
 }
 
 function fixedFields(old: JsonObject, fresh: JsonObject): readonly Issue[] {
@@ -75,7 +75,7 @@ function completionIssues(old: JsonObject, fresh: JsonObject): readonly Issue[] 
   // `checkJobSpec` reports missing completions for an Indexed Job.
   if (completions === null || sameValue(completions, parallelism)) return [];
   const detail = 'can only be modified in tandem with spec.parallelism';
-  return [refused(['completions'], completions, { detail, fix: 'set both to the same value' })];
+  return [rejected(['completions'], completions, { detail, fix: 'set both to the same value' })];
 }
 
 /** Whether the Job is suspended and has no pods, which makes parts of its template mutable. */

@@ -55,7 +55,7 @@ function meets(requirement: LabelRequirement, labels: Labels): boolean {
   }
 }
 
-/** An empty list matches everything. */
+/** Whether the labels meet all requirements. An empty list matches everything. */
 export function meetsAll(requirements: readonly LabelRequirement[], labels: Labels): boolean {
   return requirements.every((requirement) => meets(requirement, labels));
 }

@@ -247,12 +247,12 @@ type SelectorToken =
 
 export type SelectorSymbol = '(' | ')' | ',' | '!' | '=' | '==' | '!=' | '>' | '<';
 
-const PIECE = /[ \t\r\n]+|(==|!=|[=!(),><])|([^ \t\r\n=!(),><]+)/g;
+const TOKEN = /[ \t\r\n]+|(==|!=|[=!(),><])|([^ \t\r\n=!(),><]+)/g;
 
 /** Splits a selector into words and symbols, skipping whitespace. The last token is always the end. */
 function selectorTokens(text: string): readonly SelectorToken[] {
   const tokens: SelectorToken[] = [];
-  for (const match of text.matchAll(PIECE)) {
+  for (const match of text.matchAll(TOKEN)) {
     if (match[2] !== undefined) tokens.push({ kind: 'word', text: match[2] });
     else if (match[1] !== undefined) tokens.push({ kind: 'symbol', text: match[1] as SelectorSymbol });
   }

@@ -4,7 +4,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
 /** Job and pod values that are equivalent to an omitted field, keyed by `field` or `parent.field`. */
-const SAID_ANYWAY: ReadonlyMap<string, readonly Json[]> = new Map<string, readonly Json[]>([
+const DEFAULT_VALUES: ReadonlyMap<string, readonly Json[]> = new Map<string, readonly Json[]>([
   ['dnsPolicy', ['ClusterFirst']],
   ['schedulerName', ['default-scheduler']],
   ['spec.terminationGracePeriodSeconds', [30]],
@@ -53,7 +53,7 @@ const SAID_ANYWAY: ReadonlyMap<string, readonly Json[]> = new Map<string, readon
 const NAMED_BY_USERS: ReadonlySet<string> = new Set(['labels', 'annotations', 'matchLabels', 'nodeSelector']);
 
 /** Fields for which an empty mapping is equivalent to omission, keyed by `field` or `parent.field`. */
-const EMPTY_ANYWAY: ReadonlySet<string> = new Set([
+const EMPTY_MEANS_UNSET: ReadonlySet<string> = new Set([
   ...NAMED_BY_USERS,
   'metadata',
   'containers.resources',
@@ -101,8 +101,8 @@ function withoutDependent(value: JsonObject, key: string): JsonObject {
   };
 }
 
-function isSaidAnyway(value: Json, key: string, around: string): boolean {
-  const known = SAID_ANYWAY.get(`${around}.${key}`) ?? SAID_ANYWAY.get(key);
+function isDefaultValue(value: Json, key: string, around: string): boolean {
+  const known = DEFAULT_VALUES.get(`${around}.${key}`) ?? DEFAULT_VALUES.get(key);
   return value === null || value === '' || known?.some((one) => one === value) === true;
 }
 
@@ -122,8 +122,8 @@ function scalarOf(value: Json, key: string): Json | undefined {
 function membersOf(value: JsonObject, key: string): JsonObject {
   const members: Record<string, Json> = {};
   for (const [name, member] of Object.entries(withoutDependent(value, key))) {
-    const said = AMOUNTS.has(key) ? amountOf(member, SMALLEST_AMOUNT) : meaningOf(member, name, key);
-    if (said !== undefined) members[name] = said;
+    const normalized = AMOUNTS.has(key) ? amountOf(member, SMALLEST_AMOUNT) : meaningOf(member, name, key);
+    if (normalized !== undefined) members[name] = normalized;
   }
   return members;
 }
@@ -134,16 +134,18 @@ function membersOf(value: JsonObject, key: string): JsonObject {
  * @param around the parent field name, ignoring list indexes
  */
 export function meaningOf(value: Json | undefined, key = '', around = ''): Json | undefined {
-  if (value === undefined || isSaidAnyway(value, key, around)) return undefined;
+  if (value === undefined || isDefaultValue(value, key, around)) return undefined;
   if (isList(value)) {
     if (value.length === 0) return undefined;
     // List items are never removed, because that would shift the others.
     return value.map((item) => (isObject(item) ? membersOf(item, key) : item));
   }
   if (!isObject(value)) return scalarOf(value, key);
-  const said = NAMED_BY_USERS.has(key) ? value : membersOf(value, key);
-  const isEmpty = Object.keys(said).length === 0;
-  return isEmpty && (EMPTY_ANYWAY.has(key) || EMPTY_ANYWAY.has(`${around}.${key}`)) ? undefined : said;
+  const normalized = NAMED_BY_USERS.has(key) ? value : membersOf(value, key);
+  const isEmpty = Object.keys(normalized).length === 0;
+  return isEmpty && (EMPTY_MEANS_UNSET.has(key) || EMPTY_MEANS_UNSET.has(`${around}.${key}`))
+    ? undefined
+    : normalized;
 }
 
 export function meansTheSame(key: string, one: Json, other: Json): boolean {

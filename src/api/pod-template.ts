@@ -33,7 +33,6 @@ function checkEphemeral(spec: ObjectField, key: string): void {
 
 const NO_VOLUMES: ReadonlySet<string> = new Set();
 
-/** Validates a template's labels and annotations. */
 export function checkTemplateMetadata(template: ObjectField): void {
   const metadata = readObject(template, 'metadata');
   if (metadata === undefined) return;

@@ -91,7 +91,7 @@ export function parseQuantity(value: unknown): Quantity | undefined {
   return trimmed(sign, whole + fraction, power - fraction.length);
 }
 
-/** @returns -1, 0 or 1 as `a` is less than, equal to or greater than `b`, exactly */
+/** Compares exactly, returning -1, 0 or 1 if `a` is less than, equal to or greater than `b`. */
 export function compareQuantity(a: Quantity, b: Quantity): -1 | 0 | 1 {
   if (a.sign !== b.sign) return a.sign < b.sign ? -1 : 1;
   if (a.sign === 0) return 0;

@@ -4,7 +4,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 
-/** Where each kind holds a type of Kubernetes' OpenAPI schema. */
+/** The OpenAPI types that each kind contains, with their paths. */
 const TYPED_PARTS = new Map<string, readonly (readonly [type: string, ...path: string[]])[]>([
   ['CronJob', [['CronJob']]],
   ['Job', [['Job']]],

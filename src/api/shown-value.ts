@@ -1,6 +1,5 @@
 import type { FieldPath, Json } from '#core/object/object.ts';
 
-/** The maximum length of a value in a message. */
 const SHOWN_LENGTH = 80;
 const SEARCHED_LENGTH = 4096;
 
@@ -35,7 +34,7 @@ function cut(text: string): string {
   return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH - 1)}…` : text;
 }
 
-/** Lone surrogates are control characters too. */
+/** Escapes control characters, unusual white space and lone surrogates. */
 function visible(text: string): string {
   return text.replace(/(?! )[\p{C}\p{Z}]/gu, escaped);
 }
@@ -69,7 +68,7 @@ function shownNumbers(values: readonly Json[]): string {
   return values.length > 10 ? `[${shown},…]` : `[${shown}]`;
 }
 
-/** With its article: `a string`, `an object`. */
+/** Names a value's type with its article, such as `a string` or `an object`. */
 export function typeName(value: Json): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';

@@ -55,7 +55,7 @@ export function absentClass(
   ];
 }
 
-/** Reports nothing if no BackupClass is known, because the classes may not have been read. */
+/** Describes a problem with the BackupClass. A missing class is ignored if no class is known, as they may be unread. */
 export function classProblem(
   spec: { applicationRef: TypedReference; backupClassName: string },
   referents: Referents,

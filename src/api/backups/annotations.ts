@@ -9,10 +9,10 @@ export const CONFIRM_ANNOTATION = 'minutehand.dev/confirm-restore';
 export const ARTIFACT_ANNOTATION = 'minutehand.dev/artifact';
 /** Protects a Backup from retention. */
 export const PINNED_ANNOTATION = 'minutehand.dev/pinned';
-/** The time since which a Backup's data may be gone. */
+/** Set when a Backup's deletion begins. From that time on, its data may be gone. */
 export const DELETING_ANNOTATION = 'minutehand.dev/deleting';
 
-/** The time at which a Backup was rebuilt from its storage. Retention ignores it until this is removed. */
+/** The time at which a Backup was rebuilt from its storage. Retention ignores the Backup until this is removed. */
 export const IMPORTED_ANNOTATION = 'minutehand.dev/imported';
 /** The warnings of the pod that took a Backup. */
 export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
@@ -28,7 +28,7 @@ export const VERIFY_PARAMETERS_ANNOTATION = 'minutehand.dev/verify-parameters';
 export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
 /** The result of a Backup's latest restore test, as JSON. */
 export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
-/** On a Backup: the uid of its restore test's or deletion's Job, and the reason why that Job has no working pod. */
+/** On a Backup: the uid of its verify or delete Job, and the reason why that Job has no working pod. */
 export const CAUSE_ANNOTATION = 'minutehand.dev/job-cause';
 /** On a Plan: the Backup of the latest manual test, for ticks that list Backups only hourly. */
 export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';

@@ -16,7 +16,10 @@ export interface Observation {
 
 const StoredObservation = z.object({ state: z.enum(ARTIFACT_STATES), at: StoredTime });
 
-/** A check of the Backups that were taken from `from` to `to`. It has succeeded if it is complete without a message. */
+/**
+ * A storage check of the Backups taken between `from` and `to`. It has succeeded if it is complete without a
+ * message.
+ */
 const StorageCheck = z.object({
   requestedAt: StoredTime,
   from: StoredTime,

@@ -72,7 +72,10 @@ function resolveEntry(entry: Json | undefined, index: number): Resolution {
   return { state: 'matched', index, strategyRef: { ...strategyRef, apiGroup }, parameters };
 }
 
-/** @param found the result of looking up the BackupClass */
+/**
+ * Finds the BackupClass entry for an application.
+ * @param found the result of looking up the BackupClass
+ */
 export function resolveBackupClass(found: Referent, application: ApplicationSelector): Resolution {
   if (found.state !== 'found') return found;
   const spec = withoutNulls(found.object.spec ?? {});

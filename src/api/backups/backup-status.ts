@@ -34,7 +34,7 @@ export function recoveredStatus(backup: KubeObject): JsonObject | undefined {
   return artifact.success ? { phase: 'Ready', artifact: artifact.data as JsonObject } : undefined;
 }
 
-/** The status that decisions use. The phase `Deleting` is never stored. */
+/** Returns the Backup's effective status. The phase `Deleting` is derived from an annotation and never stored. */
 export function backupStatus(backup: KubeObject): JsonObject {
   const status = recoveredStatus(backup) ?? (isObject(backup.status) ? backup.status : {});
   return isMarkedDeleting(backup) ? { ...status, phase: 'Deleting' } : status;

@@ -7,7 +7,7 @@ import type { ReadyBackup } from './plan-backups.ts';
 import { JOB_BACKUP_STRATEGY } from './resources.ts';
 import type { RestorePoint } from './restore-point.ts';
 
-/** Leaves time within a day for retries, and for the hourly sweeps of a large cluster. */
+/** Checks are due after 20 hours, which leaves time within a day for retries and hourly sweeps. */
 const CHECK_AFTER = 20 * 3600;
 const RETRY_AFTER = 3600;
 
@@ -35,7 +35,10 @@ export function checksOn(backups: readonly ReadyBackup[]): readonly StorageCheck
     .sort((a, b) => b.requestedAt - a.requestedAt);
 }
 
-/** @param checks of the Backups with the same `storageKey`, latest first */
+/**
+ * Returns when the Backup was last checked, and any unsuccessful check since.
+ * @param checks the checks of the Backups with the same `storageKey`, latest first
+ */
 export function checkHistory({ takenAt }: ReadyBackup, checks: readonly StorageCheck[]): CheckHistory {
   const own = checks.filter(({ from, to }) => from <= takenAt && takenAt <= to);
   const success = own.find(({ completedAt, message }) => completedAt !== undefined && message === undefined);
@@ -45,7 +48,10 @@ export function checkHistory({ takenAt }: ReadyBackup, checks: readonly StorageC
   };
 }
 
-/** A loss that another Job has found makes a check due at once, because other Backups may share its cause. */
+/**
+ * Whether a storage check is due. A loss that another Job found makes it due at once, as other Backups may be
+ * affected.
+ */
 export function isCheckDue(backup: ReadyBackup, checks: readonly StorageCheck[], now: Instant): boolean {
   const { checkedAt, unsuccessful } = checkHistory(backup, checks);
   if (unsuccessful !== undefined) return now >= (unsuccessful.completedAt ?? Infinity) + RETRY_AFTER;

@@ -33,7 +33,6 @@ export function localReferenceNotes(description: string): Notes<typeof LocalRefe
   };
 }
 
-/** The schema of a string map. */
 export function textMap(description: string): JsonObject {
   return {
     description,

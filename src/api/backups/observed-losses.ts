@@ -9,7 +9,7 @@ import { orderPhase } from './order-phase.ts';
 import { RESTORE_JOB } from './resources.ts';
 import type { RestorePoint } from './restore-point.ts';
 
-/** The loss that a message from this time reports about the Backup. */
+/** Returns the loss of the Backup's artifact that a message reports, dated with the message's time. */
 export function observationIn(
   message: string | undefined,
   at: Instant | undefined,

@@ -58,7 +58,10 @@ export function predatesImport(restore: KubeObject, backup: KubeObject | undefin
   return asked < recorded && !(isFromDriver && takenAt >= asked - RECORDING_DELAY);
 }
 
-/** A re-created RestoreJob blocks nothing, because its manifest may stay in Git for good. */
+/**
+ * Whether the RestoreJob is held as a repeat of an earlier one. It blocks no backups, because it may stay in Git
+ * forever.
+ */
 export function isHeldRepeat(restore: KubeObject, backup: KubeObject | undefined): boolean {
   const reason = conditionOf(restore.status, 'Ready')?.reason;
   if (isConfirmed(restore) || reason === IN_DOUBT) return false;
@@ -77,7 +80,7 @@ function mayWriteTo(restore: KubeObject, application: Application, referents: Re
       application,
     );
   }
-  // The restore may be waiting for the very backup that it would hold.
+  // The restore may be waiting for this backup, so holding the backup would deadlock.
   if (backup.state === 'missing' && orderPhase(restore) !== 'running') return false;
   return target === undefined || (target.kind === application.kind && target.name === application.name);
 }

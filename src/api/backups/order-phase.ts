@@ -22,7 +22,6 @@ export function orderPhase({ status }: KubeObject): OrderPhase {
   return typeof phase === 'string' && Object.hasOwn(PHASES, phase) ? (PHASES[phase] ?? 'unknown') : 'unknown';
 }
 
-/** The raw phase, for messages. */
 export function orderPhaseText({ status }: KubeObject): string {
   const phase = isObject(status) ? status.phase : status;
   if (phase === undefined || phase === null) return '';

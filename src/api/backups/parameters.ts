@@ -44,7 +44,10 @@ function parametersByClass({ backup, classes }: ParameterSources): ReadonlyMap<s
   );
 }
 
-/** The parameters of the Plan's class. Without that class, the values that all fitting classes share. */
+/**
+ * Returns the parameters of the Plan's BackupClass. Without that class, it returns those that all matching classes
+ * share.
+ */
 function classParameters(sources: ParameterSources): Parameters {
   const byClass = parametersByClass(sources);
   const own = byClass.get(textMember(sources.plan?.spec, 'backupClassName') ?? '');
@@ -54,7 +57,8 @@ function classParameters(sources: ParameterSources): Parameters {
     Object.entries(first).filter(
       ([name, value]) =>
         others.every((other) => other[name] === value) &&
-        // The Backup may depend on the strategy's default Secret, unless the strategy expects another.
+        // Do not inherit a Secret name unless it is overridable: the Backup may have used the strategy's default
+        // Secret.
         (!name.endsWith('Secret') || overridable.includes(name)),
     ),
   );
@@ -65,7 +69,7 @@ export function effectiveParameters(sources: ParameterSources, overrides: Parame
   return { ...classParameters(sources), ...recordedParameters(sources.backup), ...overrides };
 }
 
-/** A parameter such as the image decides what a pod runs, so only an administrator may introduce a value. */
+/** Rejects an override that no BackupClass approves. A parameter such as the image controls what a pod runs. */
 export function overrideProblem(sources: ParameterSources, overrides: Parameters): string | undefined {
   const overridable = overridableIn(sources.strategy);
   const approved = [recordedParameters(sources.backup), ...parametersByClass(sources).values()];

@@ -26,7 +26,7 @@ export function planNameOf({ spec }: KubeObject): string | undefined {
   return textMember(isObject(spec) ? spec.planRef : undefined, 'name');
 }
 
-/** Undefined unless all Backups of the namespace were read. */
+/** Indexes the Backups of a namespace. Returns undefined unless all of them were read. */
 export function backupsIn(referents: Referents, namespace = ''): NamespaceBackups | undefined {
   const listed = referents.inNamespace(BACKUP, namespace);
   if (listed.state !== 'read') return undefined;

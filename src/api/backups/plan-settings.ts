@@ -115,7 +115,7 @@ const SHORT_NAMES = Object.values(SETTINGS).map(({ annotation }) =>
 const NO_CLEANUP = 'nothing is deleted for this Plan until it is fixed';
 
 export interface PlanSettings extends Values {
-  /** While there is one, no deletion may start or be retried. */
+  /** Invalid or unknown settings. While there are any, no deletion may start or be retried. */
   readonly findings: readonly Finding[];
   /** A setting that decides when backups start is invalid. */
   readonly isInvalid: boolean;

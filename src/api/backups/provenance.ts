@@ -13,7 +13,6 @@ export interface Origin {
   readonly application: Application;
 }
 
-/** Labels and annotations for filtering Backups. */
 export interface Provenance {
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;

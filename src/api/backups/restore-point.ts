@@ -17,7 +17,6 @@ interface Named {
   readonly name: string;
 }
 
-/** A summary of a Backup. */
 export interface RestorePoint extends VerificationState, StorageState {
   readonly object: KubeObject;
   readonly key: ObjectKey;
@@ -31,7 +30,7 @@ export interface RestorePoint extends VerificationState, StorageState {
   readonly uri: string | undefined;
   readonly sizeBytes: number | undefined;
   readonly checksum: string | undefined;
-  /** Another cluster may own the data. */
+  /** The Backup was rebuilt from its storage, so another cluster may own the data. */
   readonly imported: boolean;
   readonly warnings: string | undefined;
   readonly notes: string | undefined;
@@ -74,7 +73,6 @@ export function compareRestorePoints(a: RestorePoint, b: RestorePoint): number {
   return order || compareText(a.key.namespace, b.key.namespace) || compareText(a.key.name, b.key.name);
 }
 
-/** The JSON form. Unknown values are omitted. */
 export function toRestorePointDocument(point: RestorePoint): object {
   const { key, application, plan, strategy, takenAt, phase, uri, sizeBytes, checksum } = point;
   const { imported, warnings, notes, observation, verification, verifyingSince } = point;

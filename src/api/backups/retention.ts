@@ -22,7 +22,10 @@ function isPin(key: string): boolean {
   return /^(pin|keep)/.test(name) || nearestName(name, ['pinned']) !== undefined;
 }
 
-/** Errs towards keeping: labels and misspelled keys count too, and so does every value but `false`. */
+/**
+ * Whether the Backup is pinned. To be safe, labels and misspelled keys count, and so does every value except
+ * `false`.
+ */
 export function isPinnedBackup({ metadata: { annotations, labels } }: KubeObject): boolean {
   return [annotations, labels].some((marks) =>
     Object.entries(marks ?? {}).some(([key, value]) => value !== 'false' && isPin(key)),
@@ -78,7 +81,10 @@ export function replacementsOf(backup: RestorePoint, kept: readonly ReadyBackup[
   return [...new Set([newest, ...near])];
 }
 
-/** @param backups of one application, newest first */
+/**
+ * Returns the Backups that the rule does not keep.
+ * @param backups the Backups of one application, newest first
+ */
 function notKept(
   backups: readonly ReadyBackup[],
   rule: GfsRule,
@@ -91,9 +97,9 @@ function notKept(
       return [
         ...keptByRule(rule, own),
         own.find(({ verification }) => verification?.result === 'Passed'),
-        // The latest result is the anchor of the test schedule.
+        // Keep the latest test result, because the next test is scheduled from it.
         verify && own.find(({ verification }) => verification),
-        // A Backup whose pod was lost has no size, and so cannot show a collapse.
+        // Keep the newest Backup with a known size, because one without a size cannot reveal a size collapse.
         own.find(({ sizeBytes }) => sizeBytes !== undefined),
         ...sizeCollapses(all, acceptSize).keys(),
       ];

@@ -2,7 +2,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ReadyBackup } from './plan-backups.ts';
 
-/** Smaller artifacts are mostly headers. */
+/** Smaller artifacts are not compared by size, because they consist mostly of headers. */
 const MIN_COMPARED_BYTES = 1024;
 
 /**

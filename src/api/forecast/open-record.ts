@@ -46,7 +46,7 @@ function readProgress(object: KubeObject, status: NonNullable<Expression['status
   };
 }
 
-/** A value of the wrong type becomes text, which the parser then rejects. */
+/** Converts a value of the wrong type to text, so that the cron parser reports it. */
 function asText({ value }: Field): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -36,7 +36,7 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
   const failure = matchMessage(object, settings.failed, message);
   const end = failure ?? matchMessage(object, settings.succeeded, []);
   const began = timeAt(object, started);
-  // An object that was imported from a bucket is younger than its run.
+  // Use the earlier time, because a run that was imported from a bucket was created after it started.
   const times = [timeAt(object, 'metadata.creationTimestamp'), began].filter((at) => at !== undefined);
   const startedAt = times.length === 0 ? undefined : instant(Math.min(...times));
   const finishedAt = end && (finished.map((path) => timeAt(object, path)).find(Boolean) ?? end.since);

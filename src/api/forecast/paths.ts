@@ -58,7 +58,7 @@ export function anyHolds(object: KubeObject, tests: readonly FieldTest[] | undef
   return firstMatch(object, tests) !== undefined;
 }
 
-/** Joins the texts at the paths. A count is named by its field. */
+/** Joins the values at the paths into one message. Numbers are prefixed with their field name. */
 export function textAt(object: KubeObject, paths: readonly string[] = []): string {
   const fields = paths.flatMap((path) => fieldsAt(object, path)).filter(({ value }) => value !== 0);
   const texts = fields.map(({ path, value }) =>

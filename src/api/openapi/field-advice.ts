@@ -3,7 +3,7 @@ import type { FieldPath } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { elementType, STRUCTS, type Struct } from './types.ts';
 
-/** A struct on the way from the root of a manifest to a field. */
+/** One of the structs on the path from the root of a manifest to a field. */
 export interface Level {
   readonly struct: Struct;
   readonly path: FieldPath;
@@ -43,7 +43,7 @@ function findHome(name: string, levels: readonly Level[]): string | undefined {
 /** Says how to fix an unknown field in the last of `levels`: correct its spelling, or move it. */
 export function adviseOnField(name: string, levels: readonly Level[]): string | undefined {
   const siblings = Object.keys(levels.at(-1)?.struct ?? {});
-  // A single typo, or `name` for `claimName`, is likelier than a field of the same name somewhere else.
+  // A single typo, or `name` for `claimName`, is more likely than a field at the wrong level.
   const likely =
     nearestName(name, siblings, name.length) ??
     (name === 'name' ? siblings.find((one) => /^(?:claim|secret)Name$/.test(one)) : undefined);

@@ -6,7 +6,7 @@ import { elementType, STRUCTS } from './types.ts';
 /** A constraint on the values of one struct. It skips values of the wrong type, which the schema reports. */
 export type Rule = (field: ObjectField) => void;
 
-/** Go does not distinguish an empty string or list from a missing one. */
+/** Whether a field is set. As in Go, an empty string or list counts as missing. */
 export function isSet(value: Json | undefined): value is Json {
   return value !== undefined && value !== null && value !== '' && !(isList(value) && value.length === 0);
 }
