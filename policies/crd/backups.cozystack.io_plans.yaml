@@ -92,7 +92,7 @@ spec:
                   minLength: 1
                   maxLength: 253
                 schedule:
-                  description: When.
+                  description: The times at which backups start.
                   type: object
                   properties:
                     type:

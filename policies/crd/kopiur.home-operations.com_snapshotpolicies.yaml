@@ -118,7 +118,7 @@ spec:
                       message: contains a duplicate repository; remove it
                   nullable: true
                 sources:
-                  description: What.
+                  description: The data to back up.
                   type: array
                   items:
                     description: A data source to back up.

@@ -68,7 +68,7 @@ spec:
                     - name
                   properties:
                     name:
-                      description: Name of the PersistentVolumeClaim.
+                      description: Name of the SnapshotPolicy.
                       type: string
                       minLength: 1
                       maxLength: 253
@@ -128,7 +128,7 @@ spec:
                               maxLength: 253
                               nullable: true
                             name:
-                              description: Name of the SnapshotPolicy.
+                              description: Name of the PersistentVolumeClaim.
                               type: string
                               maxLength: 253
                           nullable: true

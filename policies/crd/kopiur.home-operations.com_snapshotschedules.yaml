@@ -135,7 +135,7 @@ spec:
                             fieldPath: .values
                   nullable: true
                 schedule:
-                  description: When.
+                  description: The times at which Snapshots start.
                   type: object
                   required:
                     - cron

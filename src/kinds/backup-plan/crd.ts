@@ -14,7 +14,7 @@ const planNotes: Notes<typeof PlanSpec> = {
     applicationRef: typedReferenceNotes('The application, in the same namespace.'),
     backupClassName: { description: 'Name of the BackupClass to use.', more: OBJECT_NAME },
     schedule: {
-      description: 'When.',
+      description: 'The times at which backups start.',
       fields: {
         type: {
           description: 'Schedule type. Only cron is supported.',

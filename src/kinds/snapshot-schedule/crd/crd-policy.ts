@@ -140,7 +140,11 @@ const specNotes: Notes<typeof PolicySpec> = {
       ],
       items: repositoryNotes('A Repository or ClusterRepository.'),
     },
-    sources: { description: 'What.', more: { 'x-kubernetes-list-type': 'atomic' }, items: sourceNotes },
+    sources: {
+      description: 'The data to back up.',
+      more: { 'x-kubernetes-list-type': 'atomic' },
+      items: sourceNotes,
+    },
     groupBy: { description: 'Whether the claims of one source are snapshotted as a group.' },
     defaultDeletionPolicy: {
       description: 'Default deletionPolicy for Snapshots of this policy.',

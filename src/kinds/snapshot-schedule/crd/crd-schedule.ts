@@ -68,7 +68,7 @@ const specNotes: Notes<typeof ScheduleSpec> = {
       ),
     },
     schedule: {
-      description: 'When.',
+      description: 'The times at which Snapshots start.',
       fields: {
         cron: {
           description:

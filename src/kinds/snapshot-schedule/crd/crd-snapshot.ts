@@ -31,7 +31,7 @@ const specNotes: Notes<typeof Spec> = {
     policyRef: {
       description: 'The SnapshotPolicy to run.',
       fields: {
-        name: { description: 'Name of the PersistentVolumeClaim.', more: OBJECT_NAME },
+        name: { description: 'Name of the SnapshotPolicy.', more: OBJECT_NAME },
         namespace: { description: 'Defaults to the namespace of the Snapshot.', more: OBJECT_NAME },
       },
     },
@@ -47,7 +47,7 @@ const specNotes: Notes<typeof Spec> = {
               description: 'A PersistentVolumeClaim.',
               fields: {
                 namespace: { description: 'Namespace of the PersistentVolumeClaim.', more: OBJECT_NAME },
-                name: { description: 'Name of the SnapshotPolicy.', more: OBJECT_NAME },
+                name: { description: 'Name of the PersistentVolumeClaim.', more: OBJECT_NAME },
               },
             },
           },
