@@ -586,7 +586,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -803,7 +803,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -1331,7 +1331,7 @@ spec:
                 UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
                 FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
                 WHERE :'capacity' = '' GROUP BY device)
-              SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, pass --parameter capacity with its size.',
+              SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
                 pg_size_pretty(greatest(0, floor(free))), place,
                 (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
               FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
@@ -1879,7 +1879,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2857,7 +2857,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2953,7 +2953,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 
@@ -3060,7 +3064,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -3156,7 +3160,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 

@@ -326,7 +326,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -536,7 +536,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -1253,7 +1253,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -1904,7 +1904,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2000,7 +2000,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 
@@ -2098,7 +2102,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2194,7 +2198,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 

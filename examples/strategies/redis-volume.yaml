@@ -333,7 +333,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -550,7 +550,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -1274,7 +1274,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -1933,7 +1933,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2029,7 +2029,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 
@@ -2136,7 +2140,7 @@ spec:
 
               explain() { # ACTION
                 cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
                 case $cause in
                   *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
                 esac
@@ -2232,7 +2236,11 @@ spec:
                 state=P
                 mkdir -p stored
                 if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  find_passphrase head || state=U
+                  # A damaged first block does not decrypt either.
+                  if ! find_passphrase head; then
+                    state=U
+                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+                  fi
                 fi
               }
 

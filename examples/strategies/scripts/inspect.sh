@@ -39,7 +39,11 @@ inspect() { # SIZE CHECKSUM DEPTH
   state=P
   mkdir -p stored
   if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-    find_passphrase head || state=U
+    # A damaged first block does not decrypt either.
+    if ! find_passphrase head; then
+      state=U
+      if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+    fi
   fi
 }
 

@@ -28,7 +28,7 @@ places(place, need, free) AS (
   UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
   FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
   WHERE :'capacity' = '' GROUP BY device)
-SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, pass --parameter capacity with its size.',
+SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
   pg_size_pretty(greatest(0, floor(free))), place,
   (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
 FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;

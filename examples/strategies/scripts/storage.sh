@@ -31,7 +31,7 @@ on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
 explain() { # ACTION
   cat rclone.log >&2
-  cause=$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*Failed to [a-z]*: //' | tail -c 250)
+  cause=$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
   case $cause in
     *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
   esac

@@ -52,11 +52,11 @@ function keptByRule(rule: GfsRule, backups: readonly ReadyBackup[]): readonly (R
   return [...keptByGfs(rule, items).keys()].map((id) => backups[Number(id)]);
 }
 
-function isSubject({ object, imported }: RestorePoint): boolean {
+export function isUnderRetention({ object, imported }: RestorePoint): boolean {
   return !imported && !isPinnedBackup(object);
 }
 
-function isUsable(backup: RestorePoint): boolean {
+export function isUsableBackup(backup: RestorePoint): boolean {
   return !isLost(backup) && backup.verification?.result !== 'Failed';
 }
 
@@ -68,12 +68,12 @@ function isUsable(backup: RestorePoint): boolean {
 export function replacementsOf(backup: RestorePoint, kept: readonly ReadyBackup[]): readonly ReadyBackup[] {
   const intact = kept.filter((one) => !isLost(one) && !one.imported);
   const later = intact.filter((one) => compareRestorePoints(one, backup) < 0);
-  const usable = (isUsable(backup) ? later : intact).filter(isUsable);
-  const [newest] = usable.length > 0 || isUsable(backup) ? usable : later;
+  const usable = (isUsableBackup(backup) ? later : intact).filter(isUsableBackup);
+  const [newest] = usable.length > 0 || isUsableBackup(backup) ? usable : later;
   if (newest === undefined) return [];
   const others = [
     usable.find(({ verification }) => verification?.result === 'Passed'),
-    later.findLast(isUsable),
+    later.findLast(isUsableBackup),
   ];
   const near = others
     .filter((one) => one !== undefined)
@@ -92,8 +92,8 @@ function notKept(
 ): readonly ReadyBackup[] {
   // A Backup that is lost or has failed its test displaces no other.
   const kept = new Set(
-    [backups, backups.filter(isUsable)].flatMap((all) => {
-      const own = all.filter(isSubject);
+    [backups, backups.filter(isUsableBackup)].flatMap((all) => {
+      const own = all.filter(isUnderRetention);
       return [
         ...keptByRule(rule, own),
         own.find(({ verification }) => verification?.result === 'Passed'),
@@ -101,16 +101,18 @@ function notKept(
         verify && own.find(({ verification }) => verification),
         // Keep the newest Backup with a known size, because one without a size cannot reveal a size collapse.
         own.find(({ sizeBytes }) => sizeBytes !== undefined),
+        // Later Backups with a warning, such as those from a stale standby, may have older or less data.
+        own.find(({ warnings }) => !warnings),
         ...sizeCollapses(all, acceptSize).keys(),
       ];
     }),
   );
   const { going = [], staying = [] } = Object.groupBy(backups, (one) =>
-    isSubject(one) && !kept.has(one) && one.verifyingSince === undefined && !isBeingChecked(one)
+    isUnderRetention(one) && !kept.has(one) && one.verifyingSince === undefined && !isBeingChecked(one)
       ? 'going'
       : 'staying',
   );
-  return going.filter((one) => isUsable(one) || replacementsOf(one, staying).length > 0);
+  return going.filter((one) => isUsableBackup(one) || replacementsOf(one, staying).length > 0);
 }
 
 /**

@@ -77,27 +77,29 @@ export function templateContext(
   };
 }
 
-/**
- * Formats one line per artifact: size, checksum, check depth and URI. A lost artifact needs a content check to
- * count as found.
- */
-export function artifactLines(backups: readonly RestorePoint[]): string {
+/** How a check reads an artifact in each state. Only its content shows that a damaged one is intact again. */
+const DEPTHS = { Present: 'listing', Missing: 'content', Changed: 'content', Undecryptable: 'passphrase' };
+
+/** Formats one line per artifact: size, checksum, check depth and URI. */
+export function artifactLines(backups: readonly RestorePoint[], depth?: 'content'): string {
   return backups
     .filter(({ uri }) => uri)
     .map(({ sizeBytes = '-', checksum, uri, observation }) => {
-      const depth =
-        observation?.state === 'Missing' || observation?.state === 'Changed' ? 'content' : 'listing';
-      return `${sizeBytes} ${checksum?.replace(/\s/g, '') || '-'} ${depth} ${uri?.replace(/\n/g, ' ')}`;
+      const own = depth ?? DEPTHS[observation?.state ?? 'Present'];
+      return `${sizeBytes} ${checksum?.replace(/\s/g, '') || '-'} ${own} ${uri?.replace(/\n/g, ' ')}`;
     })
     .join('\n');
 }
 
-/** Builds the template variable `Replacement`. All replacements use the parameters of the first Backup. */
-export function replacementContext(replacements: readonly RestorePoint[]): JsonObject {
+/**
+ * Builds the template variable `Replacement`. All replacements use the parameters of the first Backup.
+ * @param isLastCopy no other usable Backup stays, so silent corruption must be ruled out
+ */
+export function replacementContext(replacements: readonly RestorePoint[], isLastCopy: boolean): JsonObject {
   const [first] = replacements;
   return {
     ...(first && { ...backupContext(sourceOf(first.object)), Parameters: recordedParameters(first.object) }),
-    Artifacts: artifactLines(replacements),
+    Artifacts: artifactLines(replacements, isLastCopy ? 'content' : undefined),
   };
 }
 

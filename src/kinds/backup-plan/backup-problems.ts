@@ -10,8 +10,10 @@ import { createdAt } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { BackupProblem, RestoreInquiry, Verification } from '#core/kind/restore-evidence.ts';
+import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
@@ -74,11 +76,12 @@ export function failedRestore(
     }))
     .sort((a, b) => b.at - a.at);
   if (last === undefined || orderPhase(last.restore) === 'succeeded') return undefined;
+  const target = textMember(memberAt(last.restore.spec, 'targetApplicationRef'), 'name');
   const isRecent = now - last.at <= RESTORE_ALARM_SECONDS;
   if (!isRecent && verification?.result === 'Passed' && verification.completedAt > last.at) return undefined;
   return {
     reason: isRecent ? 'RestoreFailed' : 'BackupWarning',
-    message: `RestoreJob ${last.restore.metadata.name} failed ${spanText(now - last.at)} ago`,
+    message: `RestoreJob ${last.restore.metadata.name}${target ? ` into ${target}` : ''} failed ${spanText(now - last.at)} ago`,
     since: last.at,
     cause: messageOf(last.restore) || undefined,
   };

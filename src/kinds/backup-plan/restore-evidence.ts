@@ -61,7 +61,8 @@ export function restoreEvidence(
     return { warnings: [], problems: [{ reason: 'Unreadable', message: 'its Backups could not be read' }] };
   const verification = decidingTest(backups);
   const warnings = [
-    backups[0]?.warnings ?? [],
+    // `passphraseWarning` replaces the backup's own warning, and ends when the passphrase is put back.
+    backups[0]?.warnings?.replace(/The passphrase does not decrypt .*? PASSPHRASE_OLD\./, '').trim() || [],
     passphraseWarning(backups),
     [
       ...sizeCollapses(backups, acceptSize).values(),

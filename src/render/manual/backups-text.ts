@@ -17,6 +17,7 @@ export interface BackupRow {
   readonly uri: string | undefined;
   readonly sizeBytes: number | undefined;
   readonly imported?: boolean;
+  readonly warnings?: string | undefined;
   /** The state in which the artifact was last found. */
   readonly observation?: { readonly state: string } | undefined;
   readonly verification?: Verification | undefined;
@@ -48,7 +49,9 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
     plan ?? '-',
     takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
     takenAt === undefined ? '?' : distanceText(takenAt - now),
-    [phase || '-', backup.imported && 'Imported', state !== 'Present' && state].filter(Boolean).join(','),
+    [phase || '-', backup.imported && 'Imported', state !== 'Present' && state, backup.warnings && 'Warning']
+      .filter(Boolean)
+      .join(','),
     sizeText(sizeBytes),
     testText(backup, now),
     uri ?? '-',

@@ -158,3 +158,34 @@ test('a storage check whose pod is gone records no result and is repeated', asyn
   expect([statesOf(site), await reasonOf(site)]).toEqual([['1 Ready'], 'StorageCheckFailed']);
   expect(statesOf(await site.hours(1))).toEqual(['1 Missing']);
 });
+
+test('Backups with a warning do not displace the newest one without', async () => {
+  const site = await new StorageSite().backUp(4);
+  for (const backup of site.backups().slice(2))
+    site.annotate(backup, { warnings: 'The standby is not receiving.' });
+  retain(site, 'latest=1');
+  await site.work();
+  expect(statesOf(site)).toEqual(['2 Ready', '4 Ready']);
+});
+
+test.each([
+  ['latest=1', ['content']],
+  ['latest=2', ['listing', 'listing']],
+])('under %s, a delete Job checks its replacements by %j', async (retention, depths) => {
+  const site = await new StorageSite().backUp(3);
+  retain(site, retention);
+  await site.tick();
+  const { ARTIFACTS } = variablesOf(site.all('Job').find((job) => modeOf(job) === 'delete'));
+  expect(ARTIFACTS.split('\n').map((line) => line.split(' ')[2])).toEqual(depths);
+});
+
+test("a backup's passphrase warning ends when a check finds the passphrase again", async () => {
+  const site = await new StorageSite().backUp(2);
+  const { uri } = restorePointOf(site.backups()[0]);
+  site.annotate(site.backups()[1], {
+    warnings: `The passphrase does not decrypt ${uri}. Add it as PASSPHRASE_OLD.`,
+  });
+  expect((await site.health())?.warnings).toEqual([expect.stringContaining('does not decrypt 1 Backup')]);
+  await site.work();
+  expect([statesOf(site), (await site.health())?.warnings]).toEqual([['1 Present', '2 Ready'], []]);
+});

@@ -290,6 +290,13 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(message).toBe('{"artifacts":"PC"}');
   });
 
+  test('damage in the first encrypted block is reported as a change, not as a missing passphrase', async () => {
+    const backup = await stored(backupOn('s3'), passphrase(PHRASE));
+    await writeFile(backup.file(), (await readFile(backup.file())).fill(1, 40));
+    await utimes(backup.file(), 1000, 1000);
+    expect((await backup.check(backup.line(), passphrase(PHRASE))).message).toBe('{"artifacts":"C"}');
+  });
+
   test('a check reports an artifact that was copied back, and one without a record, as present', async () => {
     const [backup, old] = [await stored(), await released()];
     await writeFile(backup.file(), await readFile(backup.file()));

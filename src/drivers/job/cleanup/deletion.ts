@@ -5,7 +5,13 @@ import { observationIn } from '#api/backups/observed-losses.ts';
 import { backupsIn, isOfSameApplication, type ReadyBackup } from '#api/backups/plan-backups.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
-import { backupsInUse, isPinnedBackup, replacementsOf } from '#api/backups/retention.ts';
+import {
+  backupsInUse,
+  isPinnedBackup,
+  isUnderRetention,
+  isUsableBackup,
+  replacementsOf,
+} from '#api/backups/retention.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
@@ -104,7 +110,12 @@ function startDeletion(
       steps: unmarkSteps(backup),
     };
   }
-  const variables = { Replacement: replacementContext(replacements) };
+  const variables = {
+    Replacement: replacementContext(
+      replacements,
+      kept.filter(isUsableBackup).filter(isUnderRetention).length <= 1,
+    ),
+  };
   const built = buildArtifactJob(
     backup,
     { mode: 'delete', name: artifactJobName(backup, '-delete'), variables },
