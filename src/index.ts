@@ -41,7 +41,7 @@ import { nodePorts } from './node-ports.ts';
 
 export type { Guard, GuardName } from '#analysis/diff/diff.ts';
 export type { Acknowledgement } from '#analysis/diff/guard.ts';
-export type { PartRule } from '#analysis/simulation/orders/part-ends.ts';
+export type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';
 export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';

@@ -36,7 +36,7 @@ async function isDirectory(path: string): Promise<boolean> {
 }
 
 async function newHolder(): Promise<string> {
-  const { lockHolder } = await import('./store/directory/files/holder.ts');
+  const { newLockHolderId: lockHolder } = await import('./store/directory/files/holder.ts');
   return lockHolder();
 }
 

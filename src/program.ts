@@ -70,7 +70,7 @@ async function readStdin(): Promise<Uint8Array> {
 }
 
 async function writeText(path: string, text: string): Promise<void> {
-  const { writeWholeFile } = await import('./store/directory/files/write-whole-file.ts');
+  const { writeFileAtomically: writeWholeFile } = await import('./store/directory/files/write-whole-file.ts');
   await writeWholeFile(resolve(path), text);
 }
 

@@ -1,9 +1,8 @@
 import type {
   ChangeSetDocument,
   OrderChangesDocument,
-  RetentionDocument,
   ScheduleDocument,
-} from '#core/change/document.ts';
+} from '#schemas/change-set-schema.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { endRun, startNewRuns, takeSnapshot } from './cluster.ts';
 import { type Expected, NIGHT, type Orders, type Pruned, type Step } from './night.ts';
@@ -71,7 +70,7 @@ function prunedText(prunes: readonly Pruned[]): string {
     .join('; ');
 }
 
-function checkRetention({ at, prunes }: Step, retention: readonly RetentionDocument[]): void {
+function checkRetention({ at, prunes }: Step, retention: NonNullable<ChangeSetDocument['retention']>): void {
   const pruned = retention.map(({ name, changes }) => ({
     policy: name,
     runs: changes.map(({ object }) => object.name),

@@ -1,22 +1,50 @@
+import { readLabelSelector } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { builtInResource } from './built-in-resources.ts';
-import { createEvaluator } from './cel/evaluator.ts';
-import type { Definition } from './definition.ts';
-import { createCrdValidator } from './definition-rules.ts';
-import { parametersFor } from './parameters.ts';
+import { createCelEvaluator } from './cel/evaluator.ts';
+import type { ParsedCrd } from './crd.ts';
+import { createCrdValidator } from './crd-rules.ts';
 import type { Binding, Policy } from './policy.ts';
-import { type Matched, type MatchFacts, matches } from './policy-match.ts';
+import { type MatchInput, type MatchResult, matches } from './policy-match.ts';
 import { createPolicyValidator } from './policy-rules.ts';
-import type { AdmissionRequest } from './request.ts';
-import { objectValue, type RequestFacts, requestValue } from './request.ts';
-import { definitionId, type RuleSet } from './rule-set.ts';
+import { type AdmissionRequest, celRequestVariable, objectValue, type RequestAttributes } from './request.ts';
+import { crdId, type RuleSet } from './rule-set.ts';
 import { labelsOf, schemaAt, textOf } from './schema.ts';
-import { admitted } from './structural.ts';
-import type { Violation } from './tally.ts';
-import { createTally, type Tally } from './tally.ts';
+import { pruneAndApplyDefaults } from './structural.ts';
+import { createRuleTracker, type RuleTracker, type Violation } from './tally.ts';
 import { plainValue } from './typed-value.ts';
+
+type PolicyParameters =
+  | { readonly state: 'none' | 'found'; readonly values: readonly (JsonObject | null)[] }
+  | { readonly state: 'missing'; readonly reason: string };
+
+/** Finds a binding's parameter objects. The policy is evaluated once for each. */
+function findPolicyParameters(
+  { paramKind }: Policy,
+  { paramRef }: Binding,
+  namespace: string | undefined,
+  objects: readonly JsonObject[],
+): PolicyParameters {
+  if (paramKind === undefined || paramRef === undefined) return { state: 'none', values: [null] };
+  const name = textOf(paramRef['name']);
+  const wanted = textOf(paramRef['namespace']) ?? namespace;
+  const selector = readLabelSelector(paramRef['selector'], []);
+  const found = objects.filter((object) => {
+    if (object['apiVersion'] !== paramKind.apiVersion || object['kind'] !== paramKind.kind) return false;
+    const metadata = schemaAt(object, 'metadata') ?? {};
+    const own = textOf(metadata['namespace']);
+    if (own !== undefined && own !== wanted) return false;
+    if (name !== undefined) return metadata['name'] === name;
+    return selector.matches(labelsOf(object));
+  });
+  if (found.length > 0) return { state: 'found', values: found };
+  return {
+    state: 'missing',
+    reason: `its parameters (${paramKind.kind} ${name ?? 'by labels'}) are not in the input`,
+  };
+}
 
 export interface AdmissionContext {
   readonly types: readonly ResourceType[];
@@ -24,10 +52,10 @@ export interface AdmissionContext {
   readonly objects: readonly JsonObject[];
 }
 
-export interface Admission {
+export interface AdmissionChecker {
   /** Returns the CRD rules and admission policy rules that the object violates. */
-  readonly judge: (request: AdmissionRequest) => readonly Violation[];
-  readonly tally: Tally;
+  readonly check: (request: AdmissionRequest) => readonly Violation[];
+  readonly tally: RuleTracker;
 }
 
 /** The API server exempts admission policies and their bindings from admission policies. */
@@ -39,8 +67,8 @@ interface ResourceInfo {
 }
 
 interface RequestView {
-  readonly facts: RequestFacts;
-  readonly match: MatchFacts;
+  readonly facts: RequestAttributes;
+  readonly match: MatchInput;
   readonly namespace: JsonObject | undefined;
   readonly object: JsonObject | undefined;
   readonly old: JsonObject | undefined;
@@ -56,7 +84,7 @@ function versionOf(object: JsonObject): string {
 }
 
 /** With a status subresource, a write to the main resource leaves the status unchanged. */
-function withOwnStatus(request: AdmissionRequest, definition: Definition | undefined): AdmissionRequest {
+function withOwnStatus(request: AdmissionRequest, definition: ParsedCrd | undefined): AdmissionRequest {
   const { object, old, subresource } = request;
   if (object === undefined || subresource === 'status') return request;
   if (definition?.statusVersions.has(versionOf(object)) !== true) return request;
@@ -66,9 +94,9 @@ function withOwnStatus(request: AdmissionRequest, definition: Definition | undef
 }
 
 /** Evaluates admission rules offline, as the API server would on apply. */
-export function createAdmission(rules: RuleSet, { types, objects }: AdmissionContext): Admission {
-  const evaluator = createEvaluator();
-  const tally = createTally();
+export function createAdmission(rules: RuleSet, { types, objects }: AdmissionContext): AdmissionChecker {
+  const evaluator = createCelEvaluator();
+  const tally = createRuleTracker();
   const definitions = createCrdValidator(evaluator, tally);
   const policies = createPolicyValidator(evaluator, tally);
   const namespaces = new Map(
@@ -77,13 +105,13 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
       .map((object) => [textOf(metadataOf(object)['name']), object]),
   );
 
-  function infoOf(group: string, kind: string, definition: Definition | undefined): ResourceInfo {
+  function infoOf(group: string, kind: string, definition: ParsedCrd | undefined): ResourceInfo {
     const type = types.find((one) => one.group === group && one.kind === kind);
     const known = definition ?? type ?? builtInResource(group, kind);
     return { plural: known?.plural, namespaced: known?.namespaced };
   }
 
-  function factsOf(request: AdmissionRequest, info: ResourceInfo): RequestFacts {
+  function factsOf(request: AdmissionRequest, info: ResourceInfo): RequestAttributes {
     const object = request.object ?? request.old ?? {};
     const metadata = metadataOf(object);
     return {
@@ -100,14 +128,14 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
     };
   }
 
-  function viewOf(request: AdmissionRequest, definition: Definition | undefined): RequestView {
+  function viewOf(request: AdmissionRequest, definition: ParsedCrd | undefined): RequestView {
     const main = request.object ?? request.old ?? {};
     const info = infoOf(groupOf(textOf(main['apiVersion']) ?? ''), textOf(main['kind']) ?? '', definition);
     const facts = factsOf(request, info);
     const namespace = namespaces.get(facts.namespace);
     const schema = definition?.schemas.get(facts.version);
     const asAdmitted = (object: JsonObject | undefined): JsonObject | undefined =>
-      object === undefined || schema === undefined ? object : admitted(object, schema);
+      object === undefined || schema === undefined ? object : pruneAndApplyDefaults(object, schema);
     const both = [request.object, request.old].filter((one) => one !== undefined);
     return {
       facts,
@@ -133,7 +161,7 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
     const values = new Map<string, unknown>([
       ['object', of(object)],
       ['oldObject', of(old)],
-      ['request', requestValue(facts, evaluator)],
+      ['request', celRequestVariable(facts, evaluator)],
     ]);
     const unknown = new Map([['authorizer', 'authorization checks need an API server']]);
     if (facts.namespace === '') values.set('namespaceObject', null);
@@ -144,13 +172,13 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
 
   function evaluateBinding(binding: Binding, policy: Policy, one: RequestView): readonly Violation[] {
     if (binding.action === undefined) return [];
-    const matched: Matched[] = [
+    const matched: MatchResult[] = [
       matches(policy.match, one.match, 'no'),
       binding.match === undefined ? 'yes' : matches(binding.match, one.match, 'yes'),
     ];
     if (matched.includes('no')) return [];
     const doubt = matched.flatMap((each) => (typeof each === 'string' ? [] : [each.open]))[0];
-    const parameters = parametersFor(policy, binding, one.facts.namespace, objects);
+    const parameters = findPolicyParameters(policy, binding, one.facts.namespace, objects);
     const [values, unknown] = valuesOf(one);
     const severity = binding.action;
     const object = one.object ?? {};
@@ -158,25 +186,25 @@ export function createAdmission(rules: RuleSet, { types, objects }: AdmissionCon
     const list: readonly Json[] = parameters.state === 'missing' ? [null] : parameters.values;
     return list.flatMap((params) => {
       if (parameters.state !== 'missing') values.set('params', plainValue(params));
-      return policies.judge({ policy, severity, values, unknown, doubt, object });
+      return policies.check({ policy, severity, values, unknown, doubt, object });
     });
   }
 
   return {
     tally,
-    judge: (asked) => {
+    check: (asked) => {
       const object = asked.object ?? asked.old;
       if (object === undefined || !isObject(object['metadata'])) return [];
       const group = groupOf(textOf(object['apiVersion']) ?? '');
       if (group === EXEMPT) return [];
       evaluator.grant();
-      const definition = rules.definitions.get(definitionId(group, textOf(object['kind']) ?? ''));
+      const definition = rules.definitions.get(crdId(group, textOf(object['kind']) ?? ''));
       const request = withOwnStatus(asked, definition);
       const view = viewOf(request, definition);
       const crdViolations =
         definition === undefined || view.object === undefined
           ? []
-          : definitions.judge(definition, view.facts.version, {
+          : definitions.check(definition, view.facts.version, {
               object: view.object,
               old: view.old,
               isInvalid: request.isInvalid ?? false,

@@ -1,5 +1,5 @@
 /** A kind that every cluster serves. */
-export interface BuiltIn {
+export interface BuiltInResource {
   readonly plural: string;
   readonly namespaced: boolean;
 }
@@ -22,7 +22,7 @@ const TABLE: Readonly<Record<string, string>> = {
   'storage.k8s.io': '| CSIDriver:csidrivers StorageClass:storageclasses VolumeAttachment:volumeattachments',
 };
 
-export function builtInResource(group: string, kind: string): BuiltIn | undefined {
+export function builtInResource(group: string, kind: string): BuiltInResource | undefined {
   const [inside = '', outside = ''] = (Object.hasOwn(TABLE, group) ? (TABLE[group] ?? '') : '').split('|');
   for (const [list, namespaced] of [
     [inside, true],

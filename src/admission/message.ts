@@ -1,5 +1,5 @@
 import type { JsonObject } from '#core/object/object.ts';
-import type { Result } from './cel/evaluator.ts';
+import type { CelResult } from './cel/evaluator.ts';
 import { textOf } from './schema.ts';
 
 /** The API server also ignores longer messages. */
@@ -12,7 +12,7 @@ interface MessageSource {
   readonly problem: string | undefined;
 }
 
-function usableMessage(result: Result): string | undefined {
+function usableMessage(result: CelResult): string | undefined {
   if (result.state !== 'value' || typeof result.value !== 'string') return undefined;
   const text = result.value.trim();
   return text === '' || /[\r\n]/.test(text) || text.length > MAX_MESSAGE ? undefined : text;
@@ -21,7 +21,7 @@ function usableMessage(result: Result): string | undefined {
 /** Returns a violated rule's message: the result of `messageExpression`, or else `message`. */
 export function violationMessage(
   { source, otherwise, problem }: MessageSource,
-  run: (expression: string) => Result,
+  run: (expression: string) => CelResult,
 ): string {
   const expression = textOf(source['messageExpression']);
   const message = textOf(source['message'])?.trim() ?? otherwise.trim();

@@ -2,16 +2,16 @@ import { readLabelSelector } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import type { MatchResources } from './policy.ts';
-import type { RequestFacts } from './request.ts';
-import { objectsOf, schemaAt, textOf, textsOf } from './schema.ts';
+import type { RequestAttributes } from './request.ts';
+import { objectItems, schemaAt, stringItems, textOf } from './schema.ts';
 
 /** Whether a request matches. `open` gives the reason why that cannot be decided offline. */
-export type Matched = 'yes' | 'no' | { readonly open: string };
+export type MatchResult = 'yes' | 'no' | { readonly open: string };
 
 type Labels = Readonly<Record<string, string>>;
 
-export interface MatchFacts {
-  readonly request: RequestFacts;
+export interface MatchInput {
+  readonly request: RequestAttributes;
   readonly namespaced: boolean | undefined;
   /** The labels of the new and the old object. */
   readonly labels: readonly Labels[];
@@ -23,26 +23,26 @@ export interface MatchFacts {
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 
 function hasOne(value: Json | undefined, wanted: string): boolean {
-  const list = textsOf(value);
+  const list = stringItems(value);
   return list.includes('*') || list.includes(wanted);
 }
 
-function namesResource(rule: JsonObject, { resource = '', subresource }: RequestFacts): boolean {
-  return textsOf(rule['resources']).some((name) => {
+function namesResource(rule: JsonObject, { resource = '', subresource }: RequestAttributes): boolean {
+  return stringItems(rule['resources']).some((name) => {
     const [main = '', sub = ''] = name.split('/');
     return (main === '*' || main === resource) && (sub === '*' || sub === subresource);
   });
 }
 
-function matchesRule(rule: JsonObject, facts: MatchFacts, equivalent: boolean): Matched {
+function matchesRule(rule: JsonObject, facts: MatchInput, equivalent: boolean): MatchResult {
   const { request, namespaced } = facts;
   if (!hasOne(rule['apiGroups'], request.group) || !hasOne(rule['operations'], request.operation))
     return 'no';
   const scope = textOf(rule['scope']) ?? '*';
   if (namespaced !== undefined && scope !== '*' && (scope === 'Namespaced') !== namespaced) return 'no';
-  const names = textsOf(rule['resourceNames']);
+  const names = stringItems(rule['resourceNames']);
   if (names.length > 0 && !names.includes(request.name)) return 'no';
-  const anyResource = textsOf(rule['resources']).some((name) => name === '*' || name === '*/*');
+  const anyResource = stringItems(rule['resources']).some((name) => name === '*' || name === '*/*');
   if (request.resource === undefined && !anyResource)
     return { open: 'the resource name of the kind is unknown offline' };
   if (!namesResource(rule, request)) return 'no';
@@ -50,17 +50,17 @@ function matchesRule(rule: JsonObject, facts: MatchFacts, equivalent: boolean): 
   return equivalent ? { open: 'it matches another API version of the object' } : 'no';
 }
 
-function anyOf(all: readonly Matched[]): Matched {
+function anyOf(all: readonly MatchResult[]): MatchResult {
   if (all.includes('yes')) return 'yes';
   return all.find((one) => one !== 'no') ?? 'no';
 }
 
-function allOf(all: readonly Matched[]): Matched {
+function allOf(all: readonly MatchResult[]): MatchResult {
   if (all.includes('no')) return 'no';
   return all.find((one) => one !== 'yes') ?? 'yes';
 }
 
-function not(one: Matched): Matched {
+function not(one: MatchResult): MatchResult {
   if (one === 'yes') return 'no';
   return one === 'no' ? 'yes' : one;
 }
@@ -70,7 +70,7 @@ function selects(selector: Json | undefined, labels: Labels): boolean {
 }
 
 function keysOf(selector: JsonObject): readonly string[] {
-  const expressions = objectsOf(selector['matchExpressions']).map(({ key }) => textOf(key) ?? '');
+  const expressions = objectItems(selector['matchExpressions']).map(({ key }) => textOf(key) ?? '');
   return [...Object.keys(schemaAt(selector, 'matchLabels') ?? {}), ...expressions];
 }
 
@@ -79,14 +79,14 @@ function aboutName(selector: JsonObject): JsonObject {
   const labels = Object.entries(schemaAt(selector, 'matchLabels') ?? {});
   return {
     matchLabels: Object.fromEntries(labels.filter(([key]) => key === NAMESPACE_NAME)),
-    matchExpressions: objectsOf(selector['matchExpressions']).filter(({ key }) => key === NAMESPACE_NAME),
+    matchExpressions: objectItems(selector['matchExpressions']).filter(({ key }) => key === NAMESPACE_NAME),
   };
 }
 
 function inNamespace(
   selector: Json | undefined,
-  { request, namespaced, namespaceLabels }: MatchFacts,
-): Matched {
+  { request, namespaced, namespaceLabels }: MatchInput,
+): MatchResult {
   if (!isObject(selector) || keysOf(selector).length === 0) return 'yes';
   // A namespace selector never excludes a cluster-scoped object.
   if (namespaced === false) return 'yes';
@@ -100,9 +100,9 @@ function inNamespace(
 }
 
 /** Whether a policy or binding applies to a request. */
-export function matches(match: MatchResources, facts: MatchFacts, whenEmpty: 'yes' | 'no'): Matched {
+export function matches(match: MatchResources, facts: MatchInput, whenEmpty: 'yes' | 'no'): MatchResult {
   const { rules, except, equivalent } = match;
-  const of = (list: readonly JsonObject[]): Matched =>
+  const of = (list: readonly JsonObject[]): MatchResult =>
     anyOf(list.map((rule) => matchesRule(rule, facts, equivalent)));
   return allOf([
     rules.length === 0 ? whenEmpty : of(rules),

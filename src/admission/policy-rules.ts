@@ -1,19 +1,75 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
+import { valueAt } from '#api/field.ts';
 import type { FieldPath, JsonObject } from '#core/object/object.ts';
-import type { Compiled, Evaluator, Result } from './cel/evaluator.ts';
-import type { Term } from './cel/rewrite.ts';
-import { lazyMap, Unknown, withUnknown } from './cel/unknown.ts';
-import { fieldOf } from './expression-field.ts';
+import type { CelCompileResult, CelEvaluator, CelResult } from './cel/evaluator.ts';
+import { type AstNode, allAstNodes } from './cel/rewrite.ts';
+import { lazyMap, UnknownOfflineError, withUnknown } from './cel/unknown.ts';
 import { violationMessage } from './message.ts';
 import type { Policy } from './policy.ts';
 import { textOf } from './schema.ts';
-import type { Violation } from './tally.ts';
-import { policyOwner, type RuleName, type Tally } from './tally.ts';
+import { policyRuleOwner, type RuleName, type RuleTracker, type Violation } from './tally.ts';
+
+/** A field selection such as `object.spec.schedule`. */
+interface Chain {
+  readonly root: string;
+  readonly fields: readonly string[];
+}
+
+function chainOf(term: AstNode): Chain | undefined {
+  if (term.op === 'id') return { root: String(term.args), fields: [] };
+  if (term.op !== '.' && term.op !== '.?') return undefined;
+  const [holder, field] = term.args as readonly [AstNode, string];
+  const inner = chainOf(holder);
+  return inner === undefined ? undefined : { root: inner.root, fields: [...inner.fields, field] };
+}
+
+function isBelow(path: readonly string[], above: readonly string[]): boolean {
+  return path.length > above.length && above.every((key, index) => path[index] === key);
+}
+
+/** Whether the path is too general to point a diagnostic at: a top-level field or the namespace. */
+function isPlace(path: readonly string[]): boolean {
+  return path.length <= 1 || path.join('.') === 'metadata.namespace';
+}
+
+/**
+ * Finds the field to report for a failed expression: the deepest field that it reads and the object has. If
+ * there are several, returns the root.
+ * @param variables the policy's variables by name
+ */
+function fieldToReport(
+  term: AstNode,
+  variables: ReadonlyMap<string, AstNode>,
+  object: JsonObject,
+): FieldPath {
+  const found = new Map<string, readonly string[]>();
+  const seen = new Set<string>();
+  function inspect({ root, fields }: Chain): void {
+    const [name = ''] = fields;
+    const variable = root === 'variables' ? variables.get(name) : undefined;
+    if (variable !== undefined && !seen.has(name)) {
+      seen.add(name);
+      look(variable);
+    }
+    if (root === 'object' && !isPlace(fields) && valueAt(object, fields) !== undefined)
+      found.set(fields.join('\0'), fields);
+  }
+  function look(at: AstNode): void {
+    for (const one of allAstNodes(at)) {
+      const chain = chainOf(one);
+      if (chain !== undefined) inspect(chain);
+    }
+  }
+  look(term);
+  const paths = [...found.values()];
+  const deepest = paths.filter((path) => !paths.some((other) => isBelow(other, path)));
+  return deepest.length === 1 ? (deepest[0] ?? []) : [];
+}
 
 const NAMES = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'authorizer', 'variables'];
 
 /** One evaluation of a policy: one binding and one parameter object. */
-export interface PolicyCase {
+export interface PolicyEvaluation {
   readonly policy: Policy;
   readonly severity: 'error' | 'warning';
   readonly values: ReadonlyMap<string, unknown>;
@@ -25,21 +81,21 @@ export interface PolicyCase {
 }
 
 export interface PolicyValidator {
-  readonly judge: (one: PolicyCase) => readonly Violation[];
+  readonly check: (one: PolicyEvaluation) => readonly Violation[];
 }
 
-export function createPolicyValidator(evaluator: Evaluator, tally: Tally): PolicyValidator {
-  const compile = (expression: string): Compiled => evaluator.compile(expression, NAMES);
+export function createPolicyValidator(evaluator: CelEvaluator, tally: RuleTracker): PolicyValidator {
+  const compile = (expression: string): CelCompileResult => evaluator.compile(expression, NAMES);
 
-  function run(expression: string, variables: ReadonlyMap<string, unknown>): Result {
+  function run(expression: string, variables: ReadonlyMap<string, unknown>): CelResult {
     const compiled = compile(expression);
     if (!compiled.ok) return { state: 'open', reason: compiled.reason };
     return compiled.program.run(variables);
   }
 
   /** Variables are evaluated lazily, as on the API server. */
-  function scopeOf({ policy, values, unknown }: PolicyCase): Scope {
-    const made = new Map<string, Result>();
+  function scopeOf({ policy, values, unknown }: PolicyEvaluation): Scope {
+    const made = new Map<string, CelResult>();
     const expressions = new Map(
       policy.variables.map(({ name, expression }) => [textOf(name), textOf(expression) ?? '']),
     );
@@ -50,7 +106,7 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
       made.set(name, result);
       if (result.state === 'value') return result.value;
       if (result.state === 'error') throw new EvaluationError(result.message);
-      const open = new Unknown(result.reason);
+      const open = new UnknownOfflineError(result.reason);
       evaluator.reportUnknown(open);
       throw open;
     });
@@ -59,7 +115,7 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
   }
 
   /** Evaluates the policy's matchConditions. */
-  function conditionOf(one: PolicyCase, scope: Scope): Condition {
+  function conditionOf(one: PolicyEvaluation, scope: Scope): Condition {
     const results = one.policy.conditions.map(({ expression }) => run(textOf(expression) ?? '', scope));
     if (results.some((result) => result.state === 'value' && result.value === false))
       return { applies: 'no' };
@@ -70,14 +126,14 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
     return one.doubt === undefined ? { applies: 'yes' } : { applies: 'unknown', reason: one.doubt };
   }
 
-  function fieldFor(expression: string, { policy, object }: PolicyCase): FieldPath {
+  function fieldFor(expression: string, { policy, object }: PolicyEvaluation): FieldPath {
     const compiled = compile(expression);
     if (!compiled.ok) return [];
-    const terms = policy.variables.flatMap((variable): readonly (readonly [string, Term])[] => {
+    const terms = policy.variables.flatMap((variable): readonly (readonly [string, AstNode])[] => {
       const of = compile(textOf(variable['expression']) ?? '');
       return of.ok ? [[textOf(variable['name']) ?? '', of.program.term]] : [];
     });
-    return fieldOf(compiled.program.term, new Map(terms), object);
+    return fieldToReport(compiled.program.term, new Map(terms), object);
   }
 
   function failureMessage(source: JsonObject, scope: Scope, problem: string | undefined): string {
@@ -86,7 +142,7 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
   }
 
   function validateOne(
-    one: PolicyCase,
+    one: PolicyEvaluation,
     { source, rule, scope, condition }: Validation,
   ): readonly Violation[] {
     const expression = textOf(source['expression']) ?? '';
@@ -107,20 +163,20 @@ export function createPolicyValidator(evaluator: Evaluator, tally: Tally): Polic
     return [{ rule, severity: one.severity, path: fieldFor(expression, one), what }];
   }
 
-  function validate(one: PolicyCase, scope: Scope, condition: Condition): readonly Violation[] {
+  function validate(one: PolicyEvaluation, scope: Scope, condition: Condition): readonly Violation[] {
     return one.policy.validations.flatMap((source, index) => {
-      const rule = { owner: policyOwner(one.policy.name), part: `validation ${index + 1}` };
+      const rule = { owner: policyRuleOwner(one.policy.name), part: `validation ${index + 1}` };
       return validateOne(one, { source, rule, scope, condition });
     });
   }
 
   return {
-    judge: (one) => {
+    check: (one) => {
       const scope = scopeOf(one);
       const condition = conditionOf(one, scope);
       if (condition.applies === 'no') return [];
       if (condition.applies !== 'failed') return validate(one, scope, condition);
-      const rule = { owner: policyOwner(one.policy.name), part: 'matchConditions' };
+      const rule = { owner: policyRuleOwner(one.policy.name), part: 'matchConditions' };
       tally.evaluated(rule);
       const what = `cannot determine whether the policy applies (${condition.message})`;
       return one.policy.ignoresErrors ? [] : [{ rule, severity: one.severity, path: [], what }];

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { objectsOf, schemaAt, textOf, textsOf } from './schema.ts';
+import { objectItems, schemaAt, stringItems, textOf } from './schema.ts';
 
 export interface MatchResources {
   readonly rules: readonly JsonObject[];
@@ -42,8 +42,8 @@ function nameOf(object: JsonObject): string {
 
 function readMatch(match: JsonObject): MatchResources {
   return {
-    rules: objectsOf(match['resourceRules']),
-    except: objectsOf(match['excludeResourceRules']),
+    rules: objectItems(match['resourceRules']),
+    except: objectItems(match['excludeResourceRules']),
     namespaceSelector: match['namespaceSelector'],
     objectSelector: match['objectSelector'],
     equivalent: match['matchPolicy'] !== 'Exact',
@@ -58,13 +58,16 @@ export function readPolicy(object: JsonObject): Policy | undefined {
     name: nameOf(object),
     match: readMatch(schemaAt(spec, 'matchConstraints') ?? {}),
     ignoresErrors: spec['failurePolicy'] === 'Ignore',
-    conditions: objectsOf(spec['matchConditions']),
-    variables: objectsOf(spec['variables']),
-    validations: objectsOf(spec['validations']),
+    conditions: objectItems(spec['matchConditions']),
+    variables: objectItems(spec['variables']),
+    validations: objectItems(spec['validations']),
     paramKind:
       paramKind === undefined
         ? undefined
-        : { apiVersion: textOf(paramKind['apiVersion']) ?? '', kind: textOf(paramKind['kind']) ?? '' },
+        : {
+            apiVersion: textOf(paramKind['apiVersion']) ?? '',
+            kind: textOf(paramKind['kind']) ?? '',
+          },
   };
 }
 
@@ -72,7 +75,7 @@ export function readBinding(object: JsonObject): Binding | undefined {
   if (!isKind(object, 'ValidatingAdmissionPolicyBinding')) return undefined;
   const spec = schemaAt(object, 'spec') ?? {};
   const match = schemaAt(spec, 'matchResources');
-  const actions = textsOf(spec['validationActions']);
+  const actions = stringItems(spec['validationActions']);
   const action = actions.includes('Deny') ? 'error' : actions.includes('Warn') ? 'warning' : undefined;
   return {
     name: nameOf(object),

@@ -1,9 +1,9 @@
 import type { JsonObject } from '#core/object/object.ts';
-import type { Evaluator } from './cel/evaluator.ts';
+import type { CelEvaluator } from './cel/evaluator.ts';
 import { withUnknown } from './cel/unknown.ts';
 import { plainValue } from './typed-value.ts';
 
-export interface RequestFacts {
+export interface RequestAttributes {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
@@ -13,7 +13,7 @@ export interface RequestFacts {
   readonly name: string;
   /** Undefined if the manifest has no namespace; empty for a cluster-scoped object. */
   readonly namespace: string | undefined;
-  readonly operation: Operation;
+  readonly operation: AdmissionOperation;
   readonly dryRun: boolean;
   readonly user: { readonly username: string; readonly groups: readonly string[] } | undefined;
 }
@@ -22,9 +22,9 @@ const USER_UNKNOWN = 'the requesting user is unknown offline';
 const NAMESPACE_UNKNOWN = 'the namespace is unknown offline';
 
 /** Builds the CEL variable `request`. Fields that only the API server knows are marked unknown. */
-export function requestValue(
-  facts: RequestFacts,
-  { reportUnknown }: Evaluator,
+export function celRequestVariable(
+  facts: RequestAttributes,
+  { reportUnknown }: CelEvaluator,
 ): ReadonlyMap<string, unknown> {
   const { group, version, kind, resource, subresource, name, namespace, operation, dryRun, user } = facts;
   const type = plainValue({ group, version, kind });
@@ -64,7 +64,11 @@ const SERVER_SET_FIELDS: ReadonlyMap<string, string> = new Map([
   ['namespace', NAMESPACE_UNKNOWN],
 ]);
 
-export function objectValue(object: unknown, facts: RequestFacts, { reportUnknown }: Evaluator): unknown {
+export function objectValue(
+  object: unknown,
+  facts: RequestAttributes,
+  { reportUnknown }: CelEvaluator,
+): unknown {
   if (!(object instanceof Map)) return object;
   const metadata: unknown = object.get('metadata');
   if (!(metadata instanceof Map)) return object;
@@ -78,11 +82,11 @@ export function objectValue(object: unknown, facts: RequestFacts, { reportUnknow
   return new Map([...object, ['metadata', withUnknown(entries, unknown, reportUnknown)]]);
 }
 
-export type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
+export type AdmissionOperation = 'CREATE' | 'UPDATE' | 'DELETE';
 
 /** A create, update or delete to check against the rules. */
 export interface AdmissionRequest {
-  readonly operation: Operation;
+  readonly operation: AdmissionOperation;
   /** Undefined on delete. */
   readonly object?: JsonObject;
   /** Undefined on create. */

@@ -10,13 +10,13 @@ export function schemaAt(schema: Schema, key: string): Schema | undefined {
 }
 
 /** Returns the schema of a property or map entry. */
-export function propertyOf(schema: Schema, name: string): Schema | undefined {
+export function propertySchema(schema: Schema, name: string): Schema | undefined {
   const properties = schemaAt(schema, 'properties') ?? {};
   if (Object.hasOwn(properties, name)) return schemaAt(properties, name);
   return schemaAt(schema, 'additionalProperties');
 }
 
-export function hasFields(schema: Schema): boolean {
+export function declaresProperties(schema: Schema): boolean {
   return isObject(schema['properties']);
 }
 
@@ -28,11 +28,11 @@ export function isNullable(schema: Schema): boolean {
   return schema['nullable'] === true;
 }
 
-export function keepsUnknown(schema: Schema): boolean {
+export function preservesUnknownFields(schema: Schema): boolean {
   return schema['x-kubernetes-preserve-unknown-fields'] === true;
 }
 
-export function textsOf(value: Json | undefined): readonly string[] {
+export function stringItems(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
 }
 
@@ -41,7 +41,7 @@ export function labelsOf(object: JsonObject): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, String(value)]));
 }
 
-export function objectsOf(value: Json | undefined): readonly JsonObject[] {
+export function objectItems(value: Json | undefined): readonly JsonObject[] {
   return Array.isArray(value) ? value.filter(isObject) : [];
 }
 

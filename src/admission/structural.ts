@@ -3,11 +3,11 @@ import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import {
   isIntOrString,
   isNullable,
-  keepsUnknown,
-  propertyOf,
+  preservesUnknownFields,
+  propertySchema,
   type Schema,
   schemaAt,
-  textsOf,
+  stringItems,
 } from './schema.ts';
 
 /** These fields of a resource are never pruned. */
@@ -17,8 +17,8 @@ type Entry = readonly [name: string, value: Json];
 
 function admittedEntry([name, value]: Entry, schema: Schema, isWhole: boolean): readonly Entry[] {
   if (isWhole && OBJECT_FIELDS.includes(name)) return [[name, value]];
-  const property = propertyOf(schema, name);
-  if (property === undefined) return keepsUnknown(schema) ? [[name, value]] : [];
+  const property = propertySchema(schema, name);
+  if (property === undefined) return preservesUnknownFields(schema) ? [[name, value]] : [];
   const kept = admittedValue(value, property);
   return kept === undefined ? [] : [[name, kept]];
 }
@@ -48,7 +48,7 @@ function admittedValue(value: Json, schema: Schema): Json | undefined {
 }
 
 /** Prunes unknown fields and nulls and applies defaults, as the API server does before validation. */
-export function admitted(object: JsonObject, schema: Schema): JsonObject {
+export function pruneAndApplyDefaults(object: JsonObject, schema: Schema): JsonObject {
   return admittedFields(object, schema, true);
 }
 
@@ -81,12 +81,12 @@ function violationInside(value: Json, schema: Schema): FieldPath | undefined {
     return firstViolation(value.map((item: Json, index) => [index, item, items]));
   }
   if (!isObject(value)) return undefined;
-  const missing = textsOf(schema['required']).find((name) => !Object.hasOwn(value, name));
+  const missing = stringItems(schema['required']).find((name) => !Object.hasOwn(value, name));
   if (missing !== undefined) return [missing];
   if (exceeds(Object.keys(value).length, schema['maxProperties'])) return [];
   return firstViolation(
     Object.entries(value).flatMap(([name, member]): [string, Json, Schema][] => {
-      const property = propertyOf(schema, name);
+      const property = propertySchema(schema, name);
       return property === undefined ? [] : [[name, member, property]];
     }),
   );

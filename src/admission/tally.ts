@@ -7,29 +7,29 @@ export interface RuleName {
   readonly part: string;
 }
 
-export function definitionOwner(name: string): string {
+export function crdRuleOwner(name: string): string {
   return `definition ${name}`;
 }
 
-export function policyOwner(name: string): string {
+export function policyRuleOwner(name: string): string {
   return `policy ${name}`;
 }
 
-export interface OpenRule extends RuleName {
+export interface UnevaluatedRule extends RuleName {
   readonly reason: string;
 }
 
 /** Tracks which rules were evaluated and which could not be. */
-export interface Tally {
+export interface RuleTracker {
   readonly evaluated: (rule: RuleName) => void;
   readonly open: (rule: RuleName, reason: string) => void;
   readonly count: () => number;
-  readonly openRules: () => readonly OpenRule[];
+  readonly openRules: () => readonly UnevaluatedRule[];
 }
 
-export function createTally(): Tally {
+export function createRuleTracker(): RuleTracker {
   const evaluated = new Set<string>();
-  const open = new Map<string, OpenRule>();
+  const open = new Map<string, UnevaluatedRule>();
   const idOf = ({ owner, part }: RuleName): string => `${owner}\n${part}`;
   return {
     evaluated: (rule) => {

@@ -2,8 +2,26 @@ import { Duration } from '@marcbachmann/cel-js/evaluator';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { asListType } from './cel/list-type.ts';
-import { escapedName } from './field-name.ts';
-import { hasFields, propertyOf, type Schema, schemaAt, textsOf } from './schema.ts';
+import { declaresProperties, propertySchema, type Schema, schemaAt, stringItems } from './schema.ts';
+
+const KEYWORDS: ReadonlySet<string> = new Set([
+  ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if'],
+  ...['import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
+]);
+
+const SIGNS: Readonly<Record<string, string>> = {
+  __: '__underscores__',
+  '.': '__dot__',
+  '-': '__dash__',
+  '/': '__slash__',
+};
+
+/** Escapes a property name for CEL. Returns undefined if CEL cannot address it. */
+function escapeCelFieldName(name: string): string | undefined {
+  if (KEYWORDS.has(name)) return `__${name}__`;
+  if (!/^[A-Za-z_./-][A-Za-z0-9_./-]*$/.test(name)) return undefined;
+  return name.replace(/__|[./-]/g, (sign) => SIGNS[sign] ?? sign);
+}
 
 /** Prefix for map entries that count in comparisons but that expressions cannot read. */
 const HIDDEN = '\0';
@@ -20,8 +38,8 @@ export function plainValue(value: Json | undefined): unknown {
 function fieldsOf(value: JsonObject, schema: Schema): ReadonlyMap<string, unknown> {
   const fields = new Map<string, unknown>();
   for (const [name, member] of Object.entries(value)) {
-    const property = propertyOf(schema, name);
-    const escaped = escapedName(name);
+    const property = propertySchema(schema, name);
+    const escaped = escapeCelFieldName(name);
     if (member === null || property === undefined || escaped === undefined)
       fields.set(HIDDEN + name, plainValue(member));
     else fields.set(escaped, typedValue(member, property));
@@ -44,7 +62,7 @@ function listOf(value: readonly Json[], schema: Schema): readonly unknown[] {
   const type = schema['x-kubernetes-list-type'];
   if (type === 'set') return asListType(list, { is: 'set' });
   if (type !== 'map') return list;
-  const keys = textsOf(schema['x-kubernetes-list-map-keys']).map((key) => escapedName(key) ?? key);
+  const keys = stringItems(schema['x-kubernetes-list-map-keys']).map((key) => escapeCelFieldName(key) ?? key);
   return asListType(list, { is: 'map', keys });
 }
 
@@ -98,5 +116,5 @@ export function typedValue(value: Json, schema: Schema): unknown {
   if (typeof value === 'number') return schema['type'] === 'number' ? value : plainValue(value);
   if (Array.isArray(value)) return listOf(value, schema);
   if (!isObject(value)) return value;
-  return hasFields(schema) ? fieldsOf(value, schema) : entriesOf(value, schema);
+  return declaresProperties(schema) ? fieldsOf(value, schema) : entriesOf(value, schema);
 }

@@ -1,9 +1,9 @@
-import { type ListField, type ObjectField, readItem, readList, readObject, report } from '#api/field.ts';
-import { dnsLabelProblem } from '#api/metadata.ts';
-import { compareQuantity, parseQuantity, quantityProblem } from '#api/quantity.ts';
-import { checkTexts, readChoice, readRequiredText, readText } from '#api/read-scalar.ts';
-import { plain } from '#api/shown-value.ts';
 import type { Json } from '#core/object/object.ts';
+import { type ListField, type ObjectField, readItem, readList, readObject, report } from './field.ts';
+import { dnsLabelProblem } from './metadata.ts';
+import { compareQuantity, parseQuantity, quantityProblem } from './quantity.ts';
+import { checkTexts, readChoice, readRequiredText, readText } from './read-scalar.ts';
+import { escapeForMessage } from './shown-value.ts';
 
 const UNITS: ReadonlySet<string> = new Set(['', 'm', 'k', 'M', 'G', 'Ki', 'Mi', 'Gi', 'Ti']);
 const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'] as const;
@@ -65,7 +65,11 @@ function checkAmounts(amounts: ObjectField): void {
     const problem = quantityProblem(value);
     if (problem !== undefined) report(amounts, [resource], { kind: 'invalid', value, detail: problem });
     else if (String(value).startsWith('-') && parseQuantity(value)?.sign === -1) {
-      report(amounts, [resource], { kind: 'invalid', value, detail: 'must be greater than or equal to 0' });
+      report(amounts, [resource], {
+        kind: 'invalid',
+        value,
+        detail: 'must be greater than or equal to 0',
+      });
     }
   }
 }
@@ -102,7 +106,7 @@ function checkResources(container: ObjectField, key: string): void {
     const value = requests.value[resource] ?? 0;
     const limit = limits.value[resource];
     if (!exceeds(value, limit)) continue;
-    const detail = `must be less than or equal to ${plain(resource)} limit of ${limit}`;
+    const detail = `must be less than or equal to ${escapeForMessage(resource)} limit of ${limit}`;
     report(requests, [resource], { kind: 'invalid', value, detail });
   }
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { JsonObject } from '#core/object/object.ts';
-import type { CelRule, Note, Notes } from './custom-resource.ts';
+import type { CelRule, FieldNote, Notes } from './custom-resource.ts';
 
 /** The maximum length of an object name or label key prefix. */
 const MAX_NAME = 253;
@@ -13,7 +13,7 @@ export const INT64 = { format: 'int64' } as const;
 export const INT32 = { format: 'int32' } as const;
 export const OBJECT_NAME = { maxLength: MAX_NAME } as const;
 
-export function time(description: string): Note {
+export function time(description: string): FieldNote {
   return { description, more: { format: 'date-time' } };
 }
 

@@ -14,7 +14,7 @@ export function celRule(rule: string, what: string, fix: string, fieldPath?: str
 }
 
 /** CRD details that a zod schema cannot express. */
-export interface Note {
+export interface FieldNote {
   readonly description: string;
   readonly default?: Json;
   readonly rules?: readonly CelRule[];
@@ -30,7 +30,7 @@ interface Replacement {
 /** The notes for a field and its children. */
 export type NoteTree =
   | Replacement
-  | (Note & { readonly fields?: Readonly<Record<string, NoteTree>>; readonly items?: NoteTree });
+  | (FieldNote & { readonly fields?: Readonly<Record<string, NoteTree>>; readonly items?: NoteTree });
 
 type Inner<Schema> = Schema extends z.ZodMiniOptional<infer Wrapped> ? Wrapped : Schema;
 
@@ -38,10 +38,10 @@ type Inner<Schema> = Schema extends z.ZodMiniOptional<infer Wrapped> ? Wrapped :
 export type Notes<Schema> =
   | Replacement
   | (Inner<Schema> extends z.ZodMiniObject<infer Shape, infer _Config>
-      ? Note & { readonly fields: { readonly [Field in keyof Shape]: Notes<Shape[Field]> } }
+      ? FieldNote & { readonly fields: { readonly [Field in keyof Shape]: Notes<Shape[Field]> } }
       : Inner<Schema> extends z.ZodMiniArray<infer Item>
-        ? Note & { readonly items: Notes<Item> }
-        : Note);
+        ? FieldNote & { readonly items: Notes<Item> }
+        : FieldNote);
 
 export interface Column {
   readonly name: string;
@@ -65,14 +65,14 @@ interface Described {
   readonly nullable: boolean;
 }
 
-export interface Part<Schema = z.ZodMiniType> {
+export interface CrdSection<Schema = z.ZodMiniType> {
   readonly schema: Schema;
   readonly notes: NoteTree & Notes<Schema>;
 }
 
 interface Typed<Spec, Status> extends Described {
-  readonly spec: Part<Spec>;
-  readonly status: Part<Status>;
+  readonly spec: CrdSection<Spec>;
+  readonly status: CrdSection<Status>;
 }
 
 /** The input for generating a CRD. It is not used during ticks. */

@@ -1,8 +1,8 @@
-import { type Fault, type Issue, issueAt, wrongType } from '#api/issue.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
+import { type FieldProblem, type Issue, issueAt, wrongType } from './issue.ts';
 
 /** The base path and the collected issues of one validation. */
-export interface Check {
+export interface ValidationContext {
   readonly base: FieldPath;
   readonly issues: Issue[];
 }
@@ -11,17 +11,17 @@ export interface Check {
  * A position in the validated value. The path is a linked list that is built only for an issue, because every
  * tick validates every schedule. zod is many times slower for this.
  */
-export interface Field {
-  readonly up: Field | undefined;
+export interface FieldCursor {
+  readonly up: FieldCursor | undefined;
   readonly key: string | number;
-  readonly check: Check;
+  readonly check: ValidationContext;
 }
 
-export interface ObjectField extends Field {
+export interface ObjectField extends FieldCursor {
   readonly value: JsonObject;
 }
 
-export interface ListField extends Field {
+export interface ListField extends FieldCursor {
   readonly value: readonly Json[];
 }
 
@@ -35,7 +35,7 @@ export function isObject(value: Json): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-export function pathOf(field: Field, keys: FieldPath): FieldPath {
+export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
   const path: (string | number)[] = [];
   let at = field;
   while (at.up !== undefined) {
@@ -58,12 +58,12 @@ export function valueAt(value: Json | undefined, path: readonly string[]): Json 
  * Records a validation issue.
  * @param keys the path from the field to the invalid value; empty for the field itself
  */
-export function report(field: Field, keys: FieldPath, fault: Fault): void {
+export function report(field: FieldCursor, keys: FieldPath, fault: FieldProblem): void {
   field.check.issues.push(issueAt(pathOf(field, keys), fault));
 }
 
 /** Treats a missing or null value as empty. Reports a non-object and returns undefined. */
-export function rootObject(value: Json | undefined, check: Check): ObjectField | undefined {
+export function rootObject(value: Json | undefined, check: ValidationContext): ObjectField | undefined {
   if (value === undefined || value === null) return { up: undefined, key: '', check, value: NOTHING };
   if (isObject(value)) return { up: undefined, key: '', check, value };
   check.issues.push(issueAt(check.base, wrongType(value, 'an object')));

@@ -1,6 +1,6 @@
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { plain, shownValue, typeName } from './shown-value.ts';
+import { escapeForMessage, shownValue, typeName } from './shown-value.ts';
 
 export type IssueKind =
   | 'required'
@@ -22,7 +22,7 @@ export interface Issue {
 }
 
 /** An issue without a path. */
-export interface Fault {
+export interface FieldProblem {
   readonly kind: IssueKind;
   /** Omitted if the API server omits it. */
   readonly value?: Json;
@@ -49,14 +49,14 @@ export function pathText(path: FieldPath): string {
   let text = '';
   for (const key of path) {
     if (typeof key === 'number') text += `[${key}]`;
-    else if (!PLAIN_KEY.test(key)) text += `[${plain(key)}]`;
+    else if (!PLAIN_KEY.test(key)) text += `[${escapeForMessage(key)}]`;
     else text += text === '' ? key : `.${key}`;
   }
   return text;
 }
 
 /** Formats `Prefix: value: detail`, hiding values that may be credentials. */
-export function issueAt(path: FieldPath, fault: Fault): Issue {
+export function issueAt(path: FieldPath, fault: FieldProblem): Issue {
   const parts = [HEADS[fault.kind]];
   if (fault.value !== undefined) parts.push(shownValue(fault.value, path));
   if (fault.kind === 'type') parts.push(`${pathText(path)} ${fault.detail ?? ''}`);
@@ -69,7 +69,7 @@ export function issueAt(path: FieldPath, fault: Fault): Issue {
  * Describes a value of the wrong type.
  * @param expected a type with its article, such as 'a string'
  */
-export function wrongType(value: Json, expected: string): Fault {
+export function wrongType(value: Json, expected: string): FieldProblem {
   const detail = `must be ${expected}, not ${typeName(value)}`;
   if (typeof value === 'number' && expected === 'a string') {
     return { kind: 'type', value, detail, fix: 'put the value in quotes' };
@@ -84,16 +84,16 @@ export function wrongType(value: Json, expected: string): Fault {
  * Describes an unsupported enum value.
  * @param supported the values, in the order in which the API server lists them
  */
-export function unsupported(value: Json, supported: readonly string[]): Fault {
+export function unsupported(value: Json, supported: readonly string[]): FieldProblem {
   const list = supported.map((one) => `"${one}"`).join(', ');
   return { kind: 'unsupported', value, detail: `supported values: ${list}` };
 }
 
-export function tooMany(count: number, limit: number): Fault {
+export function tooMany(count: number, limit: number): FieldProblem {
   return { kind: 'tooMany', value: count, detail: `must have at most ${limit} items` };
 }
 
-export function tooLong(limit: number): Fault {
+export function tooLong(limit: number): FieldProblem {
   return { kind: 'tooLong', detail: `may not be more than ${limit} bytes` };
 }
 

@@ -1,8 +1,8 @@
-import { type ObjectField, report, valueAt } from '#api/field.ts';
-import { issueAt } from '#api/issue.ts';
-import { byteLength, dnsLabelProblem } from '#api/metadata.ts';
-import { plain } from '#api/shown-value.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { type ObjectField, report, valueAt } from './field.ts';
+import { issueAt } from './issue.ts';
+import { byteLength, dnsLabelProblem } from './metadata.ts';
+import { escapeForMessage } from './shown-value.ts';
 
 /** The identity of the Job. Checks that need an unknown value are skipped. */
 export interface JobContext {
@@ -33,11 +33,11 @@ export function isOtherLabel(key: string, value: Json | undefined, { jobName, ui
 /** The API server rejects conflicting values instead of overwriting them. */
 function checkLabels(spec: ObjectField, shown: string, context: JobContext): void {
   const labels = valueAt(spec.value, TEMPLATE_LABELS);
-  const uid = context.uid === undefined ? 'the uid of the Job' : `'${plain(context.uid)}'`;
+  const uid = context.uid === undefined ? 'the uid of the Job' : `'${escapeForMessage(context.uid)}'`;
   for (const key of [...NAME_LABELS, ...UID_LABELS]) {
     const value = valueAt(labels, [key]);
     if (typeof value !== 'string' || !isOtherLabel(key, value, context)) continue;
-    const detail = `must be ${NAME_LABELS.includes(key) ? `'${plain(shown)}'` : uid}`;
+    const detail = `must be ${NAME_LABELS.includes(key) ? `'${escapeForMessage(shown)}'` : uid}`;
     const fix = 'remove the label; the API server sets it for each Job';
     report(spec, [...TEMPLATE_LABELS, key], { kind: 'invalid', detail, fix });
   }
@@ -49,7 +49,7 @@ function lastIndex(completions: number): string {
 }
 
 /** The number of characters that pod host names need after the Job's name. */
-export function hostNameRoom({ completionMode, completions }: JsonObject): number {
+export function hostNameSuffixLength({ completionMode, completions }: JsonObject): number {
   const isIndexed = completionMode === 'Indexed' && typeof completions === 'number' && completions > 0;
   return isIndexed ? lastIndex(completions).length : 0;
 }
@@ -69,7 +69,7 @@ export function checkJobName(spec: ObjectField, completions: number | undefined,
   if (spec.value.completionMode !== 'Indexed' || completions === undefined || completions <= 0) return;
   const end = lastIndex(completions);
   if (dnsLabelProblem(`${name}${end}`) === undefined) return;
-  const detail = `will not able to create pod with invalid DNS label: ${plain(`${shown}${end}`)}`;
+  const detail = `will not able to create pod with invalid DNS label: ${escapeForMessage(`${shown}${end}`)}`;
   const fix = 'use a shorter name without dots, or fewer completions';
   spec.check.issues.push(issueAt(NAME_PATH, { kind: 'invalid', value: shown, detail, fix }));
 }

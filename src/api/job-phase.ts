@@ -8,7 +8,7 @@ const TERMINAL = ['Complete', 'Failed'] as const;
 const STATUSES: readonly unknown[] = ['True', 'False', 'Unknown'];
 
 /** Describes a malformed status, such as a condition status of unquoted `true`. */
-export function oddJobPart(job: KubeObject): string | undefined {
+export function malformedJobStatus(job: KubeObject): string | undefined {
   if (job.status !== undefined && job.status !== null && !isObject(job.status))
     return 'a status that is not an object';
   const conditions = isObject(job.status) ? job.status.conditions : undefined;
@@ -24,7 +24,7 @@ export function oddJobPart(job: KubeObject): string | undefined {
 
 /** Only Complete or Failed ends a Job. SuccessCriteriaMet and FailureTarget do not. */
 export function jobPhase(job: KubeObject): RunPhase {
-  if (oddJobPart(job) !== undefined) return 'unknown';
+  if (malformedJobStatus(job) !== undefined) return 'unknown';
   if (isConditionTrue(job.status, 'Complete')) return 'succeeded';
   if (isConditionTrue(job.status, 'Failed')) return 'failed';
   return 'running';

@@ -1,3 +1,4 @@
+import type { FieldPath, Json } from '#core/object/object.ts';
 import {
   checkPresent,
   type FieldCheck,
@@ -9,16 +10,15 @@ import {
   report,
   rootObject,
   valueAt,
-} from '#api/field.ts';
-import { type Issue, tooLong, unsupported } from '#api/issue.ts';
-import { checkJobName, isOtherLabel, type JobContext } from '#api/job-name.ts';
-import { checkSelectorField } from '#api/label-selector.ts';
-import { byteLength, domainPathProblem } from '#api/metadata.ts';
-import { checkPodFailurePolicy } from '#api/pod-failure-policy.ts';
-import { checkPodTemplateField, checkTemplateMetadata } from '#api/pod-template.ts';
-import { readBoolean, readChoice, readCount, readText } from '#api/read-scalar.ts';
-import { checkSuccessPolicy } from '#api/success-policy.ts';
-import type { FieldPath, Json } from '#core/object/object.ts';
+} from './field.ts';
+import { type Issue, tooLong, unsupported } from './issue.ts';
+import { checkJobName, isOtherLabel, type JobContext } from './job-name.ts';
+import { checkSelectorField } from './label-selector.ts';
+import { byteLength, domainPathProblem } from './metadata.ts';
+import { checkPodFailurePolicy } from './pod-failure-policy.ts';
+import { checkPodTemplateField, checkTemplateMetadata } from './pod-template.ts';
+import { readBoolean, readChoice, readCount, readText } from './read-scalar.ts';
+import { checkSuccessPolicy } from './success-policy.ts';
 
 /** Counts after defaulting. Invalid values are undefined. */
 interface Counts {

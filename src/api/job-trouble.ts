@@ -1,4 +1,4 @@
-import { type Cause, isLivePod, jobCause } from '#core/decide/pod-cause.ts';
+import { isLivePod, jobCause, type PodCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -12,7 +12,7 @@ import { jobPhase } from './job-phase.ts';
 const START = 30;
 
 /** Whether an unfinished Job should have a ready pod by now, and has none. */
-export function isSuspect(job: KubeObject, now: Instant): boolean {
+export function isJobStalled(job: KubeObject, now: Instant): boolean {
   const { status, metadata } = job;
   const since = timeOf(readTime(status, 'startTime')) ?? timeOf(readTimeValue(metadata.creationTimestamp));
   return (
@@ -23,7 +23,7 @@ export function isSuspect(job: KubeObject, now: Instant): boolean {
   );
 }
 
-export function isWorking(pod: KubeObject): boolean {
+export function hasRunningContainer(pod: KubeObject): boolean {
   return (
     isLivePod(pod) &&
     ['initContainerStatuses', 'containerStatuses']
@@ -33,11 +33,11 @@ export function isWorking(pod: KubeObject): boolean {
 }
 
 /** Requests Warning events, but only if no pod of the Job is running or shows a cause. */
-export function eventsFor(
+export function warningEventReads(
   { metadata }: KubeObject,
   pods: readonly KubeObject[],
 ): readonly LabelledReference[] {
-  if (pods.some(isWorking) || jobCause(metadata.name, pods, []) !== undefined) return [];
+  if (pods.some(hasRunningContainer) || jobCause(metadata.name, pods, []) !== undefined) return [];
   return [{ type: WARNING_EVENT, namespace: metadata.namespace ?? '', labels: {} }];
 }
 
@@ -45,9 +45,9 @@ export function eventsFor(
  * Diagnoses a Job from its pods and Warning events.
  * @param pods the pods that the Job owns
  */
-export function troubleOf(job: KubeObject, pods: readonly KubeObject[], live: Live): Cause | undefined {
+export function diagnoseJob(job: KubeObject, pods: readonly KubeObject[], live: Live): PodCause | undefined {
   const { name, creationTimestamp = '' } = job.metadata;
-  const events = eventsFor(job, pods)
+  const events = warningEventReads(job, pods)
     .map(live.labelled)
     .flatMap((read) => (read.state === 'read' ? read.objects : []))
     // Older events are about an earlier Job of this name.

@@ -1,8 +1,8 @@
-import { isList, isObject, valueAt } from '#api/field.ts';
-import { type Fault, type Issue, issueAt } from '#api/issue.ts';
-import { meaningOf, meansTheSame } from '#api/meaning.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { equalsIgnoringDefaults, withoutApiDefaults } from './api-defaults.ts';
+import { isList, isObject, valueAt } from './field.ts';
+import { type FieldProblem, type Issue, issueAt } from './issue.ts';
 
 /** Immutable fields and their defaults. */
 const FIXED: readonly (readonly [field: string, unset: Json])[] = [
@@ -27,7 +27,7 @@ function objectAt(value: Json | undefined, path: readonly string[]): JsonObject 
 }
 
 /** Unlike the API server, this omits non-scalar values from the message. */
-function rejected(field: FieldPath, value: Json, fault: Pick<Fault, 'detail' | 'fix'>): Issue {
+function rejected(field: FieldPath, value: Json, fault: Pick<FieldProblem, 'detail' | 'fix'>): Issue {
   const isShown = value === null || typeof value !== 'object';
   return issueAt(['spec', ...field], { kind: 'invalid', ...fault, ...(isShown ? { value } : {}) });
 }
@@ -40,7 +40,7 @@ function immutable(field: FieldPath, value: Json, note = ''): Issue {
 function fixedFields(old: JsonObject, fresh: JsonObject): readonly Issue[] {
   return FIXED.flatMap(([field, unset]) => {
     const [before, after] = [old[field] ?? unset, fresh[field] ?? unset];
-    if (meansTheSame(field, before, after)) return [];
+    if (equalsIgnoringDefaults(field, before, after)) return [];
     // A stored Job has a selector, and may have lost managedBy when it was created.
     const mayBeDropped = field === 'managedBy' && before === null && old.selector !== undefined;
     const note = mayBeDropped ? '; Kubernetes before 1.32 drops this field, so remove it there' : '';
@@ -125,8 +125,8 @@ function isKept(old: JsonObject, fresh: JsonObject): boolean {
 }
 
 function templateIssues(old: KubeObject, fresh: JsonObject): readonly Issue[] {
-  const before = meaningOf(specOf(old).template, 'template');
-  const after = meaningOf(fresh.template, 'template');
+  const before = withoutApiDefaults(specOf(old).template, 'template');
+  const after = withoutApiDefaults(fresh.template, 'template');
   if (sameValue(before, after)) return [];
   if (!isOpen(old)) return [immutable(['template'], {})];
   return isKept(objectAt(before, ['spec']), objectAt(after, ['spec']))

@@ -1,5 +1,5 @@
-import { labelValueProblem, qualifiedNameProblem } from '#api/metadata.ts';
-import { quoted } from '#api/shown-value.ts';
+import { labelValueProblem, qualifiedNameProblem } from './metadata.ts';
+import { quoted } from './shown-value.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 

@@ -10,7 +10,7 @@ import {
 } from './label-requirement.ts';
 import { checkLabels, labelValueProblem, qualifiedNameProblem } from './metadata.ts';
 import { checkTexts, readTextMap, readTextOrEmpty } from './read-scalar.ts';
-import { plain } from './shown-value.ts';
+import { escapeForMessage } from './shown-value.ts';
 
 export type LabelMatcher = (labels: Labels) => boolean;
 
@@ -31,7 +31,7 @@ function next(rest: Rest): SelectorToken {
 }
 
 function expected(found: SelectorToken, what: string): { readonly problem: string } {
-  return { problem: `found '${plain(found.text)}', expected: ${what}` };
+  return { problem: `found '${escapeForMessage(found.text)}', expected: ${what}` };
 }
 
 function isSymbol(token: SelectorToken, text: string): boolean {

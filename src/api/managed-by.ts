@@ -1,8 +1,8 @@
-import { pathText } from '#api/issue.ts';
-import { shownValue } from '#api/shown-value.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, JsonObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { pathText } from './issue.ts';
+import { shownValue } from './shown-value.ts';
 
 /** The `spec.managedBy` value of Jobs that Minutehand runs. */
 export const MANAGED_BY = 'minutehand.dev/job';

@@ -1,7 +1,7 @@
-import { type ObjectField, report, rootObject } from '#api/field.ts';
-import { type Issue, issueAt, tooLong } from '#api/issue.ts';
-import { plain } from '#api/shown-value.ts';
 import type { FieldPath, Metadata, OwnerReference } from '#core/object/object.ts';
+import { type ObjectField, report, rootObject } from './field.ts';
+import { type Issue, issueAt, tooLong } from './issue.ts';
+import { escapeForMessage } from './shown-value.ts';
 
 export interface NameRules {
   readonly namespaced: boolean;
@@ -177,7 +177,9 @@ function checkOwners(owners: readonly OwnerReference[]): Issue[] {
   const issues = owners.flatMap((owner, index) => checkOwner(owner, [...base, index]));
   const [first, ...others] = owners.filter((owner) => owner.controller === true);
   for (const other of others) {
-    const names = [first ?? other, other].map((owner) => plain(`${owner.kind}/${owner.name}`)).join(' and ');
+    const names = [first ?? other, other]
+      .map((owner) => escapeForMessage(`${owner.kind}/${owner.name}`))
+      .join(' and ');
     const detail = `Only one reference can have Controller set to true. Found "true" in references for ${names}`;
     issues.push(issueAt(base, { kind: 'invalid', detail }));
   }

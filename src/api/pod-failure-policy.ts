@@ -8,10 +8,10 @@ import {
   readObject,
   report,
   valueAt,
-} from '#api/field.ts';
-import { tooMany, unsupported } from '#api/issue.ts';
-import { qualifiedNameProblem } from '#api/metadata.ts';
-import { readChoice, readIntegers, readText, readTextOrEmpty } from '#api/read-scalar.ts';
+} from './field.ts';
+import { tooMany, unsupported } from './issue.ts';
+import { qualifiedNameProblem } from './metadata.ts';
+import { readChoice, readIntegers, readText, readTextOrEmpty } from './read-scalar.ts';
 
 const MAX_RULES = 20;
 const MAX_PATTERNS = 20;

@@ -1,4 +1,5 @@
-import { checkContainers } from '#api/container.ts';
+import type { FieldPath, Json } from '#core/object/object.ts';
+import { checkContainers } from './container.ts';
 import {
   isAbsent,
   type ObjectField,
@@ -8,11 +9,10 @@ import {
   readStruct,
   report,
   rootObject,
-} from '#api/field.ts';
-import type { Issue } from '#api/issue.ts';
-import { checkAnnotations, checkLabels, dnsLabelProblem } from '#api/metadata.ts';
-import { readInteger, readRequiredText, readTextMap } from '#api/read-scalar.ts';
-import type { FieldPath, Json } from '#core/object/object.ts';
+} from './field.ts';
+import type { Issue } from './issue.ts';
+import { checkAnnotations, checkLabels, dnsLabelProblem } from './metadata.ts';
+import { readInteger, readRequiredText, readTextMap } from './read-scalar.ts';
 
 function checkDeadline(spec: ObjectField, key: string): void {
   const value = readInteger(spec, key, 64);

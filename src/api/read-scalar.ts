@@ -1,6 +1,6 @@
-import { isAbsent, type ObjectField, readList, readObject, report } from '#api/field.ts';
-import { type Fault, unsupported, wrongType } from '#api/issue.ts';
 import type { Json } from '#core/object/object.ts';
+import { isAbsent, type ObjectField, readList, readObject, report } from './field.ts';
+import { type FieldProblem, unsupported, wrongType } from './issue.ts';
 
 interface IntegerRange {
   readonly lowest: number;
@@ -24,7 +24,7 @@ const RANGES: Readonly<Record<32 | 64, IntegerRange>> = {
 
 const WHOLE_NUMBER = /^-?\d{1,15}$/;
 
-export function integerFault(value: Json, bits: 32 | 64): Fault | undefined {
+export function integerProblem(value: Json, bits: 32 | 64): FieldProblem | undefined {
   if (typeof value === 'number') {
     const { lowest, highest, words } = RANGES[bits];
     if (!Number.isInteger(value))
@@ -40,7 +40,7 @@ export function integerFault(value: Json, bits: 32 | 64): Fault | undefined {
 export function readInteger(parent: ObjectField, key: string, bits: 32 | 64): number | undefined {
   const value = parent.value[key];
   if (value === undefined || value === null) return undefined;
-  const fault = integerFault(value, bits);
+  const fault = integerProblem(value, bits);
   if (fault === undefined) return Number(value);
   report(parent, [key], fault);
   return undefined;
@@ -62,7 +62,7 @@ export function readIntegers(parent: ObjectField, key: string): readonly (readon
   if (list === undefined) return found;
   for (let index = 0; index < list.value.length; index++) {
     const value = list.value[index] ?? 0;
-    const fault = integerFault(value, 32);
+    const fault = integerProblem(value, 32);
     if (fault === undefined) found.push([index, Number(value)]);
     else report(list, [index], fault);
   }
@@ -97,7 +97,7 @@ export function readChoice(parent: ObjectField, key: string, choices: readonly s
   return undefined;
 }
 
-export function booleanFault(value: Json): Fault | undefined {
+export function booleanProblem(value: Json): FieldProblem | undefined {
   if (typeof value === 'boolean' || value === null) return undefined;
   const fault = wrongType(value, 'a boolean');
   return value === 'true' || value === 'false' ? { ...fault, fix: `use ${value} without quotes` } : fault;
@@ -105,7 +105,7 @@ export function booleanFault(value: Json): Fault | undefined {
 
 export function readBoolean(parent: ObjectField, key: string): boolean | undefined {
   const value = parent.value[key] ?? null;
-  const fault = booleanFault(value);
+  const fault = booleanProblem(value);
   if (fault !== undefined) report(parent, [key], fault);
   return typeof value === 'boolean' ? value : undefined;
 }

@@ -40,7 +40,7 @@ function visible(text: string): string {
 }
 
 /** Truncates a string and escapes its control characters. */
-export function plain(text: string): string {
+export function escapeForMessage(text: string): string {
   return visible(cut(text));
 }
 

@@ -1,9 +1,9 @@
 import type * as z from 'zod/mini';
-import { pathText } from '#api/issue.ts';
-import { shownValue, typeName } from '#api/shown-value.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
+import { pathText } from './issue.ts';
+import { shownValue, typeName } from './shown-value.ts';
 
 type ZodIssue = z.core.$ZodIssue;
 

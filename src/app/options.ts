@@ -1,6 +1,5 @@
 import type { JsonObject } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { instant } from '#core/time/instant.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
 import { invalidOptions } from './result.ts';
 
 /** Makes every member optional, and allows an explicit `undefined`. */

@@ -8,7 +8,7 @@ import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.t
 import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { KubeConfigLike, Store, Watermark, WriteResult } from '#store/port.ts';
+import type { KubeConfigLike, LeaseLock, Store, WriteResult } from '#store/port.ts';
 import type { LeaseName } from './config/parsers.ts';
 
 /** The schedule kinds and drivers that the application knows. */
@@ -41,7 +41,7 @@ export interface StoreRequest {
   readonly prune: OrphanRemoval | undefined;
 }
 
-export interface ClusterRequest extends ClusterReach {
+export interface ClusterRequest extends ClusterReadScope {
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean;
   readonly kubeconfig?: string | KubeConfigLike | undefined;
@@ -82,10 +82,10 @@ export interface OpenedStore extends Store {
     fields: readonly string[],
   ) => Promise<WriteResult>;
   /** Opens a Lease. Cluster only. `holder` must be unique to the process. */
-  readonly watermark?: (lease: LeaseName & { readonly holder: string }) => Watermark;
+  readonly openLease?: (lease: LeaseName & { readonly holder: string }) => LeaseLock;
 }
 
-export interface ClusterReach {
+export interface ClusterReadScope {
   /** The namespaces to read. Empty means the whole cluster. */
   readonly namespaces: readonly string[];
   /** The namespaces to read if cluster-wide lists are forbidden. */

@@ -1,5 +1,4 @@
-import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
-import { isError } from '#core/model/diagnostic.ts';
+import { type Diagnostic, isError, type Severity } from '#core/model/diagnostic.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
 /** A remark about the call as a whole. A message names an option in backticks. */
@@ -63,7 +62,7 @@ export function invalidOptions(message: string): MinutehandError {
   return new MinutehandError('InvalidOptions', message);
 }
 
-export function diagnosed(code: ErrorCode, diagnostics: readonly Diagnostic[]): MinutehandError {
+export function diagnosticError(code: ErrorCode, diagnostics: readonly Diagnostic[]): MinutehandError {
   return new MinutehandError(code, undefined, diagnostics);
 }
 

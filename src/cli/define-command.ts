@@ -6,7 +6,7 @@ import {
 } from '@stricli/core';
 import type { ExitCode } from './exit-code.ts';
 import type { Io } from './io.ts';
-import { reportingErrors } from './output/stderr.ts';
+import { withErrorReporting } from './output/stderr.ts';
 /** A parsed command, ready to run. */
 export type Invocation = (io: Io) => Promise<ExitCode>;
 
@@ -64,7 +64,7 @@ export function defineCommand<Flags extends object>(definition: CommandDefinitio
     docs: { brief, fullDescription: description },
     func(values, ...args) {
       this.choose((io) =>
-        reportingErrors(io, { 'no-color': values['no-color'] === true }, () =>
+        withErrorReporting(io, { 'no-color': values['no-color'] === true }, () =>
           run(values as FlagValues<Flags>, io, args),
         ),
       );

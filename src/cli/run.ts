@@ -8,14 +8,11 @@ import {
   ExitCode as StricliCode,
   type StricliProcess,
 } from '@stricli/core';
-import type { FlagForms } from './args/argv.ts';
-import { expandFlags } from './args/argv.ts';
+import { expandFlags, type FlagSyntax } from './args/argv.ts';
 import { usageText } from './args/usage-text.ts';
 import { loadCommands } from './commands.ts';
-import type { Context, Invocation } from './define-command.ts';
-import { SHORT_FLAGS } from './define-command.ts';
-import type { ExitCode } from './exit-code.ts';
-import { EXIT } from './exit-code.ts';
+import { type Context, type Invocation, SHORT_FLAGS } from './define-command.ts';
+import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Io } from './io.ts';
 import { startProgress } from './output/progress.ts';
 import { retryReporter } from './output/stderr.ts';
@@ -63,7 +60,7 @@ async function application(name = ''): Promise<Application<Context>> {
   );
 }
 
-const FORMS: FlagForms = {
+const FORMS: FlagSyntax = {
   switches: new Set(['recursive', 'all-namespaces', 'help']),
   letters: new Map([...SHORT_FLAGS, ['h', 'help']]),
 };
@@ -119,7 +116,7 @@ function withTerminalFeedback(io: Io): Io {
 export async function runCli(argv: readonly string[], io: Io): Promise<number> {
   // The shell completion scripts call this hidden command.
   if (argv[0] === '__complete')
-    return (await import('./completion/answer.ts')).answerShell(argv.slice(1), io);
+    return (await import('./completion/answer.ts')).printCompletions(argv.slice(1), io);
   const invocation = await readCommandLine(argv, io);
   return typeof invocation === 'function' ? invocation(withTerminalFeedback(io)) : invocation;
 }

@@ -1,6 +1,5 @@
 import type { ResultStatus } from '#app/result.ts';
-import type { ChangeSet } from '#core/change/change-set.ts';
-import { hasChanges } from '#core/change/change-set.ts';
+import { type ChangeSet, hasChanges } from '#core/change/change-set.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import type { failOnFlags } from './args/flags.ts';
@@ -45,7 +44,7 @@ function isOverBudget(changeSet: ChangeSet): boolean {
   );
 }
 
-export function planCode(
+export function planExitCode(
   status: ResultStatus,
   changeSet: ChangeSet,
   flags: FailOnFlags & { readonly 'detailed-exitcode'?: boolean },
@@ -56,7 +55,7 @@ export function planCode(
 }
 
 /** An exhausted budget is not a failure here: the next tick does the rest. */
-export function reconcileCode(
+export function reconcileExitCode(
   status: ResultStatus,
   changeSet: ChangeSet,
   orders: OrderStates,

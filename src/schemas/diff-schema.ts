@@ -1,8 +1,7 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
 import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
-import type { ObjectChange, StatusBasis, Totals } from '#analysis/diff/diff.ts';
-import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { coverageRowShape } from './coverage-schema.ts';

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { PHASES } from '#analysis/telemetry/tick-record.ts';
+import { TICK_PHASES } from '#analysis/telemetry/tick-record.ts';
 import { CHANGE_VERBS } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
-import { ANSWER_CLASSES, REQUEST_VERBS } from '#core/model/requests.ts';
+import { REQUEST_VERBS, RESPONSE_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
 import { count, type DocumentOf, diagnosticShape, objectRef, published, time } from './schema-parts.ts';
 
@@ -51,7 +51,7 @@ function tick() {
     dryRun: z.optional(z.literal(true).check(z.describe('The server checked every write and stored none'))),
     shard: z.optional(z.strictObject({ index: count(), count: count() })),
     lag: z.optional(lag),
-    durationMs: z.strictObject(exactly([...PHASES, 'total'])),
+    durationMs: z.strictObject(exactly([...TICK_PHASES, 'total'])),
     schedules: z.optional(
       z.strictObject({
         total: count(),
@@ -73,7 +73,7 @@ function tick() {
         total: count(),
         verbs: counts(REQUEST_VERBS, 'Counts by HTTP method, including retries'),
         answers: counts(
-          ANSWER_CLASSES,
+          RESPONSE_CLASSES,
           'Counts by response class; 4xx excludes 429, and none means no response',
         ),
         retries: count(),

@@ -22,7 +22,7 @@ function isStorageSetting([key]: readonly [string, string]): boolean {
 }
 
 /** Reads a directory with rclone. Throws an error that gives the cause. */
-export async function readStorage(
+export async function readBackupStorage(
   path: string,
   secret: Readonly<Record<string, string>>,
   { cwd, env: own }: { readonly cwd: string; readonly env: Readonly<Record<string, string | undefined>> },

@@ -1,33 +1,33 @@
-import { isTiming, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
+import { isTimingLeaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { parseDocuments } from './parse-data.ts';
 
 /** Parses the YAML that patches and Helm values embed as strings, so that changes are found field by field. */
-export function withEmbeddedYaml(value: Json, key = ''): Json {
-  if (Array.isArray(value)) return value.map((item) => withEmbeddedYaml(item, key));
+export function parseEmbeddedYaml(value: Json, key = ''): Json {
+  if (Array.isArray(value)) return value.map((item) => parseEmbeddedYaml(item, key));
   if (isObject(value))
     return Object.fromEntries(
-      Object.entries(value).map(([name, inner]) => [name, withEmbeddedYaml(inner, name)]),
+      Object.entries(value).map(([name, inner]) => [name, parseEmbeddedYaml(inner, name)]),
     );
   const isYaml = typeof value === 'string' && /^(?:patch|patchesStrategicMerge|values)$|\.ya?ml$/.test(key);
-  return isYaml && value.includes('\n') ? comparableText(value) : value;
+  return isYaml && value.includes('\n') ? parseIfYaml(value) : value;
 }
 
 /** A text as data if it is YAML, so that comments and layout do not count as changes. */
-export function comparableText(text: string): Json {
+export function parseIfYaml(text: string): Json {
   const values = parseDocuments('', text).map(({ value }) => (typeof value === 'object' ? value : undefined));
   if (!values.every((value) => value !== undefined)) return text;
-  return withEmbeddedYaml(values.length === 1 ? (values[0] ?? null) : values);
+  return parseEmbeddedYaml(values.length === 1 ? (values[0] ?? null) : values);
 }
 
 /** Describes a custom resource that has a cron expression in its spec and is of a kind that is not forecast. */
-export function unsupportedSchedule(
+export function describeUnsupportedSchedule(
   group: string,
   spec: Json | undefined,
 ): Pick<UnresolvedInput, 'reason' | 'message' | 'content'> | undefined {
   if (!group.includes('.') || group.endsWith('.k8s.io')) return undefined;
-  const timing = leavesOf({ spec: spec ?? null }).filter(isTiming);
+  const timing = leavesOf({ spec: spec ?? null }).filter(isTimingLeaf);
   if (!timing.some(({ value }) => looksLikeCron(value))) return undefined;
   return {
     reason: 'unsupported-kind',

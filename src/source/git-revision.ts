@@ -1,31 +1,31 @@
-import { excludedBy } from './files/exclude.ts';
-import { fileDiagnostic, isAbsence, unreadable } from './files/file-fault.ts';
+import { excludeMatcher } from './files/exclude.ts';
+import { fileDiagnostic, isNotFoundError, unreadable } from './files/file-diagnostics.ts';
 import { listDirectory } from './files/list-directory.ts';
 import {
-  absentPath,
-  type Listing,
+  type FileListing,
+  failedListing,
+  missingPathListing,
   NO_FILES,
-  nothingOf,
-  oneFile,
+  singleFileListing,
   standardInput,
   uniqueFiles,
 } from './files/list-files.ts';
-import { tooLarge } from './files/read-bytes.ts';
+import { fileTooLarge } from './files/read-bytes.ts';
 import { type Blobs, openBlobs } from './git/blobs.ts';
 import type { CommitTree } from './git/commit-tree.ts';
-import { type OpenedCommit, openCommit, type RevisionPlace, unreadObjects } from './git/open-commit.ts';
+import { type OpenedCommit, openCommit, type RevisionOptions, unreadObjects } from './git/open-commit.ts';
 import { pathInCommit } from './git/path-in-commit.ts';
 import { defaultLimits } from './limits.ts';
 import {
   collectManifests,
+  emptyManifestsWith,
   type Manifests,
-  noManifests,
   type ReadFile,
   type ReadOptions,
 } from './manifests.ts';
 import type { Fault } from './text/problem.ts';
 
-export interface RevisionRequest extends RevisionPlace, ReadOptions {
+export interface RevisionRequest extends RevisionOptions, ReadOptions {
   /** Relative paths start at `cwd`, which must be in the repository. */
   readonly paths: readonly string[];
   readonly recursive: boolean;
@@ -43,7 +43,7 @@ export interface RevisionManifests extends Manifests {
  */
 export async function readRevision(request: RevisionRequest): Promise<RevisionManifests> {
   const opened = await openCommit(request);
-  if ('fault' in opened) return unreadRevision(opened.fault);
+  if ('fault' in opened) return failedRevisionResult(opened.fault);
   const { commit, tree } = opened;
   const listing = uniqueFiles(
     request.paths.map((given) => listPath(given, opened, request)),
@@ -51,49 +51,49 @@ export async function readRevision(request: RevisionRequest): Promise<RevisionMa
   );
   const ids = listing.files.flatMap(({ path }) => tree.idOf(path) ?? []);
   const contents = await openBlobs(ids, defaultLimits.fileBytes, request);
-  if (!('blobs' in contents)) return unreadRevision(unreadObjects(request, contents.message));
+  if (!('blobs' in contents)) return failedRevisionResult(unreadObjects(request, contents.message));
   const manifests = await collectManifests(listing, fileReader(tree, contents.blobs), request);
   return { ...manifests, commit: commit.id };
 }
 
-export function unreadRevision(fault: Fault): RevisionManifests {
-  return { ...noManifests({ ...fault, severity: 'error' }), commit: undefined };
+export function failedRevisionResult(fault: Fault): RevisionManifests {
+  return { ...emptyManifestsWith({ ...fault, severity: 'error' }), commit: undefined };
 }
 
 function listPath(
   given: string,
   { commit, tree }: OpenedCommit,
   { revision, recursive, cwd, exclude }: RevisionRequest,
-): Listing {
+): FileListing {
   if (given === standardInput) return invalidPath(standardInput, 'is standard input, which has no revisions');
-  if (excludedBy(exclude)(given)) return NO_FILES;
+  if (excludeMatcher(exclude)(given)) return NO_FILES;
   const path = pathInCommit(given, commit, cwd);
   try {
     const resolved = path === undefined ? undefined : tree.resolve(path);
     if (resolved === undefined) return invalidPath(given, 'is outside the repository');
     const shown = `${revision}:${resolved.slice(1)}`;
-    if (!tree.isFolder(resolved)) return oneFile(shown, resolved);
+    if (!tree.isFolder(resolved)) return singleFileListing(shown, resolved);
     return { ...listDirectory({ tree, path: resolved, shown, recursive, exclude }), absent: [] };
   } catch (error) {
-    if (isAbsence(error)) return absentPath(given);
-    return nothingOf(unreadable(`${revision}:${path?.slice(1) ?? given}`, error));
+    if (isNotFoundError(error)) return missingPathListing(given);
+    return failedListing(unreadable(`${revision}:${path?.slice(1) ?? given}`, error));
   }
 }
 
-function invalidPath(given: string, what: string): Listing {
+function invalidPath(given: string, what: string): FileListing {
   const fault: Fault = {
     code: 'FileUnreadable',
     what: `${given} ${what}`,
     fix: 'specify paths in the current repository, or run the command in the other repository',
   };
-  return nothingOf(fileDiagnostic(given, fault));
+  return failedListing(fileDiagnostic(given, fault));
 }
 
 function fileReader(tree: CommitTree, blobs: Blobs): ReadFile {
   return async ({ path }) => {
     const id = tree.idOf(path);
     const size = id === undefined ? undefined : blobs.sizeOf(id);
-    if (size !== undefined && size > defaultLimits.fileBytes) return tooLarge(defaultLimits.fileBytes);
+    if (size !== undefined && size > defaultLimits.fileBytes) return fileTooLarge(defaultLimits.fileBytes);
     const bytes = id === undefined ? undefined : await blobs.read(id);
     if (bytes !== undefined) return { bytes };
     const what = 'is missing from this clone';

@@ -1,14 +1,14 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { PIPED_IN } from '#core/object/piped-in.ts';
-import { isAbsence } from './files/file-fault.ts';
-import { oneFile } from './files/list-files.ts';
+import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { isNotFoundError } from './files/file-diagnostics.ts';
+import { singleFileListing } from './files/list-files.ts';
 import { defaultLimits } from './limits.ts';
 import {
-  absentDirectory,
   collectManifests,
+  emptyManifestsWith,
   type Manifests,
-  noManifests,
+  missingDirectoryManifests,
   type ReadOptions,
 } from './manifests.ts';
 import { runProgram } from './run-program.ts';
@@ -40,19 +40,19 @@ export async function readKustomization(request: KustomizationRequest): Promise<
   const { dir, cwd, mayBeAbsent = false } = request;
   const path = cwd === undefined ? resolve(dir) : resolve(cwd, dir);
   const found = inspect(path);
-  if (found === 'absent' && mayBeAbsent && !isRemote(dir)) return absentDirectory(dir);
+  if (found === 'absent' && mayBeAbsent && !isRemote(dir)) return missingDirectoryManifests(dir);
   if (found !== 'folder') return failedBuild(notADirectory(dir));
   for (const builder of BUILDERS) {
     const built = await build(builder, request);
     if (built === 'absent') continue;
     if ('fault' in built) return failedBuild(built.fault);
     const shown = [...builder, dir].join(' ');
-    return collectManifests(oneFile(shown, path), () => built, request);
+    return collectManifests(singleFileListing(shown, path), () => built, request);
   }
   return failedBuild({
     code: 'BuildFailed',
     what: `${dir} cannot be built: neither kustomize nor kubectl is on the PATH`,
-    fix: `install one of them, or pipe in what it builds: \`kustomize build DIR ${PIPED_IN}\``,
+    fix: `install one of them, or pipe in what it builds: \`kustomize build DIR ${PIPE_HINT}\``,
   });
 }
 
@@ -60,7 +60,7 @@ function inspect(path: string): 'folder' | 'absent' | 'other' {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'other';
   } catch (error) {
-    return isAbsence(error) ? 'absent' : 'other';
+    return isNotFoundError(error) ? 'absent' : 'other';
   }
 }
 
@@ -116,5 +116,5 @@ function stderrSummary(stderr: Uint8Array): string {
 }
 
 function failedBuild(fault: Fault): Manifests {
-  return noManifests({ ...fault, severity: 'error' });
+  return emptyManifestsWith({ ...fault, severity: 'error' });
 }

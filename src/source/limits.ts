@@ -8,12 +8,12 @@ export interface Limits {
   readonly depth: number;
   /** Tokens per YAML document, about six per line. This bounds the parser's memory. */
   readonly tokens: number;
-  /** Characters that alias expansion may add to one file. Each node counts as at least `nodeWeight`. */
+  /** Characters that alias expansion may add to one file. Each node counts as at least `minNodeSize`. */
   readonly aliasExpansion: number;
 }
 
 /** The size of an empty YAML node in characters. The default alias limit then allows about a million nodes. */
-export const nodeWeight = 16;
+export const minNodeSize = 16;
 
 export const defaultLimits: Limits = {
   fileBytes: 16 * 1024 * 1024,

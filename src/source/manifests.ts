@@ -3,14 +3,14 @@ import { keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { decodeText } from './files/decode-text.ts';
-import { fileDiagnostic, unreadable } from './files/file-fault.ts';
+import { fileDiagnostic, unreadable } from './files/file-diagnostics.ts';
 import type { ManifestFile } from './files/list-directory.ts';
-import { type Listing, listFiles, standardInput } from './files/list-files.ts';
-import { type FileBytes, readBytes, tooLarge } from './files/read-bytes.ts';
+import { type FileListing, listFiles, standardInput } from './files/list-files.ts';
+import { type FileBytes, fileTooLarge, readBytes } from './files/read-bytes.ts';
 import { defaultLimits } from './limits.ts';
 import { rejectDuplicates } from './objects/duplicates.ts';
-import { chartPaths, mayBeRelevant, type Relevance } from './objects/unrelated.ts';
-import { isComplete, type ParsedManifest, parseFile, skipped } from './parse.ts';
+import { chartPathResolver, mayBeRelevant, type Relevance } from './objects/unrelated.ts';
+import { allDocumentsWereRead, type ParsedManifest, parseFile, skippedFileNote } from './parse.ts';
 
 export interface ReadOptions {
   /** Globs of files and directories to leave out. */
@@ -69,12 +69,12 @@ export function readManifests(request: ManifestRequest): Promise<Manifests> {
 const NOTHING: Manifests = { objects: [], diagnostics: [], unusable: [], complete: true, absent: [] };
 
 /** An empty result with one diagnostic. An error marks it as incomplete. */
-export function noManifests(diagnostic: Diagnostic): Manifests {
-  return { ...NOTHING, diagnostics: [diagnostic], complete: isComplete([diagnostic]) };
+export function emptyManifestsWith(diagnostic: Diagnostic): Manifests {
+  return { ...NOTHING, diagnostics: [diagnostic], complete: allDocumentsWereRead([diagnostic]) };
 }
 
 /** The result for a directory that is allowed to be missing. */
-export function absentDirectory(given: string): Manifests {
+export function missingDirectoryManifests(given: string): Manifests {
   return { ...NOTHING, absent: [given] };
 }
 
@@ -83,14 +83,14 @@ export type ReadFile = (file: ManifestFile) => FileBytes | Promise<FileBytes>;
 
 /** Reads the files, from disk or Git, and combines their objects. */
 export async function collectManifests(
-  listing: Listing,
+  listing: FileListing,
   readFile: ReadFile,
   { relevance, keepsTexts = false }: ReadOptions = {},
 ): Promise<Manifests> {
-  const parts: ParsedManifest[] = listing.diagnostics.map(noManifests);
+  const parts: ParsedManifest[] = listing.diagnostics.map(emptyManifestsWith);
   const texts: SourceText[] = [];
   const names = listing.files.map(({ shown }) => shown);
-  const pathInChart = chartPaths(names);
+  const pathInChart = chartPathResolver(names);
   for (const file of listing.files.filter(({ isRendererInput }) => keepsTexts || !isRendererInput)) {
     const { shown, name = '' } = file;
     const read = await bytesOf(file, readFile);
@@ -119,10 +119,10 @@ function uniqueObjects(objects: readonly SourcedObject[], relevance: Relevance |
   const unique = rejectDuplicates(objects);
   const diagnostics = unique.diagnostics.map((one) =>
     one.place && relevance?.kinds.includes(one.object?.kind ?? '') === false
-      ? skipped(one.place, one.what)
+      ? skippedFileNote(one.place, one.what)
       : one,
   );
-  return { ...unique, diagnostics, complete: isComplete(diagnostics) };
+  return { ...unique, diagnostics, complete: allDocumentsWereRead(diagnostics) };
 }
 
 function lenientText(bytes: Uint8Array): string {
@@ -137,19 +137,19 @@ function parseBytes(
   pathInChart: string | undefined,
 ): ParsedManifest {
   const { shown, scanned } = file;
-  if ('diagnostic' in read) return noManifests(read.diagnostic);
+  if ('diagnostic' in read) return emptyManifestsWith(read.diagnostic);
   const decoded = decodeText(read.bytes);
   if ('fault' in decoded) {
     const diagnostic = fileDiagnostic(shown, decoded.fault, 'error', decoded.line);
-    return { ...noManifests(diagnostic), unusable: unusableIn(file, read.bytes) };
+    return { ...emptyManifestsWith(diagnostic), unusable: unusableIn(file, read.bytes) };
   }
   const { text } = decoded;
   const isChartSource = pathInChart?.startsWith('templates/')
     ? text.includes('{{')
     : /^values[^/]*$/.test(pathInChart ?? '');
   if (relevance && scanned && isChartSource) {
-    const note = skipped({ file: shown, line: 1, column: 1 }, 'part of a Helm chart');
-    return { ...noManifests(note), complete: !mayBeRelevant(text, relevance) };
+    const note = skippedFileNote({ file: shown, line: 1, column: 1 }, 'part of a Helm chart');
+    return { ...emptyManifestsWith(note), complete: !mayBeRelevant(text, relevance) };
   }
   return parseFile(shown, text, { scanned, relevance });
 }
@@ -181,5 +181,5 @@ async function readInput({ stdin }: ManifestRequest): Promise<FileBytes> {
   if (stdin === undefined)
     return { fault: { code: 'FileUnreadable', what: 'means standard input, which is not available' } };
   const bytes = await stdin();
-  return bytes.length > defaultLimits.fileBytes ? tooLarge(defaultLimits.fileBytes) : { bytes };
+  return bytes.length > defaultLimits.fileBytes ? fileTooLarge(defaultLimits.fileBytes) : { bytes };
 }

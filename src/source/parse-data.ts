@@ -1,9 +1,9 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { defaultLimits } from './limits.ts';
-import { type FileContext, readPiece } from './read-document.ts';
-import { placesIn } from './text/line-index.ts';
-import { findMark } from './text/marks.ts';
+import { type FileContext, parseDocumentText } from './read-document.ts';
+import { createLineIndex } from './text/line-index.ts';
+import { offsetOfPath } from './text/offset-tree.ts';
 import { splitDocuments } from './text/split-documents.ts';
 
 /** A document that is not a Kubernetes object, such as the configuration. An empty text gives null. */
@@ -42,15 +42,15 @@ export function parseDocuments(
   text: string,
   scalars: FileContext['scalars'] = 'core',
 ): readonly DataDocument[] {
-  const placeAt = placesIn(file, text);
+  const placeAt = createLineIndex(file, text);
   const context = { ...dataContext(file, placeAt), scalars };
   return splitDocuments(text, defaultLimits.documents).flatMap((document) =>
-    readPiece(document, context).map(
+    parseDocumentText(document, context).map(
       ({ built, findings }): DataDocument => ({
         text: document.text,
         lines: [placeAt(document.start).line, placeAt(document.start + document.text.length - 1).line],
         value: findings.failed() ? undefined : built.value,
-        placeOf: (path) => placeAt(findMark(built.marks, path)),
+        placeOf: (path) => placeAt(offsetOfPath(built.marks, path)),
       }),
     ),
   );
@@ -58,11 +58,11 @@ export function parseDocuments(
 
 /** Parses YAML 1.2 or JSON with the same limits as manifests. `off`, `no` and `y` are strings. Never throws. */
 export function parseData(file: string, text: string): ParsedData {
-  const placeAt = placesIn(file, text);
+  const placeAt = createLineIndex(file, text);
   const documents = splitDocuments(text, 2);
   const [first] = documents;
   if (first === undefined) return { value: null, placeOf: () => placeAt(0), diagnostics: [] };
-  const readings = readPiece(first, dataContext(file, placeAt));
+  const readings = parseDocumentText(first, dataContext(file, placeAt));
   const diagnostics = readings.flatMap(({ findings }) =>
     findings.problems().map(({ at, ...finding }): Diagnostic => ({ ...finding, place: placeAt(at) })),
   );
@@ -77,5 +77,5 @@ export function parseData(file: string, text: string): ParsedData {
     });
   }
   const built = readings[0]?.built ?? { value: null, marks: 0 };
-  return { value: built.value, placeOf: (path) => placeAt(findMark(built.marks, path)), diagnostics };
+  return { value: built.value, placeOf: (path) => placeAt(offsetOfPath(built.marks, path)), diagnostics };
 }

@@ -3,10 +3,10 @@ import type { Place, SourcedObject } from '#core/object/object.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import { rejectDuplicates } from './objects/duplicates.ts';
-import { CIPHERTEXT, envelope, isEnvelope } from './objects/encrypted.ts';
-import { type Relevance, skipReason, statedKinds } from './objects/unrelated.ts';
+import { encryptedFileProblem, isWholeFileEncrypted, SOPS_VALUE_PREFIX } from './objects/encrypted.ts';
+import { kindsMentionedIn, type Relevance, skipReason } from './objects/unrelated.ts';
 import { type FileContext, readDocument } from './read-document.ts';
-import { placesIn } from './text/line-index.ts';
+import { createLineIndex } from './text/line-index.ts';
 import type { Fault } from './text/problem.ts';
 import { splitDocuments } from './text/split-documents.ts';
 
@@ -28,7 +28,7 @@ export interface ParsedManifest {
 }
 
 /** Any error or encrypted document can hide an object. */
-export function isComplete(diagnostics: readonly Diagnostic[]): boolean {
+export function allDocumentsWereRead(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'EncryptedFile');
 }
 
@@ -43,7 +43,7 @@ function rejectedFile(file: string, fault: Fault): ParsedManifest {
   return { objects: [], diagnostics: [diagnostic], unusable: [], complete: false };
 }
 
-export function skipped(place: Place, reason: string): Diagnostic {
+export function skippedFileNote(place: Place, reason: string): Diagnostic {
   return { code: 'FileSkipped', severity: 'note', place, what: reason };
 }
 
@@ -63,7 +63,7 @@ export function parseFile(file: string, content: string, options: ParseOptions =
   const limits = { ...defaultLimits, ...options.limits };
   if (content.length > limits.fileBytes)
     return rejectedFile(file, limitExceeded(`${limits.fileBytes} bytes`));
-  if (isEnvelope(content)) return rejectedFile(file, envelope);
+  if (isWholeFileEncrypted(content)) return rejectedFile(file, encryptedFileProblem);
   const text = normalized(content);
   const documents = splitDocuments(text, limits.documents);
   if (documents.length > limits.documents)
@@ -73,8 +73,8 @@ export function parseFile(file: string, content: string, options: ParseOptions =
     limits,
     scalars: 'kubectl',
     scanned: options.scanned === true,
-    hasCiphertext: text.includes(CIPHERTEXT),
-    placeAt: placesIn(file, text),
+    hasCiphertext: text.includes(SOPS_VALUE_PREFIX),
+    placeAt: createLineIndex(file, text),
     expansion: 0,
     documents: 0,
   };
@@ -86,11 +86,12 @@ export function parseFile(file: string, content: string, options: ParseOptions =
       const reason = skipReason(source.text, document.diagnostics, context.scanned, relevance);
       if (reason === undefined) return document;
       // Garbled text may be the remains of a manifest, whose recorded state must not be pruned.
-      mayHideObjects ||= !isComplete(document.diagnostics) && statedKinds(source.text).length === 0;
+      mayHideObjects ||=
+        !allDocumentsWereRead(document.diagnostics) && kindsMentionedIn(source.text).length === 0;
       return {
         objects: [],
         unusable: [],
-        diagnostics: [skipped(context.placeAt(source.start), reason)],
+        diagnostics: [skippedFileNote(context.placeAt(source.start), reason)],
       };
     }),
   );
@@ -99,7 +100,7 @@ export function parseFile(file: string, content: string, options: ParseOptions =
     objects: read.flatMap((document) => document.objects),
     diagnostics,
     unusable: read.flatMap((document) => document.unusable),
-    complete: isComplete(diagnostics) && !mayHideObjects,
+    complete: allDocumentsWereRead(diagnostics) && !mayHideObjects,
   };
 }
 
@@ -112,5 +113,5 @@ export function parseManifest(file: string, text: string, options: ParseOptions 
   const unique = rejectDuplicates(parsed.objects);
   const diagnostics = [...parsed.diagnostics, ...unique.diagnostics];
   const unusable = [...parsed.unusable, ...unique.unusable];
-  return { objects: unique.objects, diagnostics, unusable, complete: isComplete(diagnostics) };
+  return { objects: unique.objects, diagnostics, unusable, complete: allDocumentsWereRead(diagnostics) };
 }

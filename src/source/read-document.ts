@@ -1,21 +1,21 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
-import { JsonFault, readJson } from './json/read-json.ts';
+import { JsonParseError, readJson } from './json/read-json.ts';
 import type { Limits } from './limits.ts';
-import { interpret, isForeign } from './objects/interpret.ts';
-import { locate } from './objects/locate.ts';
-import { lostObjects } from './objects/lost-objects.ts';
+import { isNonKubernetesDocument, objectsInDocument } from './objects/interpret.ts';
+import { attributeToObject } from './objects/locate.ts';
+import { findUnusableObjects } from './objects/unusable-objects.ts';
 import type { BuildContext } from './text/build-context.ts';
-import { type Built, builtScalar } from './text/built.ts';
-import { tooDeep } from './text/describe.ts';
-import { collectFindings, type Findings } from './text/findings.ts';
-import type { PlaceAt } from './text/line-index.ts';
+import { tooDeepProblem } from './text/describe.ts';
+import { createProblemCollector, type ProblemCollector } from './text/findings.ts';
+import type { OffsetToPosition } from './text/line-index.ts';
+import { type ParsedValue, parsedScalar } from './text/parsed-value.ts';
 import type { Fault, Problem } from './text/problem.ts';
 import type { DocumentText } from './text/split-documents.ts';
 import { buildDocument } from './yaml/build.ts';
 import { composeDocument } from './yaml/compose.ts';
-import { explainFault } from './yaml/explain-fault.ts';
+import { explainSyntaxError } from './yaml/explain-syntax-error.ts';
 import type { ScalarRules } from './yaml/scalar.ts';
 import { versionProblem } from './yaml/version-problem.ts';
 
@@ -27,7 +27,7 @@ export interface FileContext {
   readonly hasCiphertext: boolean;
   readonly limits: Limits;
   readonly scalars: ScalarRules;
-  readonly placeAt: PlaceAt;
+  readonly placeAt: OffsetToPosition;
   /** Characters added by aliases so far. See `Limits.aliasExpansion`. */
   expansion: number;
   /** Documents so far. */
@@ -35,9 +35,9 @@ export interface FileContext {
 }
 
 /** A parsed document and its findings. */
-export interface Reading {
-  readonly built: Built;
-  readonly findings: Findings;
+export interface ParsedDocument {
+  readonly built: ParsedValue;
+  readonly findings: ProblemCollector;
   /** The offset of the syntax error, if any. Later content may be missing. */
   readonly brokenAt?: number;
 }
@@ -51,10 +51,10 @@ export interface DocumentObjects {
 
 /** Reads one YAML document or a sequence of JSON values. A document with an error yields no objects. */
 export function readDocument(source: DocumentText, file: FileContext): readonly DocumentObjects[] {
-  return readPiece(source, file).map((reading) => finish(reading, file));
+  return parseDocumentText(source, file).map((reading) => finish(reading, file));
 }
 
-function contextFor(source: DocumentText, file: FileContext, findings: Findings): BuildContext {
+function contextFor(source: DocumentText, file: FileContext, findings: ProblemCollector): BuildContext {
   const { limits, scalars, placeAt, expansion } = file;
   const anchors = new Map();
   return {
@@ -70,19 +70,22 @@ function contextFor(source: DocumentText, file: FileContext, findings: Findings)
   };
 }
 
-function rejectedDocument(problem: Problem, built: Built = builtScalar(null, problem.at)): Reading {
-  const findings = collectFindings();
+function rejectedDocument(
+  problem: Problem,
+  built: ParsedValue = parsedScalar(null, problem.at),
+): ParsedDocument {
+  const findings = createProblemCollector();
   findings.report(problem);
   return { built, findings, brokenAt: problem.at };
 }
 
 /** Parses a rejected text as far as possible, only to identify its objects. */
-function recovered(source: DocumentText, file: FileContext): Built {
+function recovered(source: DocumentText, file: FileContext): ParsedValue {
   const { contents } = composeDocument(source.text, file.limits);
-  return buildDocument(contents, contextFor(source, file, collectFindings()));
+  return buildDocument(contents, contextFor(source, file, createProblemCollector()));
 }
 
-export function readPiece(source: DocumentText, file: FileContext): readonly Reading[] {
+export function parseDocumentText(source: DocumentText, file: FileContext): readonly ParsedDocument[] {
   const control = controlCharacter(source);
   if (control !== undefined) return [rejectedDocument(control, recovered(source, file))];
   const from = /^(?:---)?[ \t\r\n]*/.exec(source.text)?.[0].length ?? 0;
@@ -117,45 +120,49 @@ function controlCharacter({ text, start }: DocumentText): Problem | undefined {
   };
 }
 
-function jsonProblem({ code, at, message }: JsonFault, { start }: DocumentText, { depth }: Limits): Problem {
+function jsonProblem(
+  { code, at, message }: JsonParseError,
+  { start }: DocumentText,
+  { depth }: Limits,
+): Problem {
   const fault: Fault =
-    code === 'LimitExceeded' ? tooDeep(depth) : { code, what: `not valid JSON: ${message}` };
+    code === 'LimitExceeded' ? tooDeepProblem(depth) : { code, what: `not valid JSON: ${message}` };
   return { ...fault, severity: 'error', at: start + at };
 }
 
 interface JsonValues {
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ParsedDocument[];
   /** The offset after the last value. */
   readonly next: number;
-  readonly fault?: JsonFault;
+  readonly fault?: JsonParseError;
 }
 
 function readJsonValues(source: DocumentText, file: FileContext, from: number): JsonValues {
-  const readings: Reading[] = [];
+  const readings: ParsedDocument[] = [];
   let next = from;
   try {
     while (next < source.text.length) {
-      const findings = collectFindings();
+      const findings = createProblemCollector();
       const reading = readJson(contextFor(source, file, findings), next);
       readings.push({ built: reading.built, findings });
       next = reading.next;
     }
   } catch (error) {
-    if (error instanceof JsonFault) return { readings, next, fault: error };
+    if (error instanceof JsonParseError) return { readings, next, fault: error };
     throw error;
   }
   return { readings, next };
 }
 
-function readYaml(source: DocumentText, file: FileContext): readonly Reading[] {
+function readYaml(source: DocumentText, file: FileContext): readonly ParsedDocument[] {
   const { contents, fault, secondAt, limit } = composeDocument(source.text, file.limits);
-  const findings = collectFindings();
+  const findings = createProblemCollector();
   const context = contextFor(source, file, findings);
   const built = buildDocument(contents, context);
   if (limit !== undefined)
     return [rejectedDocument(limitExceeded(limit.name, source.start + limit.at, file.limits), built)];
   if (fault !== undefined) {
-    const problem = explainFault(source.text, fault, contents);
+    const problem = explainSyntaxError(source.text, fault, contents);
     return [rejectedDocument({ ...problem, at: source.start + problem.at }, built)];
   }
   const version = versionProblem(source.text);
@@ -168,7 +175,7 @@ function readYaml(source: DocumentText, file: FileContext): readonly Reading[] {
 }
 
 function limitExceeded(limit: 'depth' | 'tokens', at: number, { depth, tokens }: Limits): Problem {
-  if (limit === 'depth') return { ...tooDeep(depth), severity: 'error', at };
+  if (limit === 'depth') return { ...tooDeepProblem(depth), severity: 'error', at };
   return {
     code: 'LimitExceeded',
     severity: 'error',
@@ -191,12 +198,12 @@ function contentAfterEnd(at: number): Problem {
 }
 
 /** Custom tags indicate another tool's file (CloudFormation, GitLab), which is normal in a scanned directory. */
-function isOtherToolsFile({ built, findings }: Reading, { scanned }: FileContext): boolean {
+function isOtherToolsFile({ built, findings }: ParsedDocument, { scanned }: FileContext): boolean {
   const errors = findings.problems().filter(({ severity }) => severity === 'error');
-  return scanned && isForeign(built.value) && errors.every(({ code }) => code === 'UnknownTag');
+  return scanned && isNonKubernetesDocument(built.value) && errors.every(({ code }) => code === 'UnknownTag');
 }
 
-function finish(reading: Reading, file: FileContext): DocumentObjects {
+function finish(reading: ParsedDocument, file: FileContext): DocumentObjects {
   const { built, findings } = reading;
   file.documents += 1;
   const document = file.documents;
@@ -206,13 +213,14 @@ function finish(reading: Reading, file: FileContext): DocumentObjects {
     own.push(problem);
   };
   const rejected = findings.failed() && !isOtherToolsFile(reading, file);
-  const objects = rejected ? [] : interpret(built, { ...file, place, report });
+  const objects = rejected ? [] : objectsInDocument(built, { ...file, place, report });
   // Ambiguous scalars matter only in Kubernetes manifests.
-  const found = objects === undefined ? [] : findings.problems().map((problem) => locate(problem, built));
+  const found =
+    objects === undefined ? [] : findings.problems().map((problem) => attributeToObject(problem, built));
   const diagnostics = [...found, ...own].map(
     ({ at, ...finding }): Diagnostic => ({ ...finding, place: place(at) }),
   );
   const errors = [...found, ...own].filter(({ severity }) => severity === 'error');
   const lossy = { built, objects: objects ?? [], errors, brokenAt: reading.brokenAt, place };
-  return { objects: objects ?? [], diagnostics, unusable: lostObjects(lossy) };
+  return { objects: objects ?? [], diagnostics, unusable: findUnusableObjects(lossy) };
 }

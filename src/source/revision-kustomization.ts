@@ -1,16 +1,16 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
-import { isAbsence, unreadable } from './files/file-fault.ts';
-import { type OpenedCommit, openCommit, type RevisionPlace } from './git/open-commit.ts';
+import { isNotFoundError, unreadable } from './files/file-diagnostics.ts';
+import { type OpenedCommit, openCommit, type RevisionOptions } from './git/open-commit.ts';
 import { pathInCommit } from './git/path-in-commit.ts';
-import { writeCommit } from './git/write-commit.ts';
-import { type RevisionManifests, unreadRevision } from './git-revision.ts';
+import { extractCommit } from './git/write-commit.ts';
+import { failedRevisionResult, type RevisionManifests } from './git-revision.ts';
 import { type KustomizationRequest, readKustomization } from './kustomization.ts';
-import { absentDirectory } from './manifests.ts';
+import { missingDirectoryManifests } from './manifests.ts';
 import type { Fault } from './text/problem.ts';
 
-export type RevisionKustomizationRequest = RevisionPlace &
+export type RevisionKustomizationRequest = RevisionOptions &
   Pick<KustomizationRequest, 'dir' | 'timeoutMs' | 'relevance' | 'keepsTexts'>;
 
 /**
@@ -21,14 +21,14 @@ export async function readRevisionKustomization(
   request: RevisionKustomizationRequest,
 ): Promise<RevisionManifests> {
   const opened = await openCommit(request);
-  if ('fault' in opened) return unreadRevision(opened.fault);
+  if ('fault' in opened) return failedRevisionResult(opened.fault);
   const found = directoryIn(opened, request);
-  if (found === 'absent') return { ...absentDirectory(request.dir), commit: opened.commit.id };
-  if (typeof found !== 'string') return unreadRevision(found);
+  if (found === 'absent') return { ...missingDirectoryManifests(request.dir), commit: opened.commit.id };
+  if (typeof found !== 'string') return failedRevisionResult(found);
   const directory = await mkdtemp(join(await realpath(tmpdir()), 'minutehand-revision-'));
   try {
-    const fault = await writeCommit(opened, directory, request);
-    if (fault !== undefined) return unreadRevision(fault);
+    const fault = await extractCommit(opened, directory, request);
+    if (fault !== undefined) return failedRevisionResult(fault);
     const { env, timeoutMs } = request;
     const manifests = await readKustomization({
       dir: posix.relative('/', found) || '.',
@@ -62,7 +62,7 @@ function directoryIn(
     const resolved = path === undefined ? undefined : tree.resolve(path);
     if (resolved !== undefined) return resolved;
   } catch (error) {
-    if (isAbsence(error)) return 'absent';
+    if (isNotFoundError(error)) return 'absent';
     return unreadable(`${revision}:${path?.slice(1) ?? dir}`, error);
   }
   const fix = 'specify a directory in the current repository, or run the command in the other repository';

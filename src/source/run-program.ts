@@ -15,7 +15,7 @@ export interface ProgramOptions {
 
 type Failure = 'absent' | 'too-much' | 'too-long' | 'failed';
 
-export type ProgramEnd =
+export type ProgramResult =
   | { readonly ok: true; readonly stdout: Uint8Array }
   | {
       readonly ok: false;
@@ -30,7 +30,7 @@ export async function runProgram(
   program: string,
   args: readonly string[],
   { cwd, env, extendEnv = true, input, timeoutMs, mostBytes }: ProgramOptions,
-): Promise<ProgramEnd> {
+): Promise<ProgramResult> {
   const result = await execa(program, args, {
     ...(cwd === undefined ? {} : { cwd }),
     ...(env === undefined ? {} : { env }),

@@ -4,15 +4,15 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Json, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
-import { unsupportedSchedule, withEmbeddedYaml } from './comparable.ts';
+import { describeUnsupportedSchedule, parseEmbeddedYaml } from './comparable.ts';
 import type { SourceText } from './manifests.ts';
 import { isKustomization } from './objects/kustomization-file.ts';
-import { statedKey } from './objects/object-key.ts';
-import { chartPaths, mayBeRelevant } from './objects/unrelated.ts';
+import { declaredKey } from './objects/object-key.ts';
+import { chartPathResolver, mayBeRelevant } from './objects/unrelated.ts';
 import { type DataDocument, parseDocuments } from './parse-data.ts';
 
 /** One side of a comparison that was read as plain manifests. */
-export interface PlainSide {
+export interface PlainManifests {
   readonly texts: readonly SourceText[];
   readonly objects: readonly SourcedObject[];
 }
@@ -46,7 +46,7 @@ function describeObject(
   if (group === '' && ['ConfigMap', 'Secret'].includes(kind) && context.mentioned.has(name))
     return notRendered('a source of variables or values');
   if (context.types.some((type) => type.group === group && type.kind === kind)) return undefined;
-  return unsupportedSchedule(group, spec);
+  return describeUnsupportedSchedule(group, spec);
 }
 
 function describeData(
@@ -91,7 +91,7 @@ function describe(
     namespace: '',
     name: '',
   };
-  return describeObject(statedKey(value) ?? unnamed, value['spec'], context);
+  return describeObject(declaredKey(value) ?? unnamed, value['spec'], context);
 }
 
 function entriesOf(source: SourceText, context: Context): readonly UnresolvedInput[] {
@@ -100,13 +100,13 @@ function entriesOf(source: SourceText, context: Context): readonly UnresolvedInp
     const { value, placeOf } = document;
     const description = value === null ? undefined : describe(source, document, context);
     if (description === undefined) return [];
-    const object = isObject(value) ? statedKey(value) : undefined;
+    const object = isObject(value) ? declaredKey(value) : undefined;
     return {
       id: `${name} ${object === undefined ? '' : keyId(object)}`,
       file,
       line: placeOf([]).line,
       placeOf,
-      content: typeof value === 'object' ? withEmbeddedYaml(value) : document.text,
+      content: typeof value === 'object' ? parseEmbeddedYaml(value) : document.text,
       ...description,
       ...(object === undefined ? {} : { object }),
     };
@@ -114,9 +114,9 @@ function entriesOf(source: SourceText, context: Context): readonly UnresolvedInp
 }
 
 /** The changed documents of both sides that can affect schedules and that reading plain manifests does not evaluate. */
-export function unevaluatedInputs(
-  base: PlainSide,
-  head: PlainSide,
+export function changedUnevaluatedInputs(
+  base: PlainManifests,
+  head: PlainManifests,
   types: readonly ResourceType[],
 ): readonly [base: readonly UnresolvedInput[], head: readonly UnresolvedInput[]] {
   const texts = [...base.texts, ...head.texts];
@@ -124,8 +124,8 @@ export function unevaluatedInputs(
     ({ file, text }) => KUSTOMIZATION.test(file) || FLUX.test(text) || ARGO.test(text),
   );
   const mentioned = new Set(drivers.flatMap(({ text }) => text.match(/[\w.-]+/g) ?? []));
-  const pathInChart = chartPaths(texts.map(({ file }) => file));
-  const changedOf = (side: PlainSide, other: PlainSide): readonly UnresolvedInput[] => {
+  const pathInChart = chartPathResolver(texts.map(({ file }) => file));
+  const changedOf = (side: PlainManifests, other: PlainManifests): readonly UnresolvedInput[] => {
     const others = Map.groupBy(other.texts, ({ name }) => name);
     const evaluated = Map.groupBy(
       side.objects.map(({ placeOf }) => placeOf?.([])),
@@ -148,6 +148,9 @@ export function unevaluatedInputs(
 }
 
 /** The inputs in one set of files that were not evaluated. */
-export function unevaluatedIn(side: PlainSide, types: readonly ResourceType[]): readonly UnresolvedInput[] {
-  return unevaluatedInputs(side, { texts: [], objects: [] }, types)[0];
+export function unevaluatedIn(
+  side: PlainManifests,
+  types: readonly ResourceType[],
+): readonly UnresolvedInput[] {
+  return changedUnevaluatedInputs(side, { texts: [], objects: [] }, types)[0];
 }

@@ -38,11 +38,11 @@ export type ReadResult =
   | { readonly state: 'missing' }
   | { readonly state: 'failed'; readonly message: string };
 
-export type Preparation =
+export type PrepareResult =
   | { readonly ok: true; readonly diagnostics: readonly Diagnostic[] }
   | { readonly ok: false; readonly diagnostic: Diagnostic };
 
-export interface ListNarrowing {
+export interface ListOptions {
   /** List only these namespaces. Ignored for cluster-scoped types. */
   readonly namespaces?: readonly string[];
   /**
@@ -81,8 +81,8 @@ export interface Store {
   /** The maximum number of concurrent writes to different objects. */
   readonly writesAtOnce: number;
   /** Takes the lock. A tick that writes calls this once, before it lists anything. */
-  prepare(): Promise<Preparation>;
-  list(type: ResourceType, narrowing?: ListNarrowing): Promise<Listing>;
+  prepare(): Promise<PrepareResult>;
+  list(type: ResourceType, narrowing?: ListOptions): Promise<Listing>;
   get(type: ResourceType, key: ObjectKey): Promise<ReadResult>;
   /**
    * Finds an object of any group by kind, using discovery. Cluster-scoped kinds count as not served, because
@@ -154,50 +154,50 @@ export interface Store {
 }
 
 /** Details of a Lease whose expiry is implausibly far in the future. */
-export interface Stuck {
+export interface StuckLease {
   /** How far the last renewal is ahead of our clock. Zero if only the duration is too long. */
   readonly aheadSeconds: number;
 }
 
-export interface Holder {
+export interface LeaseHolder {
   readonly name: string;
   readonly since: Instant | undefined;
   /** The lock expires at this time unless it is renewed. */
   readonly until: Instant;
   /** Set if the expiry is later than a holder with a correct clock could have made it. */
-  readonly stuck?: Stuck;
+  readonly stuck?: StuckLease;
 }
 
 /** The time of the last completed tick. An unparsable time is distinct from none. */
-export type Recorded =
+export type LastCompletedTick =
   | { readonly state: 'none' }
   | { readonly state: 'at'; readonly at: Instant }
   | { readonly state: 'unreadable'; readonly text: string };
 
-export type Released = { readonly ok: true } | { readonly ok: false; readonly message: string };
+export type LeaseReleaseResult = { readonly ok: true } | { readonly ok: false; readonly message: string };
 
 /** A held lease, which allows the process to write. */
 export interface AcquiredLease {
-  readonly recorded: Recorded;
+  readonly recorded: LastCompletedTick;
   /** True once another process may hold the lease. The caller must stop writing. */
   readonly isLost: () => boolean;
   /** Catches up on a renewal that a long computation has delayed. Check `isLost` afterwards. */
   readonly renewIfDue: () => Promise<void>;
   /** Releases the lease and records the completion time, if given. Does nothing if the lease was lost. */
-  readonly release: (completed: Instant | undefined) => Promise<Released>;
+  readonly release: (completed: Instant | undefined) => Promise<LeaseReleaseResult>;
 }
 
-export type Taking =
-  | { readonly state: 'taken'; readonly tenure: AcquiredLease }
-  | { readonly state: 'held'; readonly by: Holder }
+export type LeaseAcquireResult =
+  | { readonly state: 'taken'; readonly lease: AcquiredLease }
+  | { readonly state: 'held'; readonly by: LeaseHolder }
   | { readonly state: 'failed'; readonly message: string; readonly fix?: string };
 
 /** Prevents concurrent ticks and records when the last one completed. */
-export interface Watermark {
+export interface LeaseLock {
   /** The name used in messages. */
   readonly description: string;
   /** Acquires the lease without waiting. An expired lease is taken over. */
-  readonly take: () => Promise<Taking>;
+  readonly take: () => Promise<LeaseAcquireResult>;
 }
 
 export type { Listing };

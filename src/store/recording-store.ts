@@ -1,4 +1,4 @@
-import type { CapturedList, CapturedObject, CapturedSearch, Recording } from '#core/capture/capture.ts';
+import type { CapturedList, CapturedObject, CapturedSearch, RecordedReads } from '#core/capture/capture.ts';
 import { labelledId, liveId } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
@@ -6,7 +6,7 @@ import type { Store } from './port.ts';
 
 export interface Recorder<S extends Store> {
   readonly store: S;
-  readonly recording: () => Recording;
+  readonly recording: () => RecordedReads;
 }
 
 function inOrder<T>(answers: ReadonlyMap<string, T>): readonly T[] {

@@ -1,7 +1,7 @@
 import type { Capture } from '#core/capture/capture.ts';
 import { labelledId, liveId } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { typeId, within } from '#core/model/observed.ts';
+import { restrictToNamespaces, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Listing, Store, WriteResult } from './port.ts';
 
@@ -37,7 +37,7 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
       const listing = lists.get(typeId(type));
       if (listing === undefined && narrowing?.optional) return { state: 'absent' };
       if (listing === undefined) return { state: 'unreadable', reason: notCaptured(`${type.plural} are`) };
-      return type.namespaced ? within(listing, narrowing?.namespaces) : listing;
+      return type.namespaced ? restrictToNamespaces(listing, narrowing?.namespaces) : listing;
     },
     get: async (type, key) => {
       const listing = lists.get(typeId(type));

@@ -31,7 +31,7 @@ interface Verdict {
 
 function verdict(schema: JsonObject, spec: Json, old?: Json, root?: JsonObject): Verdict {
   const admission = createAdmission(readRuleSet([definition(schema, root)]), { types: [], objects: [] });
-  const broken = admission.judge(
+  const broken = admission.check(
     old === undefined
       ? { operation: 'CREATE', object: thing(spec) }
       : { operation: 'UPDATE', object: thing(spec), old: thing(old) },
@@ -149,10 +149,10 @@ test('with a status subresource, CRD rules see a new status only in a status upd
   const rules = { ...apart, spec: { ...(apart['spec'] as JsonObject), versions: [changed] } };
   const admission = createAdmission(readRuleSet([rules]), { types: [], objects: [] });
   const it = { ...thing({}), status: { phase: 'Done' } };
-  expect(admission.judge({ operation: 'CREATE', object: it })).toEqual([]);
-  expect(admission.judge({ operation: 'UPDATE', object: it, old: thing({}) })).toEqual([]);
+  expect(admission.check({ operation: 'CREATE', object: it })).toEqual([]);
+  expect(admission.check({ operation: 'UPDATE', object: it, old: thing({}) })).toEqual([]);
   expect(
-    admission.judge({ operation: 'UPDATE', subresource: 'status', object: it, old: thing({}) }),
+    admission.check({ operation: 'UPDATE', subresource: 'status', object: it, old: thing({}) }),
   ).toHaveLength(1);
 });
 

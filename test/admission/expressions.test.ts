@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { createEvaluator, type Result } from '#admission/cel/evaluator.ts';
+import { type CelResult, createCelEvaluator } from '#admission/cel/evaluator.ts';
 import { plainValue } from '#admission/typed-value.ts';
 import type { Json } from '#core/object/object.ts';
 import { TRUE_EXPRESSIONS } from './true-expressions.ts';
 
-function run(expression: string, self: Json = {}): Result {
-  const compiled = createEvaluator().compile(expression, ['self']);
+function run(expression: string, self: Json = {}): CelResult {
+  const compiled = createCelEvaluator().compile(expression, ['self']);
   if (!compiled.ok) return { state: 'open', reason: compiled.reason };
   return compiled.program.run(new Map([['self', plainValue(self)]]));
 }
@@ -97,7 +97,7 @@ describe('the cost limit of CEL expressions', () => {
   });
 
   test('also bounds the total cost of all evaluations', () => {
-    const evaluator = createEvaluator();
+    const evaluator = createCelEvaluator();
     const compiled = evaluator.compile('self.all(a, self.all(b, b >= 0))', ['self']);
     if (!compiled.ok) throw new Error(compiled.reason);
     const values = new Map([['self', plainValue(Array.from({ length: 600 }, (_, index) => index))]]);

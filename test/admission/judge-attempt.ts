@@ -1,4 +1,4 @@
-import { type Admission, createAdmission } from '#admission/admission.ts';
+import { type AdmissionChecker, createAdmission } from '#admission/admission.ts';
 import type { AdmissionRequest } from '#admission/request.ts';
 import { readRuleSet } from '#admission/rule-set.ts';
 import type { Violation } from '#admission/tally.ts';
@@ -45,10 +45,10 @@ function judgedOf(attempt: Attempt): AdmissionRequest {
 }
 
 /** Returns an evaluator for the files in `policies/`. */
-export function ownAdmission(): Admission {
+export function ownAdmission(): AdmissionChecker {
   return createAdmission(OWN, { types: TYPES, objects: [] });
 }
 
-export function judgeAttempt(admission: Admission, attempt: Attempt): readonly Violation[] {
-  return admission.judge(judgedOf(attempt));
+export function judgeAttempt(admission: AdmissionChecker, attempt: Attempt): readonly Violation[] {
+  return admission.check(judgedOf(attempt));
 }

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { build } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { createAdmission } from '#admission/admission.ts';
-import { ownRules } from '#admission/own-rules.ts';
+import { builtInRules } from '#admission/built-in-rules.ts';
 import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { isFresh } from '#tools/gen/generated.ts';
 import { OWN_RULES } from '#tools/gen/own-rules.ts';
@@ -17,7 +17,7 @@ describe('the admission rules built into the program', () => {
 
   test('give the same results as the files in policies/', () => {
     const files = ownAdmission();
-    const inside = createAdmission(ownRules(), { types: TYPES, objects: [] });
+    const inside = createAdmission(builtInRules(), { types: TYPES, objects: [] });
     for (const { accepted, refused } of RULE_CASES) {
       expect(judgeAttempt(inside, accepted)).toEqual(judgeAttempt(files, accepted));
       expect(judgeAttempt(inside, refused)).toEqual(judgeAttempt(files, refused));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Admission, createAdmission } from '#admission/admission.ts';
-import { mergedRules, readRuleSet } from '#admission/rule-set.ts';
+import { type AdmissionChecker, createAdmission } from '#admission/admission.ts';
+import { mergeRuleSets, readRuleSet } from '#admission/rule-set.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
 const GROUP = 'admissionregistration.k8s.io/v1';
@@ -35,7 +35,7 @@ function pod(metadata: JsonObject = {}, spec: JsonObject = {}): JsonObject {
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'it', namespace: 'a', ...metadata }, spec };
 }
 
-function admission(rules: readonly JsonObject[], objects: readonly JsonObject[] = []): Admission {
+function admission(rules: readonly JsonObject[], objects: readonly JsonObject[] = []): AdmissionChecker {
   return createAdmission(readRuleSet(rules), { types: [], objects });
 }
 
@@ -47,7 +47,7 @@ interface Verdict {
 
 function verdict(rules: readonly JsonObject[], object = pod(), objects: readonly JsonObject[] = []): Verdict {
   const all = admission(rules, objects);
-  const broken = all.judge({ operation: 'CREATE', object });
+  const broken = all.check({ operation: 'CREATE', object });
   return {
     says: broken.map(({ severity, what, path }) =>
       [severity, path.join('.'), what].filter((one) => one !== '').join(' '),
@@ -208,8 +208,8 @@ describe('a ValidatingAdmissionPolicy', () => {
       binding(),
     ]);
     const [before, after] = [pod({}, { a: 1 }), pod({}, { a: 2 })];
-    expect(all.judge({ operation: 'UPDATE', object: before, old: before })).toEqual([]);
-    expect(all.judge({ operation: 'UPDATE', object: after, old: before })).toHaveLength(1);
+    expect(all.check({ operation: 'UPDATE', object: before, old: before })).toEqual([]);
+    expect(all.check({ operation: 'UPDATE', object: after, old: before })).toHaveLength(1);
   });
 
   test('is not applied to admission policies', () => {
@@ -220,8 +220,8 @@ describe('a ValidatingAdmissionPolicy', () => {
   test('from the input replaces a built-in policy of the same name', () => {
     const own = readRuleSet([policy(VALIDATES('false')), binding()]);
     const given = readRuleSet([policy(VALIDATES('true')), binding()]);
-    const all = createAdmission(mergedRules(own, given), { types: [], objects: [] });
-    expect(all.judge({ operation: 'CREATE', object: pod() })).toEqual([]);
+    const all = createAdmission(mergeRuleSets(own, given), { types: [], objects: [] });
+    expect(all.check({ operation: 'CREATE', object: pod() })).toEqual([]);
     expect(all.tally.count()).toBe(1);
   });
 });

@@ -1,14 +1,14 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { regexSearches } from '#admission/cel/regular-expressions.ts';
+import { createRegexSearcher } from '#admission/cel/regular-expressions.ts';
 
 function found(
   expression: string,
   text: string,
   spend: (steps: number) => void = () => {},
 ): string | undefined {
-  return regexSearches({ spend })(text, expression)()?.text;
+  return createRegexSearcher({ spend })(text, expression)()?.text;
 }
 
 describe('a regular expression', () => {

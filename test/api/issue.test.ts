@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { issueAt, pathText, unsupported, wrongType } from '#api/issue.ts';
-import { plain, quoted } from '#api/shown-value.ts';
+import { escapeForMessage, quoted } from '#api/shown-value.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 
 test.each<[FieldPath, string]>([
@@ -27,8 +27,8 @@ describe('strings in validation messages', () => {
   });
 
   test('80 characters are shown in full, and longer strings are truncated', () => {
-    expect(plain('x'.repeat(80))).toBe('x'.repeat(80));
-    expect(plain('x'.repeat(81))).toBe(`${'x'.repeat(79)}…`);
+    expect(escapeForMessage('x'.repeat(80))).toBe('x'.repeat(80));
+    expect(escapeForMessage('x'.repeat(81))).toBe(`${'x'.repeat(79)}…`);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hostNameRoom, type JobContext } from '#api/job-name.ts';
+import { hostNameSuffixLength, type JobContext } from '#api/job-name.ts';
 import { checkJobSpec, checkJobTemplate } from '#api/job-template.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { issueLines } from '#test/api/issue-lines.ts';
@@ -123,5 +123,5 @@ test.each<[string, JsonObject, number]>([
   ['zero completions', indexed({ completions: 0 }), 0],
   ['non-numeric completions', indexed({ completions: 'many' }), 0],
 ])('hostNameRoom reserves the length of the index suffix for %s', (_what, spec, want) => {
-  expect(hostNameRoom(spec)).toBe(want);
+  expect(hostNameSuffixLength(spec)).toBe(want);
 });

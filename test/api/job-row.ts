@@ -14,7 +14,7 @@ export interface JobRow {
 }
 
 export const WORKER = { name: 'worker', image: 'busybox:1.37' };
-export const ON_42 = { onExitCodes: { operator: 'In', values: [42] } };
+export const ON_EXIT_CODE_42 = { onExitCodes: { operator: 'In', values: [42] } };
 export const DISRUPTED = { type: 'DisruptionTarget' };
 
 export function jobSpec(row: Pick<JobRow, 'spec' | 'pod'>): JsonObject {

@@ -8,7 +8,7 @@ import {
   type JobRow,
   jobSpec,
   linesOf,
-  ON_42,
+  ON_EXIT_CODE_42,
   WORKER,
 } from '#test/api/job-row.ts';
 
@@ -45,7 +45,7 @@ const RESTART_POLICY: JobRow[] = [
   },
   {
     name: 'OnFailure with a failure policy',
-    spec: failurePolicy({ action: 'FailJob', ...ON_42 }),
+    spec: failurePolicy({ action: 'FailJob', ...ON_EXIT_CODE_42 }),
     pod: { restartPolicy: 'OnFailure' },
     says: [
       'spec.template.spec.restartPolicy: Invalid value: "OnFailure": only "Never" is supported when podFailurePolicy is specified',
@@ -174,11 +174,14 @@ const REPLACEMENT: JobRow[] = [
   { name: 'TerminatingOrFailed', spec: { podReplacementPolicy: 'TerminatingOrFailed' } },
   {
     name: 'Failed with a failure policy',
-    spec: { podReplacementPolicy: 'Failed', ...failurePolicy({ action: 'Count', ...ON_42 }) },
+    spec: { podReplacementPolicy: 'Failed', ...failurePolicy({ action: 'Count', ...ON_EXIT_CODE_42 }) },
   },
   {
     name: 'TerminatingOrFailed with a failure policy',
-    spec: { podReplacementPolicy: 'TerminatingOrFailed', ...failurePolicy({ action: 'Count', ...ON_42 }) },
+    spec: {
+      podReplacementPolicy: 'TerminatingOrFailed',
+      ...failurePolicy({ action: 'Count', ...ON_EXIT_CODE_42 }),
+    },
     says: ['spec.podReplacementPolicy: Unsupported value: "TerminatingOrFailed": supported values: "Failed"'],
   },
   {
@@ -388,7 +391,7 @@ describe('Job templates', () => {
   test('the fix for an invalid restart policy lists only the allowed values', () => {
     const always = { spec: {}, pod: { restartPolicy: 'Always' } };
     expect(checkJobSpec(jobSpec(always), ['spec'], {})[0]?.fix).toContain('Never');
-    const withPolicy = { ...always, spec: failurePolicy({ action: 'Count', ...ON_42 }) };
+    const withPolicy = { ...always, spec: failurePolicy({ action: 'Count', ...ON_EXIT_CODE_42 }) };
     expect(checkJobSpec(jobSpec(withPolicy), ['spec'], {})[0]?.fix).not.toContain('OnFailure');
   });
 

@@ -1,15 +1,15 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { type Given, type Part, TEMPLATE } from './job-update-row.ts';
+import { type JobOverrides, TEMPLATE_IMMUTABLE, type UpdateCase } from './job-update-row.ts';
 
-const pod = (fields: JsonObject): Part => ({ pod: fields });
-const main = (fields: JsonObject): Part => ({ main: fields });
+const pod = (fields: JsonObject): JobOverrides => ({ pod: fields });
+const main = (fields: JsonObject): JobOverrides => ({ main: fields });
 
-const apart = (term: JsonObject): Part => {
+const apart = (term: JsonObject): JobOverrides => {
   const required = [{ topologyKey: 'zone', labelSelector: { matchLabels: { a: 'b' } }, ...term }];
   return pod({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } } });
 };
 
-const spread = (selector: JsonObject): Part =>
+const spread = (selector: JsonObject): JobOverrides =>
   pod({
     topologySpreadConstraints: [
       { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', ...selector },
@@ -17,7 +17,7 @@ const spread = (selector: JsonObject): Part =>
   });
 
 /** Empty values that the server stores, so that adding or removing them is a change. */
-const STORED: readonly (readonly [what: string, without: Part, empty: Part])[] = [
+const STORED: readonly (readonly [what: string, without: JobOverrides, empty: JobOverrides])[] = [
   ['a security context of a container', {}, main({ securityContext: {} })],
   ['lifecycle hooks', {}, main({ lifecycle: {} })],
   ['capabilities', main({ securityContext: {} }), main({ securityContext: { capabilities: {} } })],
@@ -36,7 +36,7 @@ const STORED: readonly (readonly [what: string, without: Part, empty: Part])[] =
 ];
 
 /** Empty values that equal an omitted field. */
-const SAME_AS_OMITTED: readonly (readonly [what: string, without: Part, empty: Part])[] = [
+const SAME_AS_OMITTED: readonly (readonly [what: string, without: JobOverrides, empty: JobOverrides])[] = [
   ['a security context of the pod', {}, pod({ securityContext: {} })],
   ['resources of a container', {}, main({ resources: {} })],
   ['limits', main({ resources: {} }), main({ resources: { limits: {}, requests: {} } })],
@@ -46,12 +46,12 @@ const SAME_AS_OMITTED: readonly (readonly [what: string, without: Part, empty: P
   ['an emptyDir', pod({ volumes: [{ name: 'a' }] }), pod({ volumes: [{ name: 'a', emptyDir: {} }] })],
 ];
 
-export const EMPTY_ROWS: readonly Given[] = [
-  ...STORED.flatMap(([what, without, empty]): Given[] => [
-    [`adding ${what} with an empty value`, without, empty, [TEMPLATE]],
-    [`removing ${what} with an empty value`, empty, without, [TEMPLATE]],
+export const EMPTY_ROWS: readonly UpdateCase[] = [
+  ...STORED.flatMap(([what, without, empty]): UpdateCase[] => [
+    [`adding ${what} with an empty value`, without, empty, [TEMPLATE_IMMUTABLE]],
+    [`removing ${what} with an empty value`, empty, without, [TEMPLATE_IMMUTABLE]],
   ]),
-  ...SAME_AS_OMITTED.flatMap(([what, without, empty]): Given[] => [
+  ...SAME_AS_OMITTED.flatMap(([what, without, empty]): UpdateCase[] => [
     [`adding ${what} with an empty value`, without, empty],
     [`removing ${what} with an empty value`, empty, without],
   ]),

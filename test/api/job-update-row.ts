@@ -1,7 +1,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 
 /** Overrides for a Job: its spec, pod spec, only container and template metadata. */
-export interface Part {
+export interface JobOverrides {
   readonly spec?: JsonObject;
   readonly pod?: JsonObject;
   readonly main?: JsonObject;
@@ -10,20 +10,20 @@ export interface Part {
 
 export interface UpdateRow {
   readonly what: string;
-  readonly old: Part;
-  readonly fresh: Part;
+  readonly old: JobOverrides;
+  readonly fresh: JobOverrides;
   /** The status of the stored Job. */
   readonly status?: JsonObject;
   /** The errors of the API server. Empty if it accepts the update. */
   readonly says: readonly string[];
 }
 
-export type Given = readonly [
+export type UpdateCase = readonly [
   what: string,
-  old: Part,
-  fresh: Part,
+  old: JobOverrides,
+  fresh: JobOverrides,
   says?: readonly string[],
   status?: JsonObject,
 ];
 
-export const TEMPLATE = 'spec.template: Invalid value: field is immutable';
+export const TEMPLATE_IMMUTABLE = 'spec.template: Invalid value: field is immutable';

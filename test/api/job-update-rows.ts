@@ -1,6 +1,6 @@
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { EMPTY_ROWS } from './job-update-empty.ts';
-import { type Given, type Part, TEMPLATE, type UpdateRow } from './job-update-row.ts';
+import { type JobOverrides, TEMPLATE_IMMUTABLE, type UpdateCase, type UpdateRow } from './job-update-row.ts';
 import { VOLUME_ROWS } from './job-update-volumes.ts';
 
 const POD = 'spec.template.spec: Invalid value: field is immutable';
@@ -16,15 +16,15 @@ const SUSPENDED = {
   lastProbeTime: '2026-01-01T00:00:00Z',
 };
 
-function spec(fields: JsonObject): Part {
+function spec(fields: JsonObject): JobOverrides {
   return { spec: fields };
 }
 
-function pod(fields: JsonObject): Part {
+function pod(fields: JsonObject): JobOverrides {
   return { pod: fields };
 }
 
-function main(fields: JsonObject): Part {
+function main(fields: JsonObject): JobOverrides {
   return { main: fields };
 }
 
@@ -42,9 +42,9 @@ const APART = {
   },
 };
 
-const suspended = (part: Part): Part => ({ ...part, spec: { suspend: true, ...part.spec } });
+const suspended = (part: JobOverrides): JobOverrides => ({ ...part, spec: { suspend: true, ...part.spec } });
 
-const DIRECTIVES: readonly Given[] = [
+const DIRECTIVES: readonly UpdateCase[] = [
   ['a node selector of a suspended Job', suspended({}), suspended(pod({ nodeSelector: { zone: 'a' } }))],
   [
     'tolerations of a suspended Job',
@@ -70,7 +70,7 @@ const DIRECTIVES: readonly Given[] = [
   ],
 ];
 
-const mounted = (mount: JsonObject): Part => ({
+const mounted = (mount: JsonObject): JobOverrides => ({
   pod: { volumes: [{ name: 'a' }] },
   main: { volumeMounts: [mount] },
 });
@@ -80,7 +80,7 @@ const limitInEnv = (fields: JsonObject): JsonObject => ({
 });
 const LIMIT_IN_ENV = limitInEnv({});
 
-const GIVEN: readonly Given[] = [
+const GIVEN: readonly UpdateCase[] = [
   ['no change', {}, {}],
   [
     'changing mutable fields',
@@ -228,27 +228,32 @@ const GIVEN: readonly Given[] = [
     ['spec.selector: Invalid value: field is immutable'],
   ],
   // The template.
-  ['changing the image', {}, main({ image: 'busybox:1.38' }), [TEMPLATE]],
-  ['adding a pod label', {}, { template: { labels: { a: 'b' } } }, [TEMPLATE]],
-  ['adding a node selector', {}, pod({ nodeSelector: { zone: 'a' } }), [TEMPLATE]],
-  ['changing the termination grace period', {}, pod({ terminationGracePeriodSeconds: 0 }), [TEMPLATE]],
-  ['no service account token', {}, pod({ automountServiceAccountToken: false }), [TEMPLATE]],
-  ['changing the restart policy', {}, pod({ restartPolicy: 'OnFailure' }), [TEMPLATE]],
-  ['an argument that is empty', main({ args: ['a'] }), main({ args: ['a', ''] }), [TEMPLATE]],
+  ['changing the image', {}, main({ image: 'busybox:1.38' }), [TEMPLATE_IMMUTABLE]],
+  ['adding a pod label', {}, { template: { labels: { a: 'b' } } }, [TEMPLATE_IMMUTABLE]],
+  ['adding a node selector', {}, pod({ nodeSelector: { zone: 'a' } }), [TEMPLATE_IMMUTABLE]],
+  [
+    'changing the termination grace period',
+    {},
+    pod({ terminationGracePeriodSeconds: 0 }),
+    [TEMPLATE_IMMUTABLE],
+  ],
+  ['no service account token', {}, pod({ automountServiceAccountToken: false }), [TEMPLATE_IMMUTABLE]],
+  ['changing the restart policy', {}, pod({ restartPolicy: 'OnFailure' }), [TEMPLATE_IMMUTABLE]],
+  ['an argument that is empty', main({ args: ['a'] }), main({ args: ['a', ''] }), [TEMPLATE_IMMUTABLE]],
   [
     'adding a container',
     {},
     pod({ containers: [MAIN, { name: 'more', image: 'busybox:1.37' }] }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'containers in another order',
     pod({ containers: [MAIN, { ...MAIN, name: 'more' }] }),
     pod({ containers: [{ ...MAIN, name: 'more' }, MAIN] }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
-  ['removing an environment variable', main({ env: [{ name: 'A', value: '1' }] }), {}, [TEMPLATE]],
-  ['changing the pull policy', {}, main({ imagePullPolicy: 'Always' }), [TEMPLATE]],
+  ['removing an environment variable', main({ env: [{ name: 'A', value: '1' }] }), {}, [TEMPLATE_IMMUTABLE]],
+  ['changing the pull policy', {}, main({ imagePullPolicy: 'Always' }), [TEMPLATE_IMMUTABLE]],
   ['setting the default pull policy', {}, main({ imagePullPolicy: 'IfNotPresent' })],
   [
     'setting the default pull policy of an untagged image',
@@ -269,7 +274,7 @@ const GIVEN: readonly Given[] = [
     'changing a quantity',
     main({ resources: { limits: { cpu: '1' } } }),
     main({ resources: { limits: { cpu: '2' } } }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'setting all defaults explicitly',
@@ -362,22 +367,22 @@ const GIVEN: readonly Given[] = [
     'quantities that round up to different values',
     main({ resources: { requests: { cpu: '0.0011' } } }),
     main({ resources: { requests: { cpu: '1m' } } }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   ['adding a divisor of zero', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '0' }))],
-  ['adding a divisor of one', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '1' })), [TEMPLATE]],
+  ['adding a divisor of one', main(LIMIT_IN_ENV), main(limitInEnv({ divisor: '1' })), [TEMPLATE_IMMUTABLE]],
   // Removed fields.
   [
     'removing readOnly from a mount',
     mounted({ name: 'a', mountPath: '/a', readOnly: true }),
     mounted({ name: 'a', mountPath: '/a' }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'a port that loses its name',
     main({ ports: [{ containerPort: 80, name: 'web' }] }),
     main({ ports: [{ containerPort: 80 }] }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'removing the name of the UDP port that shares a TCP port number',
@@ -393,7 +398,7 @@ const GIVEN: readonly Given[] = [
         { containerPort: 53, protocol: 'UDP' },
       ],
     }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'setting the default protocol of a port that UDP also uses',
@@ -409,25 +414,25 @@ const GIVEN: readonly Given[] = [
     'removing a key from the node selector',
     pod({ nodeSelector: { zone: 'a', disk: 'b' } }),
     pod({ nodeSelector: { zone: 'a' } }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'a secret that is no longer optional',
     main({ env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'a', key: 'b', optional: true } } }] }),
     main({ env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'a', key: 'b' } } }] }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'removing the hostnames of a host alias',
     pod({ hostAliases: [{ ip: '10.0.0.1', hostnames: ['a', 'b'] }] }),
     pod({ hostAliases: [{ ip: '10.0.0.1' }] }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'removing a resource limit',
     main({ resources: { limits: { cpu: '1', memory: '1Gi' } } }),
     main({ resources: { limits: { cpu: '1' } } }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'completions that are null',
@@ -445,7 +450,7 @@ const GIVEN: readonly Given[] = [
     'setting the termination grace period to null',
     pod({ terminationGracePeriodSeconds: 5 }),
     pod({ terminationGracePeriodSeconds: null }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   ...EMPTY_ROWS,
   // A suspended Job.
@@ -480,13 +485,13 @@ const GIVEN: readonly Given[] = [
     'adding a node selector while suspending',
     {},
     suspended(pod({ nodeSelector: { zone: 'a' } })),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'adding a node selector to a started, suspended Job',
     suspended({}),
     suspended(pod({ nodeSelector: { zone: 'a' } })),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
     STARTED,
   ],
   [
@@ -500,7 +505,7 @@ const GIVEN: readonly Given[] = [
     'changing resources of a suspended Job with active pods',
     suspended({}),
     suspended(main({ resources: { limits: { cpu: '1' } } })),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
     { active: 1, ready: 0, terminating: 0 },
   ],
 ];
@@ -514,7 +519,7 @@ export const UPDATE_ROWS: readonly UpdateRow[] = GIVEN.map(([what, old, fresh, s
 }));
 
 export function jobWith(
-  { spec: fields, pod: podFields, main: mainFields, template }: Part,
+  { spec: fields, pod: podFields, main: mainFields, template }: JobOverrides,
   name: string,
 ): KubeObject {
   const containers = [{ ...MAIN, ...mainFields }];

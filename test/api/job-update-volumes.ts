@@ -1,5 +1,5 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { type Given, type Part, TEMPLATE } from './job-update-row.ts';
+import { type JobOverrides, TEMPLATE_IMMUTABLE, type UpdateCase } from './job-update-row.ts';
 
 /** Volume sources, each with its required fields and its defaults. */
 const SPELLED_OUT: readonly (readonly [source: string, given: JsonObject, anyway: JsonObject])[] = [
@@ -36,13 +36,13 @@ const SPELLED_OUT: readonly (readonly [source: string, given: JsonObject, anyway
   ['image', { reference: 'busybox:1.37' }, { pullPolicy: 'IfNotPresent' }],
 ];
 
-const volumeOf = (source: string, fields: JsonObject): Part => ({
+const volumeOf = (source: string, fields: JsonObject): JobOverrides => ({
   pod: { volumes: [{ name: 'a', [source]: fields }] },
 });
 
-export const VOLUME_ROWS: readonly Given[] = [
+export const VOLUME_ROWS: readonly UpdateCase[] = [
   ...SPELLED_OUT.map(
-    ([source, given, anyway]): Given => [
+    ([source, given, anyway]): UpdateCase => [
       `setting the defaults of a volume of type ${source}`,
       volumeOf(source, given),
       volumeOf(source, { ...given, ...anyway }),
@@ -52,13 +52,13 @@ export const VOLUME_ROWS: readonly Given[] = [
     'making a PVC volume read-only',
     volumeOf('persistentVolumeClaim', { claimName: 'a' }),
     volumeOf('persistentVolumeClaim', { claimName: 'a', readOnly: true }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'setting readOnly: false on a CSI volume',
     volumeOf('csi', { driver: 'a.b' }),
     volumeOf('csi', { driver: 'a.b', readOnly: false }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
   [
     'setting the default pull policy of an untagged image volume',
@@ -69,6 +69,6 @@ export const VOLUME_ROWS: readonly Given[] = [
     'changing the pull policy of an image volume',
     volumeOf('image', { reference: 'busybox:1.37' }),
     volumeOf('image', { reference: 'busybox:1.37', pullPolicy: 'Always' }),
-    [TEMPLATE],
+    [TEMPLATE_IMMUTABLE],
   ],
 ];

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { DISRUPTED, failurePolicy, indexed, type JobRow, linesOf, ON_42 } from '#test/api/job-row.ts';
+import {
+  DISRUPTED,
+  failurePolicy,
+  indexed,
+  type JobRow,
+  linesOf,
+  ON_EXIT_CODE_42,
+} from '#test/api/job-row.ts';
 
 const RULES = 'spec.podFailurePolicy.rules';
 const SUPPORTED_ACTIONS = '"Count", "FailIndex", "FailJob", "Ignore"';
@@ -33,32 +40,35 @@ const FAILURE_POLICY: readonly JobRow[] = [
   },
   {
     name: 'FailIndex with a limit',
-    spec: { ...indexed({ backoffLimitPerIndex: 1 }), ...failurePolicy({ action: 'FailIndex', ...ON_42 }) },
+    spec: {
+      ...indexed({ backoffLimitPerIndex: 1 }),
+      ...failurePolicy({ action: 'FailIndex', ...ON_EXIT_CODE_42 }),
+    },
   },
-  { name: 'twenty rules', spec: failurePolicy(...Array(20).fill({ action: 'Ignore', ...ON_42 })) },
+  { name: 'twenty rules', spec: failurePolicy(...Array(20).fill({ action: 'Ignore', ...ON_EXIT_CODE_42 })) },
   {
     name: 'twenty-one rules',
-    spec: failurePolicy(...Array(21).fill({ action: 'Ignore', ...ON_42 })),
+    spec: failurePolicy(...Array(21).fill({ action: 'Ignore', ...ON_EXIT_CODE_42 })),
     says: [`${RULES}: Too many: 21: must have at most 20 items`],
   },
   {
     name: 'no action',
-    spec: failurePolicy(ON_42),
+    spec: failurePolicy(ON_EXIT_CODE_42),
     says: [`${RULES}[0].action: Required value: valid values: ["Count" "FailIndex" "FailJob" "Ignore"]`],
   },
   {
     name: 'an unknown action',
-    spec: failurePolicy({ action: 'Retry', ...ON_42 }),
+    spec: failurePolicy({ action: 'Retry', ...ON_EXIT_CODE_42 }),
     says: [`${RULES}[0].action: Unsupported value: "Retry": supported values: ${SUPPORTED_ACTIONS}`],
   },
   {
     name: 'FailIndex without a limit',
-    spec: failurePolicy({ action: 'FailIndex', ...ON_42 }),
+    spec: failurePolicy({ action: 'FailIndex', ...ON_EXIT_CODE_42 }),
     says: [`${RULES}[0].action: Invalid value: "FailIndex": requires the backoffLimitPerIndex to be set`],
   },
   {
     name: 'codes and conditions in one rule',
-    spec: failurePolicy({ action: 'Count', ...ON_42, onPodConditions: [DISRUPTED] }),
+    spec: failurePolicy({ action: 'Count', ...ON_EXIT_CODE_42, onPodConditions: [DISRUPTED] }),
     says: [`${RULES}[0]: Invalid value: specifying both OnExitCodes and OnPodConditions is not supported`],
   },
   {

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js';
 import { describe, expect, test } from 'vitest';
-import { kubeconfigOf, printing } from '#test/store/cluster/auth/kubeconfig-case.ts';
+import { kubeconfigOf, pluginPrinting } from '#test/store/cluster/auth/kubeconfig-case.ts';
 import { INTERMEDIATE, startTlsServer } from '#test/store/cluster/auth/tls-server.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
@@ -105,7 +105,7 @@ describe('a KubeConfig object', () => {
   });
 
   test("keeps a plugin's output out of the error", async () => {
-    const { app, kubeconfig } = await load(printing('hunter2'));
+    const { app, kubeconfig } = await load(pluginPrinting('hunter2'));
     await expect(app.plan(clusterStore({ kubeconfig }))).rejects.toMatchObject({
       code: 'InvalidConfig',
       message: expect.not.stringContaining('hunter'),

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { broken, healthy, notifyWorld } from '#test/cli/notify/world.ts';
+import { broken, healthy, notificationFixture } from '#test/cli/notify/world.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
@@ -173,7 +173,7 @@ test('status reports a slot that no tick started as overdue', async () => {
 });
 
 test('the library notifies and sends a test message, and a capture has no sinks', async () => {
-  const { cwd, env, tick, received } = await notifyWorld();
+  const { cwd, env, tick, received } = await notificationFixture();
   await tick(0, [healthy('a')]);
   await tick(1, [broken('a')], ['--dry-run=client']);
   const minutehand = createMinutehand({ cwd, env });

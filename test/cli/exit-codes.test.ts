@@ -1,11 +1,11 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { planCode, reconcileCode } from '#cli/tick-exit-code.ts';
+import { planExitCode, reconcileExitCode } from '#cli/tick-exit-code.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { instant } from '#core/time/instant.ts';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
@@ -34,7 +34,7 @@ interface Row {
   readonly files: Readonly<Record<string, string>>;
   readonly argv: readonly string[];
   readonly code: number;
-  readonly world?: CliWorld;
+  readonly world?: CliOverrides;
 }
 
 const ROWS: readonly Row[] = [
@@ -315,17 +315,17 @@ describe('the exit code is', () => {
   });
 
   test('3 when some writes of reconcile failed', () => {
-    expect(reconcileCode('partial', emptyChangeSet(), [], {})).toBe(3);
-    expect(reconcileCode('complete', emptyChangeSet(), [], {})).toBe(0);
+    expect(reconcileExitCode('partial', emptyChangeSet(), [], {})).toBe(3);
+    expect(reconcileExitCode('complete', emptyChangeSet(), [], {})).toBe(0);
   });
 
   test('3 when the deletes of a plan exceed the budget', () => {
     const diagnostics = [
       { code: 'BudgetExhausted', severity: 'warning', what: '2 deletes are left' },
     ] as const;
-    expect(planCode('complete', { ...emptyChangeSet(), diagnostics }, { 'detailed-exitcode': false })).toBe(
-      3,
-    );
+    expect(
+      planExitCode('complete', { ...emptyChangeSet(), diagnostics }, { 'detailed-exitcode': false }),
+    ).toBe(3);
   });
 });
 

@@ -3,7 +3,7 @@ import { rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
@@ -126,7 +126,7 @@ describe('control sequences in messages, annotations and file names', () => {
     ['explain', 'cronjob/ansi', '-n', 'harbor'],
     ['explain', 'etcddefragpolicy/held', '-n', 'vault-a'],
   ];
-  const STREAMS: readonly (readonly [string, CliWorld])[] = [
+  const STREAMS: readonly (readonly [string, CliOverrides])[] = [
     ['a terminal', { terminal: { stdout: true, stderr: true, columns: 100 }, env: { NO_COLOR: '1' } }],
     ['a pipe', {}],
   ];

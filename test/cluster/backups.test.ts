@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { backUp, creep, deletePlan, editClass, endPods, restore } from './backups/chain.ts';
+import { backUp, deletePlan, editClass, endPods, restore, tickOneWriteAtATime } from './backups/chain.ts';
 import {
   backupJobs,
   backups,
-  furnish,
+  createTenant,
+  installBackupFixtures,
   jobs,
   minutehand,
-  moveIn,
   readPlan,
   restoreJobs,
   type Tenant,
@@ -18,7 +18,7 @@ import { OTHER_CONTROLLERS } from './built-in/worlds.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, readDefinitions } from './world/definitions.ts';
 
 /** Cozystack's own CRDs. They are not part of this repository, so their tests are skipped without them. */
 const SHARED = '../shared/upstream-crds';
@@ -35,7 +35,7 @@ async function onlyName(list: Promise<readonly { readonly name: string }[]>): Pr
 function describeChain(serverOf: () => ApiServer): void {
   let tenant: Tenant;
   beforeAll(async () => {
-    tenant = await moveIn(serverOf(), 'tenant-shop', 'succeeded');
+    tenant = await createTenant(serverOf(), 'tenant-shop', 'succeeded');
   });
 
   test('a due Plan produces a Ready Backup in three ticks', { timeout: MINUTES }, async () => {
@@ -114,7 +114,7 @@ function describeChain(serverOf: () => ApiServer): void {
   test("a failed Job fails the BackupJob with the Job's reason, and creates no Backup", {
     timeout: MINUTES,
   }, async () => {
-    const failing = await moveIn(serverOf(), 'tenant-failing', 'failed');
+    const failing = await createTenant(serverOf(), 'tenant-failing', 'failed');
     const steps = await backUp(failing);
     expect(steps.map(({ phases }) => phases)).toEqual(['-', 'Running', 'Failed', 'Failed']);
     const [order] = await backupJobs(failing);
@@ -125,8 +125,8 @@ function describeChain(serverOf: () => ApiServer): void {
   test('ticks that are killed after every write still produce one Job and a Ready Backup', {
     timeout: MINUTES,
   }, async () => {
-    const crept = await moveIn(serverOf(), 'tenant-crept', 'succeeded');
-    const written = await creep(crept);
+    const crept = await createTenant(serverOf(), 'tenant-crept', 'succeeded');
+    const written = await tickOneWriteAtATime(crept);
     const made = written.filter((line) => line.startsWith('create ') && !line.endsWith(' Event'));
     expect([...new Set(made)]).toEqual(['create BackupJob', 'create Job', 'create Backup']);
     const [order] = await backupJobs(crept);
@@ -139,7 +139,7 @@ function describeChain(serverOf: () => ApiServer): void {
   test('editing the BackupClass during a backup does not change the recorded strategy or parameters', {
     timeout: MINUTES,
   }, async () => {
-    const edited = await moveIn(serverOf(), 'tenant-edited', 'succeeded');
+    const edited = await createTenant(serverOf(), 'tenant-edited', 'succeeded');
     await tick(edited);
     await tick(edited);
     await editClass(edited, 'pods-succeeded', {
@@ -163,7 +163,7 @@ describeOnServer(
     let server: ApiServer;
     beforeAll(async () => {
       server = await sharedServer();
-      await furnish(server, await readDefinitions(OUR_DEFINITIONS));
+      await installBackupFixtures(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
       await server.controllerManager(OTHER_CONTROLLERS);
     }, MINUTES);
     describeChain(() => server);
@@ -180,8 +180,11 @@ if (existsSync(UPSTREAM)) {
         server = await startApiServer();
         const theirs = await readDefinitions(UPSTREAM);
         const names = new Set(theirs.map(({ metadata }) => metadata.name));
-        const ours = await readDefinitions(OUR_DEFINITIONS);
-        await furnish(server, [...theirs, ...ours.filter(({ metadata }) => !names.has(metadata.name))]);
+        const ours = await readDefinitions(BUNDLED_CRD_DIRECTORY);
+        await installBackupFixtures(server, [
+          ...theirs,
+          ...ours.filter(({ metadata }) => !names.has(metadata.name)),
+        ]);
         await server.controllerManager(OTHER_CONTROLLERS);
       }, MINUTES);
       afterAll(async () => {
@@ -190,7 +193,7 @@ if (existsSync(UPSTREAM)) {
       describeChain(() => server);
 
       test("a Plan's last slot is stored in an annotation instead of the status", async () => {
-        const tenant = await moveIn(server, 'tenant-anchor', 'succeeded');
+        const tenant = await createTenant(server, 'tenant-anchor', 'succeeded');
         await tick(tenant);
         const { metadata, status } = await readPlan(tenant);
         expect(metadata?.annotations?.['minutehand.dev/last-schedule-time']).toBeDefined();
@@ -198,7 +201,7 @@ if (existsSync(UPSTREAM)) {
       });
 
       test("a Plan's failure count is stored in an annotation", { timeout: MINUTES }, async () => {
-        const tenant = await moveIn(server, 'tenant-results', 'failed');
+        const tenant = await createTenant(server, 'tenant-results', 'failed');
         await backUp(tenant);
         expect((await minutehand(tenant, 'reconcile', '--full')).code).toBe(0);
         expect((await readPlan(tenant)).metadata?.annotations).toMatchObject({

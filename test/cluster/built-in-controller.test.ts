@@ -1,7 +1,20 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { type ComeBack, comeBack, DELETED, ENDED, RESCHEDULED, RESUMED } from './built-in/come-back.ts';
-import { APART, LOST_BY_ESTIMATE, NAMESPACE, PAST_DEADLINE, WITHIN_THE_GRACE } from './built-in/cron-jobs.ts';
+import {
+  DELETED,
+  ENDED,
+  RESCHEDULED,
+  RESUMED,
+  type RestartResult,
+  restartController,
+} from './built-in/come-back.ts';
+import {
+  DIVERGENT_NAMESPACE,
+  LOST_BY_ESTIMATE,
+  NAMESPACE,
+  PAST_DEADLINE,
+  WITHIN_THE_GRACE,
+} from './built-in/cron-jobs.ts';
 import {
   type CronJob,
   type Job,
@@ -13,14 +26,14 @@ import {
   startLines,
   startOf,
 } from './built-in/jobs.ts';
-import { likenessOf, statusLikeness } from './built-in/likeness.ts';
-import { foreseenOf, foretoldStarts, reconcile, schedulesIn, startsOf } from './built-in/minutehand.ts';
-import type { Minute, Sides } from './built-in/minutes.ts';
-import { minuteAfter, settled, sleepUntil, watchMinutes } from './built-in/minutes.ts';
+import { comparableJob, comparableStatus } from './built-in/likeness.ts';
+import { forecastCodeOf, forecastStarts, reconcile, schedulesIn, startsOf } from './built-in/minutehand.ts';
+import type { Minute, ServerPair } from './built-in/minutes.ts';
+import { minuteAfter, sleepUntil, stableVersions, watchMinutes } from './built-in/minutes.ts';
 import { CRON_JOB_CONTROLLER, managingConfig, OTHER_CONTROLLERS, populate } from './built-in/worlds.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { isWrite, lineOf, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo } from './world/sent.ts';
 
 /** The number of minutes to observe. More minutes expose rare differences. */
 const MINUTES = Math.max(3, Number(process.env['MINUTEHAND_BUILT_IN_MINUTES'] ?? 3));
@@ -40,12 +53,12 @@ interface Last {
 }
 
 let other: ApiServer | undefined;
-let sides: Sides;
+let sides: ServerPair;
 let minutes: readonly Minute[];
 let last: Last;
-let back: ComeBack;
+let back: RestartResult;
 
-async function startSides(): Promise<Sides> {
+async function startSides(): Promise<ServerPair> {
   const theirs = await sharedServer();
   const ours = await startApiServer();
   other = ours;
@@ -54,9 +67,9 @@ async function startSides(): Promise<Sides> {
 }
 
 /** Runs a final tick after the controller has stopped, and collects the CronJobs and Jobs of both servers. */
-async function lastLook({ theirs, ours, config }: Sides, slot: number): Promise<Last> {
+async function lastLook({ theirs, ours, config }: ServerPair, slot: number): Promise<Last> {
   const tick = await reconcile(ours.kubeconfig, '--config', config, '--now', slotText(slot + 50));
-  await settled(ours);
+  await stableVersions(ours);
   return {
     tick,
     theirs: await listCronJobs(theirs, NAMESPACE),
@@ -117,7 +130,7 @@ describeOnServer(
 
     test('the controller starts exactly the Jobs that plan forecast', () => {
       for (const { plan, theirJobs } of foretoldMinutes()) {
-        const foretold = foretoldStarts(plan, NAMESPACE);
+        const foretold = forecastStarts(plan, NAMESPACE);
         expect(startLines(theirJobs.map(startOf))).toEqual(startLines(foretold));
         expect(foretold.length).toBeGreaterThan(COUNT / 2);
       }
@@ -137,7 +150,8 @@ describeOnServer(
       ] as const) {
         for (const { slot, plan } of foretoldMinutes()) {
           const want = codes[(slot - first) / 60];
-          if (want !== undefined) expect([name, slot, foreseenOf(plan, name)]).toEqual([name, slot, want]);
+          if (want !== undefined)
+            expect([name, slot, forecastCodeOf(plan, name)]).toEqual([name, slot, want]);
         }
       }
     });
@@ -149,16 +163,16 @@ describeOnServer(
         expect(idle.tick.applied.counts).toEqual({ done: 0, unnecessary: 0, failed: 0, skipped: 0 });
         expect(idle.after).toEqual(idle.before);
       }
-      const sent = await sentTo(sides.theirs).next();
+      const sent = await requestsSentTo(sides.theirs).next();
       expect(sent.length).toBeGreaterThanOrEqual(minutes.length * 2);
       expect(sent.filter(isWrite).map(lineOf)).toEqual([]);
     });
 
     test('CronJobs that the controller has run stay observed even with cronJob: manage', async () => {
       const { theirs } = sides;
-      const sent = sentTo(theirs);
+      const sent = requestsSentTo(theirs);
       await sent.next();
-      const before = await settled(theirs);
+      const before = await stableVersions(theirs);
       const now = slotText((minutes.at(-1)?.slot ?? 0) + 50);
       const tick = await reconcile(theirs.kubeconfig, '--config', await managingConfig(theirs), '--now', now);
       expect(tick.code).toBe(0);
@@ -176,7 +190,7 @@ describeOnServer(
       }
       const writes = (await sent.next()).filter(isWrite);
       expect(writes.filter(({ objectRef }) => objectRef?.resource !== 'events').map(lineOf)).toEqual([]);
-      expect(await settled(theirs)).toEqual(before);
+      expect(await stableVersions(theirs)).toEqual(before);
     });
 
     test('without the controller, a tick starts the same Jobs for the same slots', () => {
@@ -192,7 +206,7 @@ describeOnServer(
     test("both create identical Jobs, except for Minutehand's two annotations", () => {
       let count = 0;
       for (const { theirJobs, ourJobs } of minutes) {
-        expect(byName(ourJobs).map(likenessOf)).toEqual(byName(theirJobs).map(likenessOf));
+        expect(byName(ourJobs).map(comparableJob)).toEqual(byName(theirJobs).map(comparableJob));
         for (const job of ourJobs) {
           const { annotations, ownerReferences } = job.metadata;
           expect(annotations?.[SLOT_ANNOTATION]).toBe(slotText(slotOf(job) ?? 0));
@@ -208,7 +222,7 @@ describeOnServer(
 
     test('both end with the same Jobs and the same CronJob status', () => {
       expect(last.tick.code).toBe(0);
-      expect(last.ours.map(statusLikeness)).toEqual(last.theirs.map(statusLikeness));
+      expect(last.ours.map(comparableStatus)).toEqual(last.theirs.map(comparableStatus));
       const names = (jobs: readonly Job[]) => byName(jobs).map(({ metadata }) => metadata.name);
       expect(names(last.ourJobs)).toEqual(names(last.theirJobs));
       const made = minutes.flatMap(({ theirJobs }) => theirJobs).length;
@@ -218,7 +232,7 @@ describeOnServer(
 
     describe('after a controller outage', () => {
       beforeAll(async () => {
-        back = await comeBack(sides);
+        back = await restartController(sides);
       }, 240_000);
 
       test('the controller and a tick both start the Jobs that plan forecast', () => {
@@ -245,15 +259,15 @@ describeOnServer(
         expect(note?.code).toBe('KubernetesMayDiffer');
         expect(note?.what).toContain('no slot');
         expect(startsApart(back.apart.theirs, LOST_BY_ESTIMATE)).toEqual([]);
-        const owed = foretoldStarts(back.plan, APART);
+        const owed = forecastStarts(back.plan, DIVERGENT_NAMESPACE);
         expect(owed.map(({ cronJob }) => cronJob)).toEqual([LOST_BY_ESTIMATE]);
         expect(startsApart(back.apart.ours, LOST_BY_ESTIMATE)).toEqual(owed);
       });
 
       test('the controller drops a slot just past its deadline, and a tick starts it within the grace period', () => {
-        expect(foreseenOf(back.plan, WITHIN_THE_GRACE)).toBe('expired');
+        expect(forecastCodeOf(back.plan, WITHIN_THE_GRACE)).toBe('expired');
         expect(startsApart(back.apart.theirs, WITHIN_THE_GRACE)).toEqual([]);
-        const schedule = schedulesIn(back.tick.changeSet, APART).find(
+        const schedule = schedulesIn(back.tick.changeSet, DIVERGENT_NAMESPACE).find(
           ({ name }) => name === WITHIN_THE_GRACE,
         );
         const { code, lateSeconds = 0 } = schedule?.verdict ?? {};

@@ -4,7 +4,7 @@ import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { DEFRAG, expectedText, FAN_OUT, manifestsOf } from './examples/cases.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
-import { plant } from './examples/plant.ts';
+import { applyExample } from './examples/plant.ts';
 import { shapeOf } from './readme/shape.ts';
 import { installPolicies } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -58,7 +58,7 @@ describeOnServer('the bundled CLI', () => {
     await installPolicies(server);
     for (const one of [DEFRAG, FAN_OUT]) {
       await createNamespace(server, one.namespace);
-      await plant(server, manifestsOf(one));
+      await applyExample(server, manifestsOf(one));
     }
   }, 120_000);
 

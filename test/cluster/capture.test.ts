@@ -6,10 +6,10 @@ import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/re
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from './world/objects.ts';
-import { isWrite, sentTo } from './world/sent.ts';
+import { isWrite, requestsSentTo } from './world/sent.ts';
 import { DAILY, daysAfter, NOW } from './world/times.ts';
 
 const PASSWORD = 'hunter2-in-a-cluster';
@@ -25,7 +25,7 @@ function withPassword(where: string): ReturnType<typeof cronJob> {
 /** Runs a command against the server at the given time. */
 async function online(verb: readonly string[], now: Instant): Promise<CliResult> {
   const { kubeconfig } = await sharedServer();
-  return runHere([...verb, '--kubeconfig', kubeconfig, '--now', formatInstant(now)]);
+  return runInProcess([...verb, '--kubeconfig', kubeconfig, '--now', formatInstant(now)]);
 }
 
 /** Runs a command on a capture, without a server. */
@@ -39,7 +39,7 @@ function offline(verb: readonly string[], captured: string): Promise<CliResult> 
 }
 
 async function expectSame(now: Instant, ...flags: readonly string[]): Promise<string> {
-  const sent = sentTo(await sharedServer());
+  const sent = requestsSentTo(await sharedServer());
   await sent.next();
   const { code, stdout: captured, stderr } = await online(['capture', ...flags], now);
   expect({ code, warned: stderr.includes('warning:') }).toEqual({ code: 0, warned: false });
@@ -63,7 +63,7 @@ async function expectSame(now: Instant, ...flags: readonly string[]): Promise<st
 describeOnServer('a capture of a cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, 'captured');
     await create(server, POLICY, defragPolicy('captured/defrag', { spec: { schedule: DAILY } }));
     await create(server, CRON_JOB, withPassword('captured/dump'));
@@ -79,7 +79,7 @@ describeOnServer('a capture of a cluster', () => {
 
   test('includes runs, managed fields and events after a tick', async () => {
     const { kubeconfig } = await sharedServer();
-    const ticked = await runHere(tickAt(kubeconfig, NOW));
+    const ticked = await runInProcess(tickAt(kubeconfig, NOW));
     expect(ticked.code).toBe(0);
     const captured = await expectSame(NOW);
     expect(captured).toContain('kind: EtcdDefrag\n');

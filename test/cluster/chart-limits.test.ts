@@ -16,7 +16,7 @@ import { selfSigned } from '#test/support/certificate.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
-import { furnish, moveIn } from './backups/world.ts';
+import { createTenant, installBackupFixtures } from './backups/world.ts';
 import { untilAllowed } from './roles/rights.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { areServed } from './support/install-policies.ts';
@@ -29,12 +29,12 @@ import {
   createNamespace,
   listAll,
   MERGE,
-  must,
+  mustRequest,
   namesOf,
   patchStatus,
   pathOf,
 } from './world/api.ts';
-import { runHere } from './world/command-line.ts';
+import { runInProcess } from './world/command-line.ts';
 import { cronJob } from './world/objects.ts';
 
 const ACCOUNT = 'minutehand-reconcile';
@@ -64,7 +64,7 @@ async function install(values: string, createsJobs: Readonly<Record<string, bool
 
 /** Copies the installed configuration to a file, and returns its path. */
 async function mountConfig(): Promise<string> {
-  const { data } = await must(server, 'GET', '/api/v1/namespaces/ops/configmaps/minutehand');
+  const { data } = await mustRequest(server, 'GET', '/api/v1/namespaces/ops/configmaps/minutehand');
   const path = join(server.folder, 'config.yaml');
   await writeFile(path, String((data as JsonObject)['config.yaml']));
   return path;
@@ -74,7 +74,7 @@ async function mountConfig(): Promise<string> {
 async function runAsPod(args: readonly string[]) {
   await mountConfig();
   const local = args.map((arg) => arg.replace('/config/', `${server.folder}/`));
-  return runHere([...local, '--kubeconfig', await server.kubeconfigFor(token)]);
+  return runInProcess([...local, '--kubeconfig', await server.kubeconfigFor(token)]);
 }
 
 const tick = (minutes: number, ...flags: string[]) =>
@@ -186,16 +186,16 @@ function handoverLimits(): void {
     expect(
       namesOf(await listAll(server, JOB, 'orchard')).filter((name) => name.startsWith('report')),
     ).toHaveLength(1);
-    await must(server, 'DELETE', pathOf({ type: CRON_JOB, namespace: 'default', name: 'report' }));
+    await mustRequest(server, 'DELETE', pathOf({ type: CRON_JOB, namespace: 'default', name: 'report' }));
   });
 }
 
 function jobDriverLimits(): void {
   test("the Job driver runs a tenant's backup only in its own, listed namespace", async () => {
-    await furnish(server, []);
+    await installBackupFixtures(server, []);
     // This controller fills the aggregated role for applications.
     const aggregation = await server.controllerManager(['clusterrole-aggregation-controller']);
-    for (const namespace of ['listed', 'unlisted']) await moveIn(server, namespace, 'succeeded');
+    for (const namespace of ['listed', 'unlisted']) await createTenant(server, namespace, 'succeeded');
     const values = 'config: {jobDriver: manage, cronJob: "off"}\nworkloadNamespaces: [listed]';
     await install(values, { listed: true, orchard: false });
     await untilAllowed(
@@ -207,7 +207,7 @@ function jobDriverLimits(): void {
     await tick(6);
     const { stderr } = await tick(6);
     expect(stderr).toContain('`workloadNamespaces`');
-    const { items = [] } = await must(
+    const { items = [] } = await mustRequest(
       server,
       'GET',
       '/apis/batch/v1/jobs?labelSelector=jobdriver.backups.cozystack.io/mode',
@@ -243,14 +243,14 @@ async function uninstall(previous?: string) {
     daemonEndpoints: { kubeletEndpoint: { Port: Number(address.split(':')[1]) } },
   };
   const node = `node-${address.split(':')[1]}`;
-  await must(server, 'POST', '/api/v1/nodes', { metadata: { name: node }, status });
+  await mustRequest(server, 'POST', '/api/v1/nodes', { metadata: { name: node }, status });
   const helm = execa('helm', ['uninstall', '--timeout=60s', ...release()], { reject: false, all: true });
   const { metadata, spec } = await until('the hook', async () =>
     (await listAll(server, POD, 'ops')).find((pod) => pod.metadata?.uid !== previous),
   );
   const where = { type: POD, namespace: 'ops', name: metadata?.name ?? '' };
   const [{ args }] = (spec as { containers: [{ args: string[] }] }).containers;
-  await must(server, 'POST', `${pathOf(where)}/binding`, {
+  await mustRequest(server, 'POST', `${pathOf(where)}/binding`, {
     metadata: { name: where.name },
     target: { name: node },
   });
@@ -267,7 +267,7 @@ function uninstalling(): void {
     patchStatus(server, { type: CRON_JOB, namespace: 'ops', name: 'minutehand' }, { lastSuccessfulTime });
   const explain = async (...flags: string[]) =>
     (
-      await runHere([
+      await runInProcess([
         'explain',
         'cronjob/report',
         '-n',
@@ -278,7 +278,13 @@ function uninstalling(): void {
       ])
     ).stdout.replace(/\s+/g, ' ');
   const patchReport = (patch: object) =>
-    must(server, 'PATCH', pathOf({ type: CRON_JOB, namespace: 'orchard', name: 'report' }), patch, MERGE);
+    mustRequest(
+      server,
+      'PATCH',
+      pathOf({ type: CRON_JOB, namespace: 'orchard', name: 'report' }),
+      patch,
+      MERGE,
+    );
 
   test.each([
     ['handover: [cronJob]\nworkloadNamespaces: [default]', 'healthy', 'succeeded'],
@@ -294,7 +300,7 @@ function uninstalling(): void {
     const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
     const spec = { suspend: true, schedule: '0 3 * * *', timeZone: 'UTC' };
     await create(server, CRON_JOB, cronJob('default/nightly', { metadata: HANDOVER, spec }));
-    onTestFinished(async () => void (await must(server, 'DELETE', pathOf(where))));
+    onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(where))));
     await patchStatus(server, where, { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') });
     const notes = await install(values, {});
     await tickSucceededAt(at('03:59'));
@@ -302,12 +308,12 @@ function uninstalling(): void {
     const flags = ['-n', 'default', '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
     // With --config, the excluded schedules are not read at all.
     for (const more of message === 'ticks ignore it' ? [[]] : [[], ['--config', await mountConfig()]]) {
-      const { stdout } = await runHere(['status', 'cronjob/nightly', ...flags, ...more]);
+      const { stdout } = await runInProcess(['status', 'cronjob/nightly', ...flags, ...more]);
       expect(JSON.parse(stdout).schedules).toMatchObject([
         { health, message: expect.stringContaining(message) },
       ]);
     }
-    const explained = await runHere(['explain', 'cronjob/nightly', ...flags]);
+    const explained = await runInProcess(['explain', 'cronjob/nightly', ...flags]);
     expect(explained.stderr).not.toContain('ticks ignore this schedule');
   });
 
@@ -321,10 +327,10 @@ function uninstalling(): void {
       const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
       const spec = { suspend: 'metadata' in more, schedule: '0 3 * * *', timeZone: 'UTC' };
       await create(server, CRON_JOB, cronJob('default/nightly', { ...more, spec }));
-      onTestFinished(async () => void (await must(server, 'DELETE', pathOf(where))));
+      onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(where))));
       const status = { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') };
       const path = `${pathOf(where, 'status')}?fieldManager=minutehand`;
-      await must(server, 'PATCH', path, { apiVersion: 'batch/v1', kind: 'CronJob', status }, APPLY);
+      await mustRequest(server, 'PATCH', path, { apiVersion: 'batch/v1', kind: 'CronJob', status }, APPLY);
       await install(values, {});
       const flags = ['cronjob/nightly', '-A', `--now=${at('04:00')}`, '--kubeconfig', server.kubeconfig];
       for (const [lastTick, problem] of [
@@ -333,14 +339,21 @@ function uninstalling(): void {
         [null, 'no tick has succeeded yet'],
       ] as const) {
         await tickSucceededAt(lastTick);
-        const { code, stdout } = await runHere(['status', ...flags, '-o', 'json', '--fail-on', 'unknown']);
+        const { code, stdout } = await runInProcess([
+          'status',
+          ...flags,
+          '-o',
+          'json',
+          '--fail-on',
+          'unknown',
+        ]);
         expect([code, JSON.parse(stdout).schedules]).toMatchObject(
           isOurs && problem
             ? [3, [{ reason: 'NoScheduler', message: expect.stringContaining(problem) }]]
             : [0, [{ health: 'healthy' }]],
         );
       }
-      expect((await runHere(['explain', ...flags])).stdout).not.toContain('Nothing is scheduling it');
+      expect((await runInProcess(['explain', ...flags])).stdout).not.toContain('Nothing is scheduling it');
     },
   );
 

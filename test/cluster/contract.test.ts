@@ -7,7 +7,7 @@ import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import type { Store } from '#store/port.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import type { Seed, World } from '#test/store/contract/harness.ts';
+import type { Seed, StoreFixture } from '#test/store/contract/harness.ts';
 import { describeStoreContract } from '#test/store/contract.ts';
 import { CONFIG_MAP, CRON_JOB, JOB } from '#test/store/fixtures.ts';
 
@@ -96,7 +96,7 @@ async function replace(server: Server, type: ResourceType, { name }: ObjectKey):
   await must(server, 'POST', resourcePath(type, { namespace: NAMESPACE }), body);
 }
 
-async function clusterWorld(seeds: readonly Seed[]): Promise<World> {
+async function clusterWorld(seeds: readonly Seed[]): Promise<StoreFixture> {
   const server = await sharedServer();
   await clear(server);
   for (const seed of seeds) await plant(server, seed);

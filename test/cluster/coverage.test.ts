@@ -26,7 +26,7 @@ import { mustKubectl, POLICIES } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, patchStatus } from './world/api.ts';
 import { install } from './world/definitions.ts';
-import { isWrite, sentTo } from './world/sent.ts';
+import { isWrite, requestsSentTo } from './world/sent.ts';
 
 const HOUR = 3600;
 /** A slot of `0 3 * * *` after the objects are created. */
@@ -142,7 +142,7 @@ describeOnServer('coverage', () => {
   }, 120_000);
 
   test('rates each data source by its last successful backup, and writes nothing', async () => {
-    const sent = sentTo(await sharedServer());
+    const sent = requestsSentTo(await sharedServer());
     await sent.next();
     const { code, report, stderr } = await run(accounts.both, '-o', 'json');
     expect(

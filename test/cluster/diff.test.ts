@@ -8,10 +8,10 @@ import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
 import { needsKubernetes, SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { createNamespace, MERGE, must, pathOf } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
-import { isWrite, sentTo } from './world/sent.ts';
+import { createNamespace, MERGE, mustRequest, pathOf } from './world/api.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
+import { isWrite, requestsSentTo } from './world/sent.ts';
 import { DAILY, NOW, SLOT } from './world/times.ts';
 
 const HOUR = 3600;
@@ -73,14 +73,16 @@ describeOnServer('diff on a cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     folder = await mkdtemp(join(tmpdir(), 'minutehand-test-'));
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, 'diff');
     await writeFile(join(folder, 'server.yaml'), SERVER_SIDE);
     await writeFile(join(folder, 'client.yaml'), CLIENT_SIDE);
     await kubectl('apply', '--server-side', '-f', join(folder, 'server.yaml'));
     await kubectl('apply', '-f', join(folder, 'client.yaml'));
     await writeFile(join(folder, 'config.yaml'), 'cronJob: manage\n');
-    const ticked = await runHere(tickAt(server.kubeconfig, NOW, '--config', join(folder, 'config.yaml')));
+    const ticked = await runInProcess(
+      tickAt(server.kubeconfig, NOW, '--config', join(folder, 'config.yaml')),
+    );
     expect(ticked.code, ticked.stdout + ticked.stderr).toBe(0);
     expect(ticked.stdout).toContain('3 fired');
   }, 60_000);
@@ -133,7 +135,7 @@ describeOnServer('diff on a cluster', () => {
     test('ignores a manual suspension unless the manifest sets suspend', async () => {
       const server = await sharedServer();
       const where = pathOf({ type: CRON_JOB, namespace: 'diff', name: 'applied' });
-      await must(server, 'PATCH', where, { spec: { suspend: true } }, MERGE);
+      await mustRequest(server, 'PATCH', where, { spec: { suspend: true } }, MERGE);
       try {
         const { stdout } = await diff({ 'a.yaml': SERVER_SIDE }, '-f', 'a.yaml');
         expect(stdout).toMatch(/^No change/);
@@ -142,7 +144,7 @@ describeOnServer('diff on a cluster', () => {
           'spec.suspend: true → false',
         );
       } finally {
-        await must(server, 'PATCH', where, { spec: { suspend: false } }, MERGE);
+        await mustRequest(server, 'PATCH', where, { spec: { suspend: false } }, MERGE);
       }
     });
 
@@ -264,7 +266,7 @@ ${more}  template: { spec: { restartPolicy: Never, containers: [{ name: main, im
 
   test('sends no write requests', async () => {
     const server = await sharedServer();
-    const sent = sentTo(server);
+    const sent = requestsSentTo(server);
     await sent.next();
     await diff({ 'a.yaml': SERVER_SIDE }, '-f', 'a.yaml', '--prune');
     const requests = await sent.next();

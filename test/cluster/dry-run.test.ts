@@ -14,11 +14,11 @@ import type { AuditEntry } from './support/audit-log.ts';
 import type { ApiBody } from './support/request.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { type CreateBody, create, createNamespace, listAll, patchStatus } from './world/api.ts';
-import { runHere, runProcess, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, runProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from './world/objects.ts';
-import { createProbe, exhaust, refuse } from './world/obstacles.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { createProbe, denyByPolicy, exhaustQuota } from './world/obstacles.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const REPLACE = { concurrencyPolicy: 'Replace' };
@@ -81,15 +81,15 @@ async function plant(): Promise<void> {
   const server = await sharedServer();
   folder = await mkdtemp(join(tmpdir(), 'minutehand-test-'));
   await writeFile(join(folder, 'config.yaml'), 'cronJob: manage\n');
-  sent = sentTo(server);
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  sent = requestsSentTo(server);
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   for (const [namespace, objects] of Object.entries(OBJECTS)) {
     await createNamespace(server, namespace);
     for (const [type, object] of objects) await create(server, type, object);
   }
   // The first tick pins the slots of the SnapshotSchedules.
   for (const now of [instant(SLOT - 60), NOW]) {
-    const { code, stdout, stderr } = await tick(runHere, now);
+    const { code, stdout, stderr } = await tick(runInProcess, now);
     expect(code, stdout + stderr).toBe(0);
   }
 }
@@ -98,8 +98,8 @@ async function putUpObstacles(): Promise<void> {
   const server = await sharedServer();
   const spec = { clusterRef: { name: 'kv' } };
   const quota = createProbe(DEFRAG, 'dry-quota', 'probe', spec);
-  await exhaust(server, { namespace: 'dry-quota', type: DEFRAG, probe: quota });
-  await refuse(server, {
+  await exhaustQuota(server, { namespace: 'dry-quota', type: DEFRAG, probe: quota });
+  await denyByPolicy(server, {
     namespace: 'dry-refused',
     type: DEFRAG,
     operation: 'CREATE',

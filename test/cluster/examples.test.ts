@@ -12,12 +12,12 @@ import { EXAMPLE_CASES, expectedText, manifestsOf } from './examples/cases.ts';
 import { withNumberedUids, without, withoutDigests } from './examples/comparable.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
 import { clear, dump, nameOf, type StoredObject, storedObjects } from './examples/objects.ts';
-import { plant } from './examples/plant.ts';
+import { applyExample } from './examples/plant.ts';
 import { asInCluster, objectsIn } from './examples/state-folder.ts';
 import { areServed } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { must } from './world/api.ts';
-import { isWrite, lineOf, sentTo } from './world/sent.ts';
+import { mustRequest } from './world/api.ts';
+import { isWrite, lineOf, requestsSentTo } from './world/sent.ts';
 
 const ACCOUNT = { namespace: 'minutehand', name: 'minutehand-reconcile' };
 const ROLES = ['minutehand-reconcile', 'minutehand-cron-jobs'];
@@ -65,7 +65,7 @@ async function prepare(): Promise<void> {
   await mustKubectl(server, ['apply', '--server-side', '-k', 'policies']);
   await mustKubectl(server, ['wait', '--for=condition=Established', '--timeout=60s', 'crd', '--all']);
   await areServed(server);
-  await must(server, 'POST', resourcePath(EVENT, { namespace: 'default' }), OF_ANOTHER);
+  await mustRequest(server, 'POST', resourcePath(EVENT, { namespace: 'default' }), OF_ANOTHER);
   const { namespace, name } = ACCOUNT;
   const spaces = EXAMPLE_CASES.map((one) => one.namespace).filter((space) => space !== 'default');
   for (const space of new Set([namespace, ...spaces])) await mustKubectl(server, ['create', 'ns', space]);
@@ -124,7 +124,7 @@ describeOnServer('examples/ on a real API server', () => {
 
     beforeAll(async () => {
       const server = await sharedServer();
-      planted = await plant(server, manifestsOf(one));
+      planted = await applyExample(server, manifestsOf(one));
       cluster = [...(await accountFlags()), '-n', namespace];
       plan = await printed<ChangeSetDocument>(['plan', ...cluster, ...when]);
       expect(changesOf(plan)).toHaveLength(changes);
@@ -159,7 +159,7 @@ describeOnServer('examples/ on a real API server', () => {
     test('reconcile applies exactly the plan, and a second tick writes nothing', async () => {
       const server = await sharedServer();
       const before = await storedObjects(server, namespace);
-      const sent = sentTo(server);
+      const sent = requestsSentTo(server);
       await sent.next();
       const { changeSet, applied } = await printed<{
         readonly changeSet: ChangeSetDocument;

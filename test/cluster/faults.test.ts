@@ -1,14 +1,26 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ALL_TROUBLES, type Cell, cellsOf, playedText } from '#test/store/cluster/fault-matrix/cells.ts';
-import { type Scene, scenesOf } from '#test/store/cluster/fault-matrix/scene.ts';
-import type { Trouble } from '#test/store/cluster/fault-matrix/troubles.ts';
+import {
+  ALL_WRITE_FAULTS,
+  type Cell,
+  cellsOf,
+  matrixSummary,
+} from '#test/store/cluster/fault-matrix/cells.ts';
+import { type ScenarioTick, scenarioTicksOf } from '#test/store/cluster/fault-matrix/scene.ts';
+import type { WriteFault } from '#test/store/cluster/fault-matrix/troubles.ts';
 import { type FaultRule, nthWrite } from '#test/support/fault-proxy.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { differences, type Outcome } from './faults/outcome.ts';
-import { openStage, type Play, playTick, type Stage, setScene, settle } from './faults/stage.ts';
+import {
+  type InstalledScenario,
+  installScenario,
+  openProxiedServer,
+  type ProxiedServer,
+  runScenarioTick,
+  tickUntilStable,
+} from './faults/stage.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
-import { isWrite, sentTo } from './world/sent.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
+import { isWrite, requestsSentTo } from './world/sent.ts';
 
 /** Scenario ticks that work on a real server regardless of its clock, with the number of writes in each. */
 const CHOSEN: Readonly<Record<string, number>> = {
@@ -33,7 +45,7 @@ const PATIENCE_MS = [150, 1_000, 6_000];
 const LONG_MS = 1_200_000;
 
 interface Undisturbed {
-  readonly scene: Scene;
+  readonly scene: ScenarioTick;
   readonly namespace: string;
   readonly writes: number;
   /** The number of later fault-free ticks that still changed something. */
@@ -41,45 +53,49 @@ interface Undisturbed {
   readonly outcome: Outcome;
 }
 
-let stage: Stage;
+let stage: ProxiedServer;
 let runs: readonly Undisturbed[] = [];
 let cells: readonly Cell<Undisturbed>[] = [];
 /** Maps the namespace of each run with a fault to its fault-free reference run. */
 const played = new Map<string, Undisturbed>();
 
-async function sceneOf(name: string): Promise<Scene> {
+async function sceneOf(name: string): Promise<ScenarioTick> {
   const [scenario = ''] = name.split(', tick');
-  const scene = (await scenesOf(scenario)).find((one) => one.name === name);
+  const scene = (await scenarioTicksOf(scenario)).find((one) => one.name === name);
   if (scene === undefined) throw new Error(`there is no ${name}`);
   return scene;
 }
 
-async function undisturbed(scene: Scene): Promise<Undisturbed> {
-  const play = await setScene(stage, scene);
-  await playTick(stage, play);
+async function undisturbed(scene: ScenarioTick): Promise<Undisturbed> {
+  const play = await installScenario(stage, scene);
+  await runScenarioTick(stage, play);
   const writes = stage.proxy.requests().filter(({ write }) => write > 0).length;
-  return { scene, namespace: play.namespace, writes, ...(await settle(stage, play)) };
+  return { scene, namespace: play.namespace, writes, ...(await tickUntilStable(stage, play)) };
 }
 
 /** Returns undefined if the tick did not reach that write. */
-async function playTrouble(scene: Scene, write: number, trouble: Trouble): Promise<Play | undefined> {
+async function playTrouble(
+  scene: ScenarioTick,
+  write: number,
+  trouble: WriteFault,
+): Promise<InstalledScenario | undefined> {
   const { isEndless, retryBudgetMs, fault, repeat } = trouble;
   const rule: FaultRule = { when: nthWrite(write), fault, ...(repeat === undefined ? {} : { repeat }) };
   const budget = retryBudgetMs === undefined ? {} : { retryBudgetMs };
   for (const timeoutMs of isEndless ? PATIENCE_MS : [undefined]) {
-    const play = await setScene(stage, scene);
+    const play = await installScenario(stage, scene);
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
-    await playTick(stage, play, { rules: [rule], ...budget, ...timeout });
+    await runScenarioTick(stage, play, { rules: [rule], ...budget, ...timeout });
     if (stage.proxy.met() > 0) return play;
   }
   return undefined;
 }
 
-async function playCell({ run, write }: Cell<Undisturbed>, trouble: Trouble): Promise<readonly string[]> {
+async function playCell({ run, write }: Cell<Undisturbed>, trouble: WriteFault): Promise<readonly string[]> {
   const play = await playTrouble(run.scene, write, trouble);
   if (play === undefined) return ['the write never came'];
   played.set(play.namespace, run);
-  const { ticks, outcome } = await settle(stage, play);
+  const { ticks, outcome } = await tickUntilStable(stage, play);
   const late = ticks > run.ticks + 1 ? [`it took ${ticks} clean ticks, not ${run.ticks + 1}`] : [];
   return [...late, ...differences(run.outcome, outcome)];
 }
@@ -87,8 +103,8 @@ async function playCell({ run, write }: Cell<Undisturbed>, trouble: Trouble): Pr
 describeOnServer('fault injection on a real API server', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
-    stage = await openStage(server);
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
+    stage = await openProxiedServer(server);
     const found: Undisturbed[] = [];
     for (const name of Object.keys(CHOSEN)) found.push(await undisturbed(await sceneOf(name)));
     runs = found;
@@ -97,7 +113,7 @@ describeOnServer('fault injection on a real API server', () => {
 
   afterAll(async () => {
     const name = 'fault matrix on a real API server';
-    console.log(playedText(name, played.size, cells, { ticks: runs.length }));
+    console.log(matrixSummary(name, played.size, cells, { ticks: runs.length }));
     await stage.proxy.close();
   });
 
@@ -107,7 +123,7 @@ describeOnServer('fault injection on a real API server', () => {
   });
 
   describe('later ticks reach the fault-free result', () => {
-    test.each(ALL_TROUBLES)(
+    test.each(ALL_WRITE_FAULTS)(
       'after a write that %s',
       async (name, trouble) => {
         const chosen = cells.filter((cell, index) => cell.trouble === name && index % STRIDE === 0);
@@ -117,7 +133,9 @@ describeOnServer('fault injection on a real API server', () => {
           if (problems.length > 0)
             wrong.push(`${cell.run.scene.name}, write ${cell.write}: ${problems.join('; ')}`);
         }
-        expect(chosen.length).toBeGreaterThanOrEqual(Math.floor(cells.length / ALL_TROUBLES.length / STRIDE));
+        expect(chosen.length).toBeGreaterThanOrEqual(
+          Math.floor(cells.length / ALL_WRITE_FAULTS.length / STRIDE),
+        );
         expect(wrong).toEqual([]);
       },
       LONG_MS,
@@ -126,7 +144,7 @@ describeOnServer('fault injection on a real API server', () => {
 
   test('runs are created exactly once, and only those that a fault-free tick creates', async () => {
     const created = new Map<string, string[]>();
-    const sent = await sentTo(stage.server).next();
+    const sent = await requestsSentTo(stage.server).next();
     for (const { verb, objectRef = {}, responseStatus } of sent.filter(isWrite)) {
       const { namespace = '', resource = '', name = '' } = objectRef;
       if (verb !== 'create' || responseStatus?.code !== 201 || resource === 'events') continue;

@@ -16,7 +16,7 @@ import {
   SNAPSHOT,
   POLICY as SNAPSHOT_POLICY,
 } from '#kinds/snapshot-schedule/resources.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy, nthWrite } from '#test/support/fault-proxy.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
@@ -83,7 +83,7 @@ async function endJobs(server: ApiServer, succeeds: boolean): Promise<void> {
   const conditions = types.map((type) => ({ type, status: 'True', lastTransitionTime: time }));
   const status = { startTime: time, conditions, ...(succeeds && { completionTime: time, succeeded: 1 }) };
   const running = (await runsOf(server, JOB)).filter((job) => !(job.status as JsonObject)['conditions']);
-  await inLanes(running, 8, (job) => patchStatus(server, placeOf(JOB, job), status));
+  await mapLimited(running, 8, (job) => patchStatus(server, placeOf(JOB, job), status));
   const isDoomed = (job: KubeObject) =>
     hasTtl(job) || (job.metadata.name.includes('keep-0') && job.metadata.ownerReferences?.[0]?.controller);
   await until('the Jobs are deleted', async () =>
@@ -94,7 +94,7 @@ async function endJobs(server: ApiServer, succeeds: boolean): Promise<void> {
 /** Simulates an operator: applies the TTL, and applies the history limit to runs with the operator's label. */
 async function endRuns(server: ApiServer, type: ResourceType, label: string): Promise<void> {
   const runs = (await runsOf(server, type)).toReversed();
-  await inLanes(runs, 8, (run) => patchStatus(server, placeOf(type, run), { phase: 'Failed' }));
+  await mapLimited(runs, 8, (run) => patchStatus(server, placeOf(type, run), { phase: 'Failed' }));
   const surplus = [...Map.groupBy(runs, (run) => run.metadata.labels?.[label])].flatMap(([schedule, own]) =>
     schedule === undefined ? [] : own.slice(Number(schedule.at(-1))),
   );

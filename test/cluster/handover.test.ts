@@ -7,7 +7,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
@@ -20,13 +20,13 @@ import {
   create,
   createNamespace,
   listAll,
-  must,
+  mustRequest,
   patchStatus,
   pathOf,
   read,
   remove,
 } from './world/api.ts';
-import { type BeforeWrite, runHere, tickAt, type Write } from './world/command-line.ts';
+import { type BeforeWrite, runInProcess, tickAt, type Write } from './world/command-line.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from './world/objects.ts';
 
 const HANDOVER = { annotations: { 'minutehand.dev/scheduler': 'minutehand' } };
@@ -42,11 +42,14 @@ const reach = (minute: number) => setTimeout(Math.max(0, minute * 60_000 + 1500 
 function applyFromGit(type: ResourceType, body: CreateBody) {
   const { name, namespace = '' } = body.metadata;
   const path = `${pathOf({ type, namespace, name })}?fieldManager=kustomize-controller&force=true`;
-  return must(server, 'PATCH', path, body, APPLY);
+  return mustRequest(server, 'PATCH', path, body, APPLY);
 }
 
 function reconcile(namespace: string, minute: number, before?: BeforeWrite, ...flags: string[]) {
-  return runHere(tickAt(account.kubeconfig, instant(minute * 60 + 5), '-n', namespace, ...flags), before);
+  return runInProcess(
+    tickAt(account.kubeconfig, instant(minute * 60 + 5), '-n', namespace, ...flags),
+    before,
+  );
 }
 
 async function tick(
@@ -89,7 +92,7 @@ const CRON_JOBS = ['Allow', 'Forbid', 'Replace'].flatMap((concurrencyPolicy) =>
 );
 
 async function applyCronJobs(suspend: boolean, metadata: JsonObject = {}): Promise<void> {
-  await inLanes(CRON_JOBS, 8, ({ name, concurrencyPolicy }) => {
+  await mapLimited(CRON_JOBS, 8, ({ name, concurrencyPolicy }) => {
     // Without history, only the status prevents a finished slot from running again.
     const spec = { suspend, concurrencyPolicy, successfulJobsHistoryLimit: 0 };
     return applyFromGit(CRON_JOB, cronJob(`${NAMESPACE}/${name}`, { metadata, spec }));
@@ -128,7 +131,7 @@ function completed(): JsonObject {
 /** Completes the matching Jobs, and waits until the CronJob controller has pruned them. */
 async function completeJobs(pattern: RegExp): Promise<void> {
   const matching = async () => (await activeJobs()).filter((name) => pattern.test(name));
-  await inLanes(await matching(), 8, (name) =>
+  await mapLimited(await matching(), 8, (name) =>
     patchStatus(server, { type: JOB, namespace: NAMESPACE, name }, completed()),
   );
   await eventually('the Jobs are pruned', async () => (await matching()).length === 0);
@@ -140,7 +143,7 @@ async function besideBuiltInController(): Promise<void> {
   if (Date.now() % 60_000 > 40_000) await reach(currentMinute() + 1);
   const first = currentMinute();
   const [second, third] = [first + 1, first + 2];
-  await inLanes(CRON_JOBS, 8, ({ name }) =>
+  await mapLimited(CRON_JOBS, 8, ({ name }) =>
     patchStatus(
       server,
       { type: CRON_JOB, namespace: NAMESPACE, name },
@@ -325,7 +328,7 @@ async function besideOperator(operator: Operator): Promise<void> {
   const apply = (suspend: boolean, metadata: JsonObject = {}) =>
     applyFromGit(type, operator.manifest(`${namespace}/tidy`, suspend, metadata));
   const command = (name: string) =>
-    runHere([name, `${type.singular}/tidy`, '-n', namespace, '--kubeconfig', server.kubeconfig]);
+    runInProcess([name, `${type.singular}/tidy`, '-n', namespace, '--kubeconfig', server.kubeconfig]);
   const start = currentMinute() + 1;
   await createNamespace(server, namespace);
   await create(server, SNAPSHOT_POLICY, snapshotPolicy(`${namespace}/pg`));

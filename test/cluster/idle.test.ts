@@ -7,17 +7,17 @@ import type { AuditEntry } from './support/audit-log.ts';
 import { isOlderThan, SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createAll, createNamespace } from './world/api.ts';
-import { runHere, runProcess, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, runProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
-import { DAILY, daysAfter, NOW, unswept } from './world/times.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
+import { DAILY, daysAfter, NOW, unsweptNamespace } from './world/times.ts';
 
 const SCHEDULES = 1200;
 const PAGE = 500;
 const DUE = 4;
-const VAULTS = unswept('vaults');
-const CELLARS = unswept('cellars');
+const VAULTS = unsweptNamespace('vaults');
+const CELLARS = unsweptNamespace('cellars');
 const FURTHER_PAGES = Math.ceil(SCHEDULES / PAGE) - 1;
 
 const BUILT_IN = new Set(['', 'batch', 'events.k8s.io']);
@@ -50,7 +50,7 @@ async function createSchedules(): Promise<void> {
 
 describeOnServer('an idle tick', () => {
   beforeAll(async () => {
-    sent = sentTo(await sharedServer());
+    sent = requestsSentTo(await sharedServer());
   });
 
   test('lists each type once and reports missing CRDs once on a cluster without operators', async () => {
@@ -71,9 +71,9 @@ describeOnServer('an idle tick', () => {
 
   test('writes nothing for 1,200 schedules, and sends only list requests', async () => {
     const server = await sharedServer();
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createSchedules();
-    const first = await runHere(tickAt(server.kubeconfig, NOW));
+    const first = await runInProcess(tickAt(server.kubeconfig, NOW));
     expect(first.code, first.stderr).toBe(0);
     expect((await sent.next()).filter(isWrite)).toHaveLength(SCHEDULES);
 
@@ -97,7 +97,7 @@ describeOnServer('an idle tick', () => {
     const spec = { schedule: DAILY, concurrencyPolicy: 'Allow' };
     for (const name of names) await create(server, POLICY, defragPolicy(`${CELLARS}/${name}`, { spec }));
     await sent.next();
-    const { code, stderr } = await runHere(tickAt(server.kubeconfig, NOW));
+    const { code, stderr } = await runInProcess(tickAt(server.kubeconfig, NOW));
     expect([code, stderr]).toEqual([0, '']);
     const first = await sent.next();
     const each = (lines: readonly string[]) =>
@@ -114,7 +114,7 @@ describeOnServer('an idle tick', () => {
     );
 
     const dayLater = tickAt(server.kubeconfig, daysAfter(NOW, 1), '--events=off');
-    expect((await runHere(dayLater)).code).toBe(0);
+    expect((await runInProcess(dayLater)).code).toBe(0);
     const second = (await sent.next()).filter(({ objectRef }) => objectRef?.namespace === CELLARS);
     expect(each(second.filter(isWrite).map(lineOf))).toEqual(
       createsAndStatuses.flatMap((line) => Array(DUE).fill(line)).sort(),

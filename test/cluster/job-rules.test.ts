@@ -10,7 +10,7 @@ import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { decideOne } from '#test/kinds/support/decide-one.ts';
 import type { ApiServer } from './support/api-server.ts';
-import { comparable, refusalWords } from './support/refusal-words.ts';
+import { comparable, validationErrors } from './support/refusal-words.ts';
 import { request } from './support/request.ts';
 import { needsJobFields } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -204,7 +204,7 @@ describeOnServer('offline Job validation agrees with the API server', () => {
   async function post(type: ResourceType, body: KubeObject) {
     const path = resourcePath(type, { namespace: 'default' }, { dryRun: 'All' });
     const answer = await request(server, 'POST', path, { body });
-    return { ...answer, said: comparable(refusalWords(answer)) };
+    return { ...answer, said: comparable(validationErrors(answer)) };
   }
 
   test.for(ROWS)('for %s', async ([, spec, pod = {}, name = 'it'], context) => {

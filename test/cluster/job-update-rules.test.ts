@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { applyOnto } from '#analysis/diff/live-state.ts';
+import { simulateApply } from '#analysis/diff/live-state.ts';
+import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import { checkJobUpdate } from '#api/job-update.ts';
-import { meansTheSame } from '#api/meaning.ts';
 import { JOB } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { validateJob } from '#drivers/managed-job/check.ts';
@@ -9,7 +9,7 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { issueLines } from '#test/api/issue-lines.ts';
 import { jobWith, UPDATE_ROWS } from '#test/api/job-update-rows.ts';
 import type { ApiServer } from './support/api-server.ts';
-import { comparable, refusalWords } from './support/refusal-words.ts';
+import { comparable, validationErrors } from './support/refusal-words.ts';
 import { type Answer, request } from './support/request.ts';
 import { needsJobFields, needsKubernetes } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -64,11 +64,11 @@ describeOnServer('offline validation of a Job update agrees with the API server'
       const before = await stored(jobWith(old, name), status);
       const answer = await apply(after, { dryRun: 'All' });
       const rules = validateJob(after).map(({ what }) => what);
-      expect(comparable(refusalWords(answer))).toEqual(comparable([...says, ...rules]));
+      expect(comparable(validationErrors(answer))).toEqual(comparable([...says, ...rules]));
       expect(answer.status).toBe(says.length === 0 ? 200 : 422);
       // Like `diff --base cluster`: apply the manifest to the stored object, which includes the server's defaults.
       const judged = (manifest: KubeObject): readonly string[] =>
-        issueLines(checkJobUpdate(before, applyOnto(before, manifest, meansTheSame)));
+        issueLines(checkJobUpdate(before, simulateApply(before, manifest, equalsIgnoringDefaults)));
       expect(judged(after)).toEqual(says);
       expect(judged(jobWith(old, name))).toEqual([]);
     },

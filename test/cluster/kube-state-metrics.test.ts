@@ -2,21 +2,21 @@ import { resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { allRules } from '#test/system/monitoring/files.ts';
-import { namesIn, namesOfObjects, OF_CRON_JOBS } from '#test/system/monitoring/metric-names.ts';
+import { CRON_JOB_METRICS, metricNamesIn, objectMetricNames } from '#test/system/monitoring/metric-names.ts';
 import { type KubeStateMetrics, startKubeStateMetrics } from './metrics/kube-state-metrics.ts';
 import { EXPORTED, NAMESPACE, nameOf } from './metrics/objects.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { mustKubectl } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, must, patchStatus } from './world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { create, createNamespace, mustRequest, patchStatus } from './world/api.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 
 const ACCOUNT = { namespace: 'monitoring', name: 'kube-state-metrics' };
 
 /** Creates an account with only the example's RBAC permissions. */
 async function kubeconfigOfAccount(server: ApiServer): Promise<string> {
   await createNamespace(server, ACCOUNT.namespace);
-  await must(server, 'POST', `/api/v1/namespaces/${ACCOUNT.namespace}/serviceaccounts`, {
+  await mustRequest(server, 'POST', `/api/v1/namespaces/${ACCOUNT.namespace}/serviceaccounts`, {
     metadata: { name: ACCOUNT.name },
   });
   await mustKubectl(server, ['apply', '--server-side', '-f', resolve('examples/monitoring/rbac.yaml')]);
@@ -43,13 +43,13 @@ const metricOf = (series: string) => series.split('{')[0] ?? '';
 describeOnServer(
   "kube-state-metrics with the example's configuration and RBAC",
   () => {
-    const isOurs = (name: string) => [...namesOfObjects(), ...OF_CRON_JOBS].includes(metricOf(name));
+    const isOurs = (name: string) => [...objectMetricNames(), ...CRON_JOB_METRICS].includes(metricOf(name));
     let wanted: ReadonlyMap<string, number>;
     let metrics: KubeStateMetrics;
 
     beforeAll(async () => {
       const server = await sharedServer();
-      const definitions = await readDefinitions(OUR_DEFINITIONS);
+      const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
       const isLate = ({ spec }: (typeof definitions)[number]) => spec.group === POLICY.group;
       await install(
         server,
@@ -71,12 +71,12 @@ describeOnServer(
 
     test('exports every configured metric, and every kube_ metric that the alert rules use', () => {
       const exported = new Set([...wanted.keys()].map(metricOf));
-      expect(namesOfObjects().filter((name) => !exported.has(name))).toEqual([]);
+      expect(objectMetricNames().filter((name) => !exported.has(name))).toEqual([]);
       const asked = allRules().flatMap(({ expr }) =>
-        namesIn(expr).filter((name) => name.startsWith('kube_')),
+        metricNamesIn(expr).filter((name) => name.startsWith('kube_')),
       );
       expect(asked.filter((name) => !exported.has(name))).toEqual([]);
-      expect([...new Set(asked)].sort()).toEqual([...OF_CRON_JOBS].sort());
+      expect([...new Set(asked)].sort()).toEqual([...CRON_JOB_METRICS].sort());
     });
 
     test('logs no permission errors and no missing fields', async () => {

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { seed } from '#tools/bench/etcd-seed.ts';
@@ -12,10 +12,10 @@ import { request } from './support/request.ts';
 import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { createNamespace, must } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
-import { sentTo } from './world/sent.ts';
+import { createNamespace, mustRequest } from './world/api.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
+import { requestsSentTo } from './world/sent.ts';
 
 const NAMESPACE = 'team-0';
 const NOW = instant(SLOT + 10);
@@ -33,9 +33,9 @@ let reader: string;
 let writer: string;
 
 async function run(command: string, kubeconfig: string, now: Instant, ...flags: string[]) {
-  const sent = sentTo(await sharedServer());
+  const sent = requestsSentTo(await sharedServer());
   await sent.next();
-  const { code, stdout, stderr } = await runHere(
+  const { code, stdout, stderr } = await runInProcess(
     tickAt(kubeconfig, now, '-o', 'json', ...flags).with(0, command),
   );
   expect(code, stderr).toBe(0);
@@ -56,7 +56,7 @@ async function expectFullDecision(kubeconfig: string) {
 describeOnServer('a history above the size limit', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, NAMESPACE);
     writer = await accountOf(server);
     reader = (await makeAccount(server, { namespace: 'readers', name: 'reader', roles: ['minutehand-read'] }))
@@ -92,7 +92,7 @@ describeOnServer('a history above the size limit', () => {
     const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/backupjobs.${BACKUP_JOB.group}`;
     const patch = [{ op: 'remove', path: '/spec/versions/0/selectableFields' }];
     if (!isOlderThan(SINCE.selectableFields))
-      await must(server, 'PATCH', crd, patch, 'application/json-patch+json');
+      await mustRequest(server, 'PATCH', crd, patch, 'application/json-patch+json');
     const path = resourcePath(BACKUP_JOB, { namespace: '' }, { fieldSelector: 'status.phase=Failed' });
     await until(
       'the selector is rejected',
@@ -103,7 +103,7 @@ describeOnServer('a history above the size limit', () => {
 
   test('a tick sweeps it after creating the due run, and stays within --max-deletes', async () => {
     let now = NOW;
-    while (!isSwept(NAMESPACE, now)) now = instant(now + 60);
+    while (!isSweepDue(NAMESPACE, now)) now = instant(now + 60);
     const { document, requests } = await run('reconcile', writer, now, '--max-deletes', '4');
     expect(document.changeSet.counts).toMatchObject({ schedules: 3, creates: 1, deletes: 4 });
     const created = requests.findIndex(({ verb }) => verb === 'create');

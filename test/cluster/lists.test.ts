@@ -17,10 +17,10 @@ import { request } from './support/request.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createAll, createNamespace, listAll, namesOf, remove } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { type Definition, install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, type Definition, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -140,7 +140,7 @@ describeOnServer(
   'listing resources',
   () => {
     beforeAll(async () => {
-      sent = sentTo(await sharedServer());
+      sent = requestsSentTo(await sharedServer());
     });
 
     describe('with an expired continue token', () => {
@@ -178,7 +178,7 @@ describeOnServer(
       const file = join(server.folder, 'no-authority.yaml');
       await writeFile(file, trusting.replace(/ *certificate-authority-data: .*\n/, ''));
       expect(await readFile(file, 'utf8')).not.toBe(trusting);
-      const { code, stdout, stderr } = await runHere(tickAt(file, NOW));
+      const { code, stdout, stderr } = await runInProcess(tickAt(file, NOW));
       expect([code, stdout]).toEqual([1, '']);
       const [what = '', ...rest] = stderr.split('\n');
       expect(what).toMatch(`error ListUnreadable: the API server ${server.url} cannot be reached: `);
@@ -193,7 +193,7 @@ describeOnServer(
       const file = join(server.folder, 'elsewhere.yaml');
       const right = await readFile(server.kubeconfig, 'utf8');
       await writeFile(file, right.replace(server.url, `${server.url}/elsewhere`));
-      const { code, stderr } = await runHere(tickAt(file, NOW));
+      const { code, stderr } = await runInProcess(tickAt(file, NOW));
       expect(code).toBe(1);
       expect(stderr).toContain('is this the address of an API server?');
     });
@@ -205,7 +205,7 @@ describeOnServer(
 
       async function tick(now: Instant, ...flags: readonly string[]): Promise<CliResult> {
         await sent.next();
-        return runHere(tickAt(kubeconfig, now, ...flags));
+        return runInProcess(tickAt(kubeconfig, now, ...flags));
       }
 
       async function runs(): Promise<readonly string[]> {
@@ -218,7 +218,7 @@ describeOnServer(
 
       beforeAll(async () => {
         const server = await sharedServer();
-        const definitions = await readDefinitions(OUR_DEFINITIONS);
+        const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
         await install(
           server,
           definitions.filter(({ spec }) => spec.group === POLICY.group),
@@ -276,7 +276,7 @@ describeOnServer(
 
     test('treats a kind that is served only in another version as absent, with one note and no error', async () => {
       const server = await sharedServer();
-      const definitions = await readDefinitions(OUR_DEFINITIONS);
+      const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
       await install(
         server,
         definitions
@@ -285,7 +285,7 @@ describeOnServer(
           .map((one) => (one.spec.names.plural === SCHEDULE.plural ? otherVersion(one) : one)),
       );
       await sent.next();
-      const { code, stderr } = await runHere(tickAt(server.kubeconfig, daysAfter(NOW, 3)));
+      const { code, stderr } = await runInProcess(tickAt(server.kubeconfig, daysAfter(NOW, 3)));
       const served = `${SCHEDULE.plural} (${apiVersionOf(SCHEDULE)})`;
       expect([code, stderr]).toEqual([
         0,
@@ -306,7 +306,7 @@ describeOnServer(
         (await request(server, 'GET', path)).status === 404 ? true : undefined,
       );
       await sent.next();
-      const { code, stdout } = await runHere(tickAt(server.kubeconfig, daysAfter(NOW, 4)));
+      const { code, stdout } = await runInProcess(tickAt(server.kubeconfig, daysAfter(NOW, 4)));
       expect(code).toBe(3);
       expect(stdout).toContain('unreadable  EtcdDefragPolicy gamma/nightly');
       expect(stdout).toContain(`${DEFRAG.kind} is not served by the cluster`);

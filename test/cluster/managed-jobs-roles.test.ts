@@ -1,17 +1,17 @@
 import { beforeAll, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
-import { movePods } from './managed-jobs/kubelet.ts';
+import { advancePods } from './managed-jobs/kubelet.ts';
 import { jobBody } from './managed-jobs/manifests.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';
 import { requestsOf } from './roles/requests.ts';
-import { rightsOf, rightText, without } from './roles/rights.ts';
+import { permissionsOf, permissionText, withoutPermission } from './roles/rights.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
 import { SINCE } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchMetadata } from './world/api.ts';
-import { runHere } from './world/command-line.ts';
-import { type SentRequests, sentTo } from './world/sent.ts';
+import { runInProcess } from './world/command-line.ts';
+import { requestsSentTo, type SentRequests } from './world/sent.ts';
 
 const ROLE = 'minutehand-managed-jobs';
 const HOME = 'jobs-account';
@@ -51,13 +51,13 @@ async function life(): Promise<Life> {
   let touched = false;
   for (let tick = 0; tick < TICKS; tick += 1) {
     const flags = ['--kubeconfig', account.kubeconfig, '--config', account.config, '-n', namespace];
-    await runHere(['reconcile', ...flags], async ({ verb, key }) => {
+    await runInProcess(['reconcile', ...flags], async ({ verb, key }) => {
       if (verb !== 'release' || touched) return;
       touched = true;
       await patchMetadata(server, { type: POD, namespace, name: key.name }, { labels: { touched: 'yes' } });
     });
-    await movePods(server, namespace, (_job, index) => (index === 0 ? { exitCode: 0 } : 'runs'));
-    await movePods(server, namespace, (_job, index) => (index === 0 ? { exitCode: 0 } : 'runs'));
+    await advancePods(server, namespace, (_job, index) => (index === 0 ? { exitCode: 0 } : 'runs'));
+    await advancePods(server, namespace, (_job, index) => (index === 0 ? { exitCode: 0 } : 'runs'));
   }
   const { forbidden, beyondLists } = await requestsOf(sent, account);
   const jobs = await listAll(server, JOB, namespace);
@@ -80,7 +80,7 @@ describeOnServer(
       server = await sharedServer();
       await installPolicies(server);
       account = await makeAccount(server, { namespace: HOME, name: NAME, roles: [NAME, ROLE] });
-      sent = sentTo(server);
+      sent = requestsSentTo(server);
     }, 120_000);
 
     test("allows every request from a Job's first pod to its deletion", async () => {
@@ -99,10 +99,14 @@ describeOnServer(
       );
     });
 
-    test.each(rightsOf(ROLE).map((right) => [rightText(right), right] as const))(
+    test.each(permissionsOf(ROLE).map((right) => [permissionText(right), right] as const))(
       'needs the permission %s',
       async (name, right) => {
-        const { ended, forbidden } = await without(server, { role: ROLE, right, subject: account }, life);
+        const { ended, forbidden } = await withoutPermission(
+          server,
+          { role: ROLE, right, subject: account },
+          life,
+        );
         // If a tick cannot re-read the pod, the next tick handles it.
         expect({ ended, forbidden }).toEqual({
           ended: name === 'get pods',

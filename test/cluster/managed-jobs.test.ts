@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { type Fates, movePods, type SlotOutcome } from './managed-jobs/kubelet.ts';
-import { statusLikeness } from './managed-jobs/likeness.ts';
+import { advancePods, type PodOutcome, type PodOutcomes } from './managed-jobs/kubelet.ts';
+import { comparableStatus } from './managed-jobs/likeness.ts';
 import { jobBody, SPECS } from './managed-jobs/manifests.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import type { ApiBody } from './support/request.ts';
@@ -13,8 +13,8 @@ import { request } from './support/request.ts';
 import { SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, listAll, MERGE, must, pathOf, read, remove } from './world/api.ts';
-import { runHere } from './world/command-line.ts';
+import { create, createNamespace, listAll, MERGE, mustRequest, pathOf, read, remove } from './world/api.ts';
+import { runInProcess } from './world/command-line.ts';
 import { isWrite } from './world/sent.ts';
 
 const OURS = 'ours';
@@ -34,9 +34,9 @@ function isFinished({ status }: ApiBody): boolean {
   return conditions.some(({ type, status: is }) => ['Complete', 'Failed'].includes(type) && is === 'True');
 }
 
-const SUCCEEDS: SlotOutcome = { exitCode: 0 };
+const SUCCEEDS: PodOutcome = { exitCode: 0 };
 
-const fates: Fates = (job, index) => {
+const fates: PodOutcomes = (job, index) => {
   if (job === 'fail') return { exitCode: 1 };
   if (job === 'datacheck') return { exitCode: 42 };
   if (job === 'leader') return index === 0 ? SUCCEEDS : 'runs';
@@ -45,7 +45,7 @@ const fates: Fates = (job, index) => {
 };
 
 async function tick(server: ApiServer, ...more: readonly string[]): Promise<void> {
-  const { code, stdout, stderr } = await runHere([
+  const { code, stdout, stderr } = await runInProcess([
     'reconcile',
     '--kubeconfig',
     server.kubeconfig,
@@ -59,10 +59,13 @@ async function tick(server: ApiServer, ...more: readonly string[]): Promise<void
 /** Runs a tick that dies before its second write. */
 async function tickOfOneWrite(server: ApiServer): Promise<void> {
   let written = 0;
-  await runHere(['reconcile', '--kubeconfig', server.kubeconfig, '--config', config, '-n', KILLED], () => {
-    written += 1;
-    if (written > 1) throw new Error('killed');
-  }).catch(() => undefined);
+  await runInProcess(
+    ['reconcile', '--kubeconfig', server.kubeconfig, '--config', config, '-n', KILLED],
+    () => {
+      written += 1;
+      if (written > 1) throw new Error('killed');
+    },
+  ).catch(() => undefined);
 }
 
 function jobIn(server: ApiServer, namespace: string, name: string): Promise<ApiBody> {
@@ -71,14 +74,14 @@ function jobIn(server: ApiServer, namespace: string, name: string): Promise<ApiB
 
 async function setSuspended(server: ApiServer, namespace: string, suspend: boolean): Promise<void> {
   const path = pathOf({ type: JOB, namespace, name: 'paused' });
-  await must(server, 'PATCH', path, { spec: { suspend } }, MERGE);
+  await mustRequest(server, 'PATCH', path, { spec: { suspend } }, MERGE);
 }
 
 async function untilFinished(server: ApiServer, namespaces: readonly string[]): Promise<void> {
   await until(
     'all Jobs are finished',
     async () => {
-      for (const namespace of namespaces) await movePods(server, namespace, fates);
+      for (const namespace of namespaces) await advancePods(server, namespace, fates);
       await tick(server, '-n', OURS);
       await tickOfOneWrite(server);
       const jobs = await Promise.all(namespaces.map((namespace) => listAll(server, JOB, namespace)));
@@ -92,10 +95,10 @@ async function untilFinished(server: ApiServer, namespaces: readonly string[]): 
 
 /** Suspends the Jobs before they start, resumes them, suspends them while pods run, and resumes them again. */
 async function pauseAndResume(server: ApiServer): Promise<void> {
-  const runsOn: Fates = () => 'runs';
+  const runsOn: PodOutcomes = () => 'runs';
   const both = [OURS, THEIRS];
   const areAll = (want: (status: JobStatus) => boolean) => async () => {
-    for (const namespace of both) await movePods(server, namespace, runsOn);
+    for (const namespace of both) await advancePods(server, namespace, runsOn);
     await tick(server, '-n', OURS);
     const jobs = await Promise.all(both.map((namespace) => jobIn(server, namespace, 'paused')));
     return jobs.every(({ status }) => want((status ?? {}) as JobStatus)) ? true : undefined;
@@ -115,8 +118,8 @@ async function pauseAndResume(server: ApiServer): Promise<void> {
   // Kubernetes 1.36 clears the startTime of a suspended Job, and 1.34 keeps it.
   const { body } = await request(server, 'GET', '/version');
   const cleared = Number(body['minor']) < 36 ? { startTime: undefined } : {};
-  expect(statusLikeness(suspended[0]?.status)).toEqual({
-    ...Object(statusLikeness(suspended[1]?.status)),
+  expect(comparableStatus(suspended[0]?.status)).toEqual({
+    ...Object(comparableStatus(suspended[1]?.status)),
     ...cleared,
   });
   for (const namespace of both) await setSuspended(server, namespace, false);
@@ -162,7 +165,7 @@ describeOnServer(
     test.each(NAMES)('end with the same status and number of pods for the Job "%s"', async (name) => {
       const ours = await jobIn(server, OURS, name);
       const theirs = await jobIn(server, THEIRS, name);
-      expect(statusLikeness(ours.status)).toEqual(statusLikeness(theirs.status));
+      expect(comparableStatus(ours.status)).toEqual(comparableStatus(theirs.status));
       const pods = await Promise.all([OURS, THEIRS].map((namespace) => listAll(server, POD, namespace)));
       const [mine, others] = pods.map(
         (all) =>
@@ -174,7 +177,7 @@ describeOnServer(
     test('count every pod once, even if each tick dies after one write', async () => {
       const ours = await jobIn(server, KILLED, 'mixed');
       const theirs = await jobIn(server, THEIRS, 'mixed');
-      expect(statusLikeness(ours.status)).toEqual(statusLikeness(theirs.status));
+      expect(comparableStatus(ours.status)).toEqual(comparableStatus(theirs.status));
     });
 
     test('are never written by the built-in controller', async () => {
@@ -235,7 +238,7 @@ describeOnServer(
       const server = await sharedServer();
       await leavePods(server);
       await until('no pod is left', async () => {
-        await movePods(server, GONE, () => 'runs');
+        await advancePods(server, GONE, () => 'runs');
         return (await trackedPods(server)).length === 0 ? true : undefined;
       });
     });

@@ -12,11 +12,11 @@ import { OTHER_CASES } from './failures/others.ts';
 import type { AuditEntry } from './support/audit-log.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchStatus } from './world/api.ts';
-import { runHere, runProcess, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, runProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
 import type { Obstacle } from './world/obstacles.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY } from './world/times.ts';
 
 const CASES: readonly FailureCase[] = [...CREATE_CASES, ...OTHER_CASES];
@@ -56,8 +56,8 @@ async function plant(): Promise<void> {
   const server = await sharedServer();
   folder = await mkdtemp(join(tmpdir(), 'minutehand-test-'));
   await writeFile(join(folder, 'config.yaml'), 'cronJob: manage\n');
-  sent = sentTo(server);
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  sent = requestsSentTo(server);
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   await createNamespace(server, 'free');
   await create(server, POLICY, defragPolicy('free/defrag', { spec: { schedule: DAILY } }));
   for (const { namespace, objects } of CASES) {
@@ -66,7 +66,7 @@ async function plant(): Promise<void> {
   }
   // The first tick pins the slots of the SnapshotSchedules.
   for (const now of [instant(FIRST - 60), instant(FIRST + 10)]) {
-    const { code, stdout, stderr } = await tick(now, runHere);
+    const { code, stdout, stderr } = await tick(now, runInProcess);
     expect(code, stdout + stderr).toBe(0);
   }
   for (const namespace of ['free', ...CASES.map((one) => one.namespace)]) {
@@ -87,7 +87,7 @@ describeOnServer('writes that the server blocks', () => {
     const server = await sharedServer();
     obstacles = await Promise.all(CASES.map(({ putUp }) => putUp(server)));
     first = await tick(SECOND_NOW, runProcess);
-    second = await tick(MINUTE_LATER, runHere);
+    second = await tick(MINUTE_LATER, runInProcess);
   }, 120_000);
 
   afterAll(() => rm(folder, { recursive: true, force: true }));
@@ -124,7 +124,7 @@ describeOnServer('writes that the server blocks', () => {
   test.each(FAILED_WRITES)(
     '$title is enough to make a tick exit with 3 ($namespace)',
     async ({ namespace, again }) => {
-      const alone = await tick(SECOND_NOW, runHere, '-n', namespace);
+      const alone = await tick(SECOND_NOW, runInProcess, '-n', namespace);
       expect([alone.code, alone.stderr]).toEqual([3, expect.stringMatching(/\n1 error\.\n$/)]);
       expect(writesIn(alone, namespace)).toEqual(again);
     },
@@ -150,7 +150,7 @@ describeOnServer('writes that the server blocks', () => {
     );
 
     test('a further tick writes nothing', async () => {
-      const { code, stderr, writes } = await tick(MINUTE_LATER, runHere);
+      const { code, stderr, writes } = await tick(MINUTE_LATER, runInProcess);
       expect([code, stderr, writes.map(lineOf)]).toEqual([0, '', []]);
     });
   });

@@ -9,14 +9,14 @@ import { findProgram } from '#test/support/find-program.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { type Receiver, startReceiver } from '#test/support/receiver.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { mustKubectl } from './support/install-policies.ts';
 import { endConditions } from './support/server-version.ts';
 import { startTick } from './support/tick-process.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { createNamespace, must } from './world/api.ts';
+import { createNamespace, mustRequest } from './world/api.ts';
 
 const ALERTMANAGER = findProgram('prometheus-alertmanager', 'alertmanager');
 const kubectl = async (command: string) => mustKubectl(await sharedServer(), command.split(' '));
@@ -50,7 +50,7 @@ async function startAlertmanager(port: number, receiver: Receiver): Promise<void
 async function tenant(namespace: string, urls: Readonly<Record<string, string>>) {
   const server = await sharedServer();
   await createNamespace(server, namespace);
-  const { metadata } = await must(server, 'POST', `/apis/batch/v1/namespaces/${namespace}/cronjobs`, {
+  const { metadata } = await mustRequest(server, 'POST', `/apis/batch/v1/namespaces/${namespace}/cronjobs`, {
     metadata: { name: 'report' },
     spec: { schedule: '* * * * *', concurrencyPolicy: 'Forbid', jobTemplate: TEMPLATE },
   });
@@ -64,7 +64,7 @@ async function tenant(namespace: string, urls: Readonly<Record<string, string>>)
     now = instant(now + 60);
     return now;
   };
-  const tick = (io: CliWorld = {}, at = next(), kubeconfig = server.kubeconfig) =>
+  const tick = (io: CliOverrides = {}, at = next(), kubeconfig = server.kubeconfig) =>
     runMinutehand(
       ['reconcile', '--kubeconfig', kubeconfig, '--config', config, '--now', formatInstant(at)],
       io,
@@ -78,10 +78,15 @@ async function tenant(namespace: string, urls: Readonly<Record<string, string>>)
     const status = { startTime: time, conditions, ...(succeeds && { completionTime: time }) };
     for (const job of JSON.parse(await kubectl(`get jobs -n ${namespace} -o json`)).items)
       if (job.status.conditions === undefined)
-        await must(server, 'PUT', `/apis/batch/v1/namespaces/${namespace}/jobs/${job.metadata.name}/status`, {
-          ...job,
-          status,
-        });
+        await mustRequest(
+          server,
+          'PUT',
+          `/apis/batch/v1/namespaces/${namespace}/jobs/${job.metadata.name}/status`,
+          {
+            ...job,
+            status,
+          },
+        );
   }
   return { ticker: { kubeconfig: server.kubeconfig, config }, next, tick, finish };
 }
@@ -171,7 +176,7 @@ describeOnServer('notifications', () => {
     await finish(false);
     const [now, frozen] = [next(), () => 0];
     let second = { code: -1, stderr: '' };
-    const push: CliWorld['push'] = async (request) => {
+    const push: CliOverrides['push'] = async (request) => {
       second = await tick({ clock: frozen }, now);
       return sendPush(request, new AbortController().signal);
     };

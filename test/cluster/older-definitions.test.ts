@@ -6,17 +6,17 @@ import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-s
 import { stampOf } from './failures/stamp.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, patchStatus, read } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
 import {
+  BUNDLED_CRD_DIRECTORY,
   type Definition,
   install,
-  OUR_DEFINITIONS,
   readDefinitions,
   withoutStatusFields,
   withPlainConditions,
 } from './world/definitions.ts';
 import { defragPolicy, snapshotPolicy, snapshotSchedule } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const NAMESPACE = 'older';
@@ -55,7 +55,7 @@ function toldIn(stderr: string): readonly string[] {
 async function tick(now: Instant): Promise<Ticked> {
   const { kubeconfig } = await sharedServer();
   await sent.next();
-  const { code, stdout, stderr } = await runHere(tickAt(kubeconfig, now, '--full'));
+  const { code, stdout, stderr } = await runInProcess(tickAt(kubeconfig, now, '--full'));
   expect(code, stdout + stderr).toBe(0);
   const writes = (await sent.next())
     .filter(isWrite)
@@ -112,8 +112,8 @@ function accepted(writes: readonly string[]): readonly string[] {
 describeOnServer('with a CRD that lacks some status fields', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    sent = sentTo(server);
-    const definitions = await readDefinitions(OUR_DEFINITIONS);
+    sent = requestsSentTo(server);
+    const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
     await install(server, definitions.map(older));
     await createNamespace(server, NAMESPACE);
     await create(server, POLICY, defragPolicy(`${NAMESPACE}/defrag`, { spec: { schedule: DAILY } }));

@@ -11,18 +11,18 @@ import {
   createNamespace,
   listAll,
   MERGE,
-  must,
+  mustRequest,
   namesOf,
+  type ObjectLocation,
   patchMetadata,
   patchStatus,
   pathOf,
   read,
-  type Whereabouts,
 } from './world/api.ts';
-import { type BeforeWrite, runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { type BeforeWrite, runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 const OTHER = 'etcd-operator';
@@ -30,12 +30,12 @@ const SETTLED = '2026-06-09T03:00:00Z';
 
 let sent: SentRequests;
 
-function theirs(namespace: string): Whereabouts {
+function theirs(namespace: string): ObjectLocation {
   return { type: POLICY, namespace, name: 'theirs' };
 }
 
 /** Creates two schedules, and returns the one that another manager will own. */
-async function plant(namespace: string): Promise<Whereabouts> {
+async function plant(namespace: string): Promise<ObjectLocation> {
   const server = await sharedServer();
   await createNamespace(server, namespace);
   for (const name of ['ours', 'theirs']) {
@@ -46,18 +46,28 @@ async function plant(namespace: string): Promise<Whereabouts> {
 
 async function tick(namespace: string, now: Instant, before?: BeforeWrite): Promise<CliResult> {
   const { kubeconfig } = await sharedServer();
-  return runHere(tickAt(kubeconfig, now, '-n', namespace), before);
+  return runInProcess(tickAt(kubeconfig, now, '-n', namespace), before);
 }
 
 /** Clears managedFields, as a restore or an unaware tool would. */
-async function forgetManagers(where: Whereabouts): Promise<void> {
+async function forgetManagers(where: ObjectLocation): Promise<void> {
   const server = await sharedServer();
-  const body = await must(server, 'PATCH', pathOf(where), { metadata: { managedFields: [{}] } }, MERGE);
+  const body = await mustRequest(
+    server,
+    'PATCH',
+    pathOf(where),
+    { metadata: { managedFields: [{}] } },
+    MERGE,
+  );
   expect(body.metadata?.managedFields ?? []).toEqual([]);
 }
 
 /** Simulates `kubectl apply --server-side`, after which the server tracks managed fields again. */
-async function applyAsKubectl(where: Whereabouts, fields: object, subresource?: 'status'): Promise<ApiBody> {
+async function applyAsKubectl(
+  where: ObjectLocation,
+  fields: object,
+  subresource?: 'status',
+): Promise<ApiBody> {
   const { type, name } = where;
   const body = {
     apiVersion: `${type.group}/${type.version}`,
@@ -66,19 +76,19 @@ async function applyAsKubectl(where: Whereabouts, fields: object, subresource?: 
     ...fields,
   };
   const path = `${pathOf(where, subresource)}?fieldManager=kubectl`;
-  return must(await sharedServer(), 'PATCH', path, body, APPLY);
+  return mustRequest(await sharedServer(), 'PATCH', path, body, APPLY);
 }
 
 /** Checks that plan, explain and reconcile name the other manager and never write the object. */
-async function expectObserved(where: Whereabouts, actor: string): Promise<void> {
+async function expectObserved(where: ObjectLocation, actor: string): Promise<void> {
   const server = await sharedServer();
   const { namespace, name } = where;
   const before = await read(server, where);
   const flags = ['--kubeconfig', server.kubeconfig, '--now', formatInstant(NOW), '-n', namespace];
   await sent.next();
 
-  const plan = await runHere(['plan', ...flags]);
-  const explained = await runHere(['explain', `etcddefragpolicy/${name}`, ...flags]);
+  const plan = await runInProcess(['plan', ...flags]);
+  const explained = await runInProcess(['explain', `etcddefragpolicy/${name}`, ...flags]);
   expect((await sent.next()).filter(isWrite)).toEqual([]);
   const ticked = await tick(namespace, NOW);
   for (const { code, stdout, stderr } of [plan, explained, ticked]) {
@@ -102,8 +112,8 @@ async function expectObserved(where: Whereabouts, actor: string): Promise<void> 
 describeOnServer('a status that another field manager owns', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    sent = sentTo(server);
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    sent = requestsSentTo(server);
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   });
 
   describe('makes a tick only observe the schedule', () => {
@@ -140,7 +150,7 @@ describeOnServer('a status that another field manager owns', () => {
   });
 
   describe('when that manager writes during a tick', () => {
-    async function expectOneFailure(where: Whereabouts, before: BeforeWrite): Promise<void> {
+    async function expectOneFailure(where: ObjectLocation, before: BeforeWrite): Promise<void> {
       const { namespace } = where;
       await sent.next();
       const { code, stderr } = await tick(namespace, NOW, before);
@@ -188,14 +198,17 @@ describeOnServer('a status that another field manager owns', () => {
   });
 
   describe('with minutehand adopt', () => {
-    async function adopt({ namespace, name }: Whereabouts, ...more: readonly string[]): Promise<CliResult> {
+    async function adopt(
+      { namespace, name }: ObjectLocation,
+      ...more: readonly string[]
+    ): Promise<CliResult> {
       const { kubeconfig } = await sharedServer();
       const flags = ['-n', namespace, '--kubeconfig', kubeconfig, ...more];
-      return runHere(['adopt', `etcddefragpolicy/${name}`, ...flags]);
+      return runInProcess(['adopt', `etcddefragpolicy/${name}`, ...flags]);
     }
 
     /** Checks that a tick manages the schedule and continues from the other manager's last slot. */
-    async function expectOurs(where: Whereabouts): Promise<void> {
+    async function expectOurs(where: ObjectLocation): Promise<void> {
       const server = await sharedServer();
       const { namespace } = where;
       expect((await tick(namespace, NOW)).code).toBe(0);
@@ -247,7 +260,7 @@ describeOnServer('a status that another field manager owns', () => {
       ] as const;
       for (const [line, exitCode, outcomes] of steps) {
         const flags = ['-n', 'many', '--kubeconfig', server.kubeconfig, '-o', 'json'];
-        const { code, stdout } = await runHere(['adopt', ...line.split(' '), ...flags]);
+        const { code, stdout } = await runInProcess(['adopt', ...line.split(' '), ...flags]);
         const schedules: { name: string; outcome: string }[] =
           stdout === '' ? [] : JSON.parse(stdout).schedules;
         const results = schedules.map(({ name, outcome }) => `${name}:${outcome}`).join(' ');

@@ -3,31 +3,45 @@ import { formatInstant } from '#core/time/instant.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { backupJobs, furnish, jobs, minutehand, moveIn, type Tenant, tick } from './backups/world.ts';
+import {
+  backupJobs,
+  createTenant,
+  installBackupFixtures,
+  jobs,
+  minutehand,
+  type Tenant,
+  tick,
+} from './backups/world.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { must } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { mustRequest } from './world/api.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, readDefinitions } from './world/definitions.ts';
 
 /** No quota controller runs here, so the test writes the status that admission reads. */
 async function setZeroQuota({ server, namespace }: Tenant, resource: string): Promise<string> {
   const path = `/api/v1/namespaces/${namespace}/resourcequotas`;
   const hard = { [`count/${resource}`]: '0' };
-  const quota = await must(server, 'POST', path, { metadata: { name: 'zero' }, spec: { hard } });
-  await must(server, 'PUT', `${path}/zero/status`, { ...quota, status: { hard, used: hard } });
+  const quota = await mustRequest(server, 'POST', path, { metadata: { name: 'zero' }, spec: { hard } });
+  await mustRequest(server, 'PUT', `${path}/zero/status`, { ...quota, status: { hard, used: hard } });
   return `${path}/zero`;
 }
 
 describeOnServer('a full quota', () => {
-  beforeAll(async () => furnish(await sharedServer(), await readDefinitions(OUR_DEFINITIONS)), 120_000);
+  beforeAll(
+    async () => installBackupFixtures(await sharedServer(), await readDefinitions(BUNDLED_CRD_DIRECTORY)),
+    120_000,
+  );
 
   test('does not starve another tenant under --max-creates', { timeout: 60_000 }, async () => {
     const server = await sharedServer();
     for (const namespace of ['full-1', 'full-2', 'full-3'])
-      await setZeroQuota(await moveIn(server, namespace, 'succeeded'), 'backupjobs.backups.cozystack.io');
-    const healthy = await moveIn(server, 'healthy', 'succeeded');
-    const { code, stdout } = await runHere([
+      await setZeroQuota(
+        await createTenant(server, namespace, 'succeeded'),
+        'backupjobs.backups.cozystack.io',
+      );
+    const healthy = await createTenant(server, 'healthy', 'succeeded');
+    const { code, stdout } = await runInProcess([
       'reconcile',
       '-A',
       '--kubeconfig',
@@ -45,7 +59,7 @@ describeOnServer('a full quota', () => {
 
   test('delays the BackupJob of a selected Plan until the quota is lifted', { timeout: 60_000 }, async () => {
     const server = await sharedServer();
-    const tenant = await moveIn(server, 'delayed', 'succeeded');
+    const tenant = await createTenant(server, 'delayed', 'succeeded');
     const quota = await setZeroQuota(tenant, 'jobs.batch');
     await server.kubectl(['label', 'plans', '--all', '-n', tenant.namespace, 'team=a']);
     await tick(tenant);
@@ -58,7 +72,7 @@ describeOnServer('a full quota', () => {
         },
       },
     ]);
-    await must(server, 'DELETE', quota);
+    await mustRequest(server, 'DELETE', quota);
     await until(
       'the tick succeeds',
       async () => (await minutehand(tenant, 'reconcile', '-l', 'team=a')).code === 0,
@@ -70,10 +84,10 @@ describeOnServer('a full quota', () => {
     'with --rejected-writes report, a rejection (%s) notifies about the Plan and the tick exits with 0',
     async (namespace) => {
       const server = await sharedServer();
-      const tenant = await moveIn(server, namespace, 'succeeded');
+      const tenant = await createTenant(server, namespace, 'succeeded');
       await tick(tenant);
       if (namespace === 'quota') await setZeroQuota(tenant, 'jobs.batch');
-      else await must(server, 'DELETE', `/api/v1/namespaces/${namespace}`);
+      else await mustRequest(server, 'DELETE', `/api/v1/namespaces/${namespace}`);
       const { url, received } = await startReceiver();
       const notifications = { sinks: [{ name: 'ops', type: 'webhook', urlEnv: 'HOOK' }] };
       const config = JSON.stringify({ jobDriver: 'manage', lease: `default/${namespace}`, notifications });

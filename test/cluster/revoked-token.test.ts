@@ -6,11 +6,11 @@ import { kubeconfigText } from './support/kubeconfig.ts';
 import { request } from './support/request.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, listAll, must, namesOf } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { create, createNamespace, listAll, mustRequest, namesOf } from './world/api.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, NOW, SLOT } from './world/times.ts';
 
 const NAMES = ['a', 'b', 'c'];
@@ -29,10 +29,10 @@ async function plant(namespace: string): Promise<string> {
   for (const name of NAMES) {
     await create(server, POLICY, defragPolicy(`${namespace}/${name}`, { spec: { schedule: DAILY } }));
   }
-  await must(server, 'POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, {
+  await mustRequest(server, 'POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, {
     metadata: { name: ACCOUNT },
   });
-  await must(server, 'POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+  await mustRequest(server, 'POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
     metadata: { name: namespace },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'ServiceAccount', name: ACCOUNT, namespace }],
@@ -43,7 +43,7 @@ async function plant(namespace: string): Promise<string> {
 /** Deletes the account, and waits until the server rejects its token. */
 async function revoke(namespace: string, token: string): Promise<void> {
   const server = await sharedServer();
-  await must(server, 'DELETE', `/api/v1/namespaces/${namespace}/serviceaccounts/${ACCOUNT}`);
+  await mustRequest(server, 'DELETE', `/api/v1/namespaces/${namespace}/serviceaccounts/${ACCOUNT}`);
   await until(
     `the token of ${namespace} is refused`,
     async () => {
@@ -67,7 +67,7 @@ async function interruptedTick(
     await afterwards(kubeconfig);
   };
   let revoking: Promise<void> | undefined;
-  return runHere(tickAt(kubeconfig, NOW, '-n', namespace), async ({ verb, key }) => {
+  return runInProcess(tickAt(kubeconfig, NOW, '-n', namespace), async ({ verb, key }) => {
     if (verb !== 'create' || !LATE.includes(key.name)) return;
     revoking ??= revokeOnce();
     await revoking;
@@ -80,8 +80,8 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
 
   beforeAll(async () => {
     const server = await sharedServer();
-    sent = sentTo(server);
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    sent = requestsSentTo(server);
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     [revoked, renewed] = await Promise.all([
       interruptedTick('revoked', async () => {}),
       interruptedTick('renewed', (file) => writeFile(file, kubeconfigText(server, server.adminToken))),
@@ -111,7 +111,7 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
   test('loses no slot: the next tick with a valid token makes the missing writes', async () => {
     const server = await sharedServer();
     await sent.next();
-    const { code, stderr } = await runHere(tickAt(server.kubeconfig, NOW, '-n', 'revoked'));
+    const { code, stderr } = await runInProcess(tickAt(server.kubeconfig, NOW, '-n', 'revoked'));
     expect([code, stderr]).toEqual([0, '']);
     const writes = (await sent.next())
       .filter(isWrite)
@@ -131,7 +131,7 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
   test('fails with exit code 1 and no writes if it was already invalid at the start', async () => {
     const server = await sharedServer();
     await sent.next();
-    const { code, stdout, stderr } = await runHere(tickAt(await server.kubeconfigFor('bad'), NOW));
+    const { code, stdout, stderr } = await runInProcess(tickAt(await server.kubeconfigFor('bad'), NOW));
     expect([code, stdout]).toEqual([1, '']);
     expect(stderr).toContain('could not be read: the server does not accept the credentials (Unauthorized)');
     expect(stderr).toMatch(/\n1 error\.\n$/);

@@ -9,46 +9,55 @@ import { type Account, type Accounts, makeAccounts, serviceAccount } from './rol
 import type { Behaviour } from './roles/behaviour.ts';
 import { CRON_JOB_BEHAVIOURS } from './roles/cron-job-behaviours.ts';
 import { DEFRAG_BEHAVIOURS } from './roles/defrag-behaviours.ts';
-import { ONE_OF_EACH, plantOneOfEach } from './roles/one-of-each.ts';
-import { at, endRuns, FOURTH, flagsOf, NOW, type Place, tickAfter, tickBefore } from './roles/place.ts';
+import { createOneOfEachKind, ONE_OF_EACH } from './roles/one-of-each.ts';
+import {
+  at,
+  endRuns,
+  FOURTH,
+  flagsOf,
+  NOW,
+  type TestNamespace,
+  tickAfter,
+  tickBefore,
+} from './roles/place.ts';
 import { PLAN_BEHAVIOURS } from './roles/plan-behaviours.ts';
 import { requestsOf } from './roles/requests.ts';
 import {
-  type Right,
+  type Permission,
+  permissionsOf,
+  permissionText,
+  permissionTo,
   type Role,
-  rightsOf,
-  rightText,
-  rightTo,
   untilAllowed,
-  without,
+  withoutPermission,
 } from './roles/rights.ts';
 import { SNAPSHOT_BEHAVIOURS } from './roles/snapshot-behaviours.ts';
 import { stateOf } from './roles/state.ts';
-import { accountFor, refusedWithout, twoTicks, visibleNeeds, wanted } from './roles/trial.ts';
+import { accountFor, auditedPermissions, forbiddenWithout, twoTicks, wanted } from './roles/trial.ts';
 import { installPolicies, mustKubectl } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { createNamespace } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { type SentRequests, sentTo } from './world/sent.ts';
-import { unswept } from './world/times.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { requestsSentTo, type SentRequests } from './world/sent.ts';
+import { unsweptNamespace } from './world/times.ts';
 
 const BEHAVIOURS = [...DEFRAG_BEHAVIOURS, ...SNAPSHOT_BEHAVIOURS, ...CRON_JOB_BEHAVIOURS, ...PLAN_BEHAVIOURS];
 
 /** Needed only if the CRD lacks the anchor's status field, as the Cozystack CRDs do. */
-const OF_OLDER_DEFINITIONS = [rightTo('patch', PLAN)];
+const OF_OLDER_DEFINITIONS = [permissionTo('patch', PLAN)];
 
 interface Lack {
   readonly role: Role;
-  readonly right: Right;
+  readonly right: Permission;
   /** The first behaviour that needs the permission. */
   readonly behaviour: Behaviour | undefined;
 }
 
 const LACKS = (['minutehand-reconcile', 'minutehand-cron-jobs'] as const).flatMap((role) =>
-  rightsOf(role)
-    .filter((right) => !OF_OLDER_DEFINITIONS.includes(rightText(right)))
+  permissionsOf(role)
+    .filter((right) => !OF_OLDER_DEFINITIONS.includes(permissionText(right)))
     .map((right): Lack => {
-      const behaviour = BEHAVIOURS.find(({ needs }) => needs.includes(rightText(right)));
+      const behaviour = BEHAVIOURS.find(({ needs }) => needs.includes(permissionText(right)));
       return { role, right, behaviour };
     }),
 );
@@ -56,7 +65,7 @@ const LACKS = (['minutehand-reconcile', 'minutehand-cron-jobs'] as const).flatMa
 let accounts: Accounts;
 let sent: SentRequests;
 
-async function placeOf(namespace: string): Promise<Place> {
+async function placeOf(namespace: string): Promise<TestNamespace> {
   const place = { server: await sharedServer(), administrator: accounts.administrator, namespace };
   await createNamespace(place.server, namespace);
   return place;
@@ -65,9 +74,9 @@ async function placeOf(namespace: string): Promise<Place> {
 let count = 0;
 
 /** Sets up the behaviour in a new namespace. */
-async function planted(behaviour: Behaviour): Promise<Place> {
+async function planted(behaviour: Behaviour): Promise<TestNamespace> {
   count += 1;
-  const place = await placeOf(unswept(`place-${count}`, NOW));
+  const place = await placeOf(unsweptNamespace(`place-${count}`, NOW));
   await behaviour.plant(place);
   return place;
 }
@@ -80,12 +89,12 @@ function reconcileRole(): void {
       const { outcome, requests } = await twoTicks(behaviour, place, { account, sent });
       expect(outcome).toEqual(wanted(behaviour));
       expect(requests.forbidden).toEqual([]);
-      expect(requests.beyondLists).toEqual(visibleNeeds(behaviour));
+      expect(requests.beyondLists).toEqual(auditedPermissions(behaviour));
     });
   }
 
   for (const { role, right, behaviour } of LACKS) {
-    const name = rightText(right);
+    const name = permissionText(right);
     if (behaviour === undefined) {
       test(`grant ${name} only if a tested behaviour needs it`, () => {
         throw new Error(`no behaviour takes this right: delete it from ${role}, or name what takes it`);
@@ -95,11 +104,13 @@ function reconcileRole(): void {
     test(`must grant ${name} for a tick that ${behaviour.does}`, async () => {
       const place = await planted(behaviour);
       const account = accountFor(behaviour, accounts.reconcile);
-      const { outcome, requests } = await without(place.server, { role, right, subject: account }, () =>
-        twoTicks(behaviour, place, { account, sent }),
+      const { outcome, requests } = await withoutPermission(
+        place.server,
+        { role, right, subject: account },
+        () => twoTicks(behaviour, place, { account, sent }),
       );
       expect(outcome).not.toEqual(wanted(behaviour));
-      expect(requests.forbidden).toEqual(refusedWithout(name, behaviour));
+      expect(requests.forbidden).toEqual(forbiddenWithout(name, behaviour));
     });
   }
 }
@@ -111,10 +122,17 @@ function planRole(): void {
       const account = accountFor(behaviour, accounts.plan);
       const before = await stateOf(place);
       await sent.next();
-      const { code, stderr } = await runHere(['reconcile', '--dry-run=server', ...flagsOf(place, account)]);
+      const { code, stderr } = await runInProcess([
+        'reconcile',
+        '--dry-run=server',
+        ...flagsOf(place, account),
+      ]);
       expect(code, stderr).toBe(0);
       const { forbidden, beyondLists } = await requestsOf(sent, account);
-      expect({ forbidden, beyondLists }).toEqual({ forbidden: [], beyondLists: visibleNeeds(behaviour) });
+      expect({ forbidden, beyondLists }).toEqual({
+        forbidden: [],
+        beyondLists: auditedPermissions(behaviour),
+      });
       expect(await stateOf(place)).toEqual(before);
     });
   }
@@ -122,10 +140,10 @@ function planRole(): void {
   test('is denied every real write by an admission policy, with a hint to use a dry run', async () => {
     const place = await placeOf('real-write');
     const account = accounts.plan.withCronJobs;
-    await plantOneOfEach(place);
+    await createOneOfEachKind(place);
     const before = await stateOf(place);
     await sent.next();
-    const { code, stdout } = await runHere(['reconcile', ...flagsOf(place, account)]);
+    const { code, stdout } = await runInProcess(['reconcile', ...flagsOf(place, account)]);
     expect(code).toBe(3);
     expect(stdout.match(/denied\s+request/g)).toHaveLength(stdout.match(/^ +failed /gm)?.length ?? 0);
     expect(stdout).toMatch(
@@ -147,11 +165,11 @@ const LOOKS: readonly (readonly string[])[] = [
 ];
 
 function readRole(): void {
-  let place: Place;
+  let place: TestNamespace;
 
   beforeAll(async () => {
     place = await placeOf('read');
-    await plantOneOfEach(place);
+    await createOneOfEachKind(place);
   });
 
   /** Runs the read-only commands, checks that their output equals the administrator's, and returns it. */
@@ -160,12 +178,15 @@ function readRole(): void {
     let shown = '';
     for (const words of LOOKS) {
       await sent.next();
-      const result = await runHere([...words, ...flagsOf(place, read)]);
+      const result = await runInProcess([...words, ...flagsOf(place, read)]);
       const { all, forbidden } = await requestsOf(sent, read);
       expect(forbidden).toEqual([]);
       expect(all.filter((right) => !right.startsWith('list '))).toEqual([]);
       expect(result.code, result.stderr).toBe(0);
-      const seen = await runHere([...words, ...flagsOf(place, { ...administrator, config: read.config })]);
+      const seen = await runInProcess([
+        ...words,
+        ...flagsOf(place, { ...administrator, config: read.config }),
+      ]);
       expect(result).toEqual(seen);
       shown += result.stdout;
     }
@@ -179,7 +200,7 @@ function readRole(): void {
   test('is denied every write', async () => {
     const before = await stateOf(place);
     await sent.next();
-    const { code, stderr } = await runHere(['reconcile', ...flagsOf(place, accounts.read)]);
+    const { code, stderr } = await runInProcess(['reconcile', ...flagsOf(place, accounts.read)]);
     expect(code).toBe(3);
     expect(stderr).toContain('cannot create resource "snapshots"');
     expect(stderr).toContain(
@@ -207,7 +228,7 @@ function isReferredTo(resource: string): boolean {
 }
 
 /** The lists that an error names. Events are omitted because no decision depends on them. */
-const TOLD_LISTS = rightsOf('minutehand-reconcile')
+const TOLD_LISTS = permissionsOf('minutehand-reconcile')
   .filter(({ verb, resource }) => verb === 'list' && resource !== 'events' && !isReferredTo(resource))
   .map(({ resource }) => resource)
   .sort()
@@ -223,19 +244,19 @@ const FIRST_LISTS = [...FIRST_TYPES, ...REFERRED]
 const THERE = 'to that account with a RoleBinding in namespace team-b';
 
 function oneNamespace(): void {
-  let here: Place;
-  let elsewhere: Place;
+  let here: TestNamespace;
+  let elsewhere: TestNamespace;
   let account: Account;
 
   beforeAll(async () => {
     const server = await sharedServer();
     here = await placeOf('team-a');
     elsewhere = await placeOf('team-b');
-    for (const place of [here, elsewhere]) await plantOneOfEach(place);
+    for (const place of [here, elsewhere]) await createOneOfEachKind(place);
     await mustKubectl(server, ['apply', '--server-side', '-k', OVERLAY]);
     const config = join(OVERLAY, 'config.yaml');
     account = await serviceAccount(server, { namespace: 'team-a', name: 'minutehand-reconcile', config });
-    for (const right of rightsOf('minutehand-reconcile')) {
+    for (const right of permissionsOf('minutehand-reconcile')) {
       await untilAllowed(server, { user: account.user, namespace: 'team-a' }, right);
     }
   });
@@ -245,14 +266,14 @@ function oneNamespace(): void {
     const argv = tickAt(kubeconfig, NOW, '--config', config);
     const before = await stateOf(elsewhere);
     await sent.next();
-    const { code, stderr } = await runHere(argv);
+    const { code, stderr } = await runInProcess(argv);
     expect([code, stderr]).toEqual([0, '']);
     expect((await requestsOf(sent, account)).forbidden).toEqual([]);
     // Minutehand's own CronJob is only forecast.
     const settled = ['minutehand never', ...ONE_OF_EACH.settled].sort();
     expect(await stateOf(here)).toEqual({ ...ONE_OF_EACH, settled });
     expect(await stateOf(elsewhere)).toEqual(before);
-    await runHere(argv);
+    await runInProcess(argv);
     // An idle tick writes only its Lease.
     expect((await requestsOf(sent, account)).writes).toEqual(['patch leases.coordination.k8s.io']);
   });
@@ -271,7 +292,7 @@ function oneNamespace(): void {
     ['in the whole cluster', ['-A'], 'in the whole cluster', 'or name the namespaces that it may read'],
   ])('gets one error that names the lists it cannot read %s', async (_where, flags, says, fix) => {
     const before = await stateOf(elsewhere);
-    const { code, stderr } = await runHere(
+    const { code, stderr } = await runInProcess(
       tickAt(account.kubeconfig, NOW, '--config', account.config, ...flags),
     );
     expect(code).toBe(1);
@@ -284,7 +305,9 @@ function oneNamespace(): void {
     await writeFile(config, 'namespaces: [team-a, team-b]\n');
     await endRuns(here, DEFRAG, () => ({ phase: 'Complete', completedAt: at(NOW) }));
     const before = await stateOf(elsewhere);
-    const { code, stderr } = await runHere(tickAt(account.kubeconfig, tickAfter(FOURTH), '--config', config));
+    const { code, stderr } = await runInProcess(
+      tickAt(account.kubeconfig, tickAfter(FOURTH), '--config', config),
+    );
     expect(code).toBe(3);
     expectTold(stderr, ' of namespace team-b', 'there', THERE);
     expect((await stateOf(here)).runs).toContain(`EtcdDefrag defrag-${FOURTH} of defrag`);
@@ -299,7 +322,7 @@ describeOnServer(
       const server = await sharedServer();
       await installPolicies(server);
       accounts = await makeAccounts(server);
-      sent = sentTo(server);
+      sent = requestsSentTo(server);
     }, 120_000);
 
     describe('minutehand-reconcile and minutehand-cron-jobs', reconcileRole);

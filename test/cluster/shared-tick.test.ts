@@ -6,21 +6,21 @@ import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.
 import { type Instant, instant } from '#core/time/instant.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
-import { clusterWatermarkWorld, LEASE_OF_TEST } from '#test/store/cluster-watermark.ts';
-import { describeWatermarkContract } from '#test/store/watermark-contract.ts';
+import { clusterLeaseFixture, TEST_LEASE } from '#test/store/cluster-watermark.ts';
+import { describeLeaseContract } from '#test/store/watermark-contract.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { request } from './support/request.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, listAll, MERGE, must } from './world/api.ts';
-import { runHere, runProcess, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { create, createNamespace, listAll, MERGE, mustRequest } from './world/api.ts';
+import { runInProcess, runProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
 
-const NAMESPACE = LEASE_OF_TEST.namespace;
+const NAMESPACE = TEST_LEASE.namespace;
 const LEASES = `/apis/coordination.k8s.io/v1/namespaces/${NAMESPACE}/leases`;
-const PATH = `${LEASES}/${LEASE_OF_TEST.name}`;
-const LEASED = ['--lease', `${NAMESPACE}/${LEASE_OF_TEST.name}`];
+const PATH = `${LEASES}/${TEST_LEASE.name}`;
+const LEASED = ['--lease', `${NAMESPACE}/${TEST_LEASE.name}`];
 const MINUTE = 60;
 const SCHEDULES = 24;
 /** A timeout in milliseconds that allows for a busy machine. */
@@ -36,7 +36,7 @@ async function forget(): Promise<void> {
 }
 
 async function edit(body: object): Promise<void> {
-  await must(await sharedServer(), 'PATCH', PATH, body, MERGE);
+  await mustRequest(await sharedServer(), 'PATCH', PATH, body, MERGE);
 }
 
 async function holder(): Promise<string | undefined> {
@@ -75,7 +75,7 @@ describeOnServer('several processes on one cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
     bundle = buildBundle(server.folder);
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, NAMESPACE);
     const spec = { historyLimit: 100, concurrencyPolicy: 'Allow' };
     for (let index = 0; index < SCHEDULES; index += 1)
@@ -83,10 +83,10 @@ describeOnServer('several processes on one cluster', () => {
     minute = instant((Math.floor(Date.now() / 1000 / MINUTE) + 2) * MINUTE);
   }, PATIENCE);
 
-  describeWatermarkContract('a Lease of the API', async () => {
+  describeLeaseContract('a Lease of the API', async () => {
     await forget();
     const server = await sharedServer();
-    return clusterWatermarkWorld(
+    return clusterLeaseFixture(
       (options) =>
         openClusterStore({
           connection: {
@@ -110,7 +110,7 @@ describeOnServer('several processes on one cluster', () => {
       async () => {
         const now = nextMinute();
         const hand: CliResult[] = [];
-        const tick = await runHere(await argvAt(now, ...LEASED), async ({ verb }) => {
+        const tick = await runInProcess(await argvAt(now, ...LEASED), async ({ verb }) => {
           if (verb !== 'create' || hand.length > 0) return;
           hand.push({ code: -1, stdout: '', stderr: '' });
           hand[0] = await runProcess(await argvAt(now, ...LEASED), bundle);
@@ -196,7 +196,7 @@ describeOnServer('several processes on one cluster', () => {
         expect(all).toHaveLength(before + (round + 1) * SCHEDULES);
         expect(new Set(all).size).toBe(all.length);
       }
-      const leases = await must(await sharedServer(), 'GET', LEASES);
+      const leases = await mustRequest(await sharedServer(), 'GET', LEASES);
       const names = (leases.items ?? []).map(({ metadata }) => metadata?.name);
       expect(names).toEqual(expect.arrayContaining(['tick-0', 'tick-1', 'tick-2', 'tick-3']));
     },

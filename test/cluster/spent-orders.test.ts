@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import { request } from './support/request.ts';
 import { SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
@@ -13,17 +13,17 @@ import {
   type CreateBody,
   create,
   createNamespace,
-  LANES,
   listAll,
   MERGE,
-  must,
+  mustRequest,
   namesOf,
   patchStatus,
   read,
+  SETUP_CONCURRENCY,
 } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
-import { type SentRequests, sentTo } from './world/sent.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
+import { requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 /** One more than a page. */
@@ -59,7 +59,7 @@ async function createPlan(): Promise<void> {
 async function tick(now: Instant): Promise<readonly string[]> {
   const { kubeconfig } = await sharedServer();
   await sent.next();
-  const { code, stdout, stderr } = await runHere(tickAt(kubeconfig, now));
+  const { code, stdout, stderr } = await runInProcess(tickAt(kubeconfig, now));
   expect([code, stderr], stdout).toEqual([0, '']);
   const lists = (await sent.next()).filter(
     ({ verb, objectRef }) => verb === 'list' && objectRef?.resource === BACKUP_JOB.plural,
@@ -75,13 +75,13 @@ async function tick(now: Instant): Promise<readonly string[]> {
 
 /** A minute in which the namespace is not swept. The last minute of an hour and the next can both be swept. */
 function quiet(from: Instant): Instant {
-  return isSwept(NAMESPACE, from) ? quiet(instant(from - 60)) : from;
+  return isSweepDue(NAMESPACE, from) ? quiet(instant(from - 60)) : from;
 }
 
 /** Adds or removes the CRD's selectable field. */
 async function declare(selectable: boolean): Promise<void> {
   const server = await sharedServer();
-  const { spec } = await must(server, 'GET', DEFINITION);
+  const { spec } = await mustRequest(server, 'GET', DEFINITION);
   const [version] = (
     spec as { readonly versions: readonly { readonly selectableFields: readonly object[] }[] }
   ).versions;
@@ -89,7 +89,13 @@ async function declare(selectable: boolean): Promise<void> {
     (field) => JSON.stringify(field) !== '{"jsonPath":".status.phase"}',
   );
   const selectableFields = [...(own ?? []), ...(selectable ? [{ jsonPath: '.status.phase' }] : [])];
-  await must(server, 'PATCH', DEFINITION, { spec: { versions: [{ ...version, selectableFields }] } }, MERGE);
+  await mustRequest(
+    server,
+    'PATCH',
+    DEFINITION,
+    { spec: { versions: [{ ...version, selectableFields }] } },
+    MERGE,
+  );
   const wanted = selectable ? 200 : 400;
   await until(`the server answers ${wanted}`, async () => {
     const { status } = await request(server, 'GET', `${SELECTED}&limit=1`);
@@ -102,11 +108,11 @@ describeOnServer(
   () => {
     beforeAll(async () => {
       const server = await sharedServer();
-      sent = sentTo(server);
-      await install(server, await readDefinitions(OUR_DEFINITIONS));
+      sent = requestsSentTo(server);
+      await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
       await createNamespace(server, NAMESPACE);
       const names = Array.from({ length: ENDED }, (_, index) => `over-${String(index).padStart(4, '0')}`);
-      await inLanes(names, LANES, (name) => createOver(name, 'Succeeded'));
+      await mapLimited(names, SETUP_CONCURRENCY, (name) => createOver(name, 'Succeeded'));
       await createOver('broken', 'Failed');
       await createPlan();
     });

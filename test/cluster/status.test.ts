@@ -21,8 +21,8 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { endConditions } from './support/server-version.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchStatus } from './world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
-import { isWrite, sentTo } from './world/sent.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
+import { isWrite, requestsSentTo } from './world/sent.ts';
 
 const HOUR = 3600;
 const FIRST = (Math.floor(Date.now() / 1000 / HOUR) + 12) * HOUR;
@@ -108,7 +108,7 @@ describeOnServer('status', () => {
   const now = SECOND + 2 * HOUR;
 
   beforeAll(async () => {
-    await install(await sharedServer(), await readDefinitions(OUR_DEFINITIONS));
+    await install(await sharedServer(), await readDefinitions(BUNDLED_CRD_DIRECTORY));
     for (const state of HEALTH_STATES) await plant(state);
     await tick(FIRST - HOUR);
     await tick(FIRST + 10);
@@ -126,7 +126,7 @@ describeOnServer('status', () => {
   });
 
   test('sends no write requests', async () => {
-    const sent = sentTo(await sharedServer());
+    const sent = requestsSentTo(await sharedServer());
     await sent.next();
     expect((await run(now, ['status'])).code).toBe(0);
     expect(new Set((await sent.next()).map(isWrite))).toEqual(new Set([false]));

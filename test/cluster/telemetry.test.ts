@@ -1,16 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
-import { answerClass } from '#core/model/requests.ts';
+import { responseClass } from '#core/model/requests.ts';
 import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import type { AuditEntry } from './support/audit-log.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { type SentRequests, sentTo } from './world/sent.ts';
+import { requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, NOW } from './world/times.ts';
 
 const METHODS: Readonly<Record<string, string>> = {
@@ -32,7 +32,7 @@ function counted(requests: readonly AuditEntry[]): object {
   return {
     total: requests.length,
     verbs: tally(requests.map(({ verb }) => METHODS[verb] ?? verb)),
-    answers: tally(requests.map(({ responseStatus }) => answerClass(responseStatus?.code ?? 0))),
+    answers: tally(requests.map(({ responseStatus }) => responseClass(responseStatus?.code ?? 0))),
     retries: 0,
     throttled: 0,
   };
@@ -43,7 +43,7 @@ async function tickLine(...more: readonly string[]): Promise<{
   readonly stdout: string;
 }> {
   const { kubeconfig } = await sharedServer();
-  const { code, stdout, stderr } = await runHere([
+  const { code, stdout, stderr } = await runInProcess([
     ...tickAt(kubeconfig, NOW),
     '--log-format',
     'json',
@@ -62,8 +62,8 @@ async function tickLine(...more: readonly string[]): Promise<{
 describeOnServer('the telemetry of a tick on a cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    sent = sentTo(server);
-    await install(server, await readDefinitions(OUR_DEFINITIONS));
+    sent = requestsSentTo(server);
+    await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, 'vaults');
     await create(server, POLICY, defragPolicy('vaults/nightly', { spec: { schedule: DAILY } }));
   });

@@ -14,11 +14,11 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { stampOf } from './failures/stamp.ts';
 import type { AuditEntry } from './support/audit-log.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { create, createNamespace, listAll, must, patchStatus, read } from './world/api.ts';
-import { runHere, runProcess, tickAt } from './world/command-line.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { create, createNamespace, listAll, mustRequest, patchStatus, read } from './world/api.ts';
+import { runInProcess, runProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 
 const NAMESPACE = 'harbor';
 const MINUTE = 60;
@@ -53,7 +53,7 @@ let world: World;
  */
 async function plant(): Promise<World> {
   const server = await sharedServer();
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   await createNamespace(server, NAMESPACE);
   // With Allow, an active run does not stop the second tick from starting another.
   const spec = { historyLimit: 2, concurrencyPolicy: 'Allow' };
@@ -69,7 +69,7 @@ async function plant(): Promise<World> {
   const config = join(folder, 'config.yaml');
   await writeFile(config, 'cronJob: manage\n');
   const start = instant((Math.floor(Date.now() / 1000 / MINUTE) + 2) * MINUTE);
-  return { folder, bundle: buildBundle(folder), config, sent: sentTo(server), start };
+  return { folder, bundle: buildBundle(folder), config, sent: requestsSentTo(server), start };
 }
 
 async function flagsAt(now: Instant): Promise<readonly string[]> {
@@ -84,12 +84,12 @@ async function pairHere(argv: readonly string[], startBefore: number): Promise<r
   const started = new Promise<void>((resolve) => {
     start = resolve;
   });
-  const first = runHere(argv, () => {
+  const first = runInProcess(argv, () => {
     if (count === startBefore) start();
     count += 1;
   }).finally(start);
   if (startBefore === 0) start();
-  const second = started.then(() => runHere(argv));
+  const second = started.then(() => runInProcess(argv));
   return Promise.all([first, second]);
 }
 
@@ -146,7 +146,7 @@ describeOnServer('two concurrent ticks', () => {
   beforeAll(async () => {
     world = await plant();
     // Pins the first slot of the SnapshotSchedule.
-    const pinning = await runHere(await flagsAt(instant(world.start - 5)));
+    const pinning = await runInProcess(await flagsAt(instant(world.start - 5)));
     expect(pinning.code, pinning.stderr).toBe(0);
     await finishRuns(instant(0));
     await world.sent.next();
@@ -173,7 +173,7 @@ describeOnServer('two concurrent ticks', () => {
       expect(await recorded(), `round ${round}`).toEqual(Array(3).fill(formatInstant(slot)));
       await finishRuns(slot);
       if (round % ROUNDS_OF_EVENTS === 0) {
-        await must(server, 'DELETE', `/apis/events.k8s.io/v1/namespaces/${NAMESPACE}/events`);
+        await mustRequest(server, 'DELETE', `/apis/events.k8s.io/v1/namespaces/${NAMESPACE}/events`);
       }
     }
     expect(problems.filter((code) => code !== 'ChangedMeanwhile')).toEqual([]);
@@ -181,9 +181,9 @@ describeOnServer('two concurrent ticks', () => {
     expect(sent.filter(isStarted).map(lineOf).sort()).toEqual(expected.sort());
 
     const argv = await flagsAt(last);
-    expect((await runHere(argv)).code).toBe(0);
+    expect((await runInProcess(argv)).code).toBe(0);
     await world.sent.next();
-    expect((await runHere(argv)).code).toBe(0);
+    expect((await runInProcess(argv)).code).toBe(0);
     expect((await world.sent.next()).filter(isWrite).map(lineOf)).toEqual([]);
 
     const refused = sent.filter(({ responseStatus }) => (responseStatus?.code ?? 0) >= 400);

@@ -6,10 +6,10 @@ import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchStatus } from './world/api.ts';
-import { runHere, tickAt } from './world/command-line.ts';
-import { type Definition, install, OUR_DEFINITIONS, readDefinitions } from './world/definitions.ts';
+import { runInProcess, tickAt } from './world/command-line.ts';
+import { BUNDLED_CRD_DIRECTORY, type Definition, install, readDefinitions } from './world/definitions.ts';
 import { defragPolicy } from './world/objects.ts';
-import { isWrite, lineOf, type SentRequests, sentTo } from './world/sent.ts';
+import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent.ts';
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 /** The operators' own CRDs. They are not part of this repository, so the tests are skipped without them. */
@@ -47,7 +47,7 @@ async function openSide(server: ApiServer, definitions: readonly Definition[]): 
       defragPolicy(`${NAMESPACE}/${name}`, { spec: { schedule: DAILY, ...spec } }),
     );
   }
-  return { server, sent: sentTo(server) };
+  return { server, sent: requestsSentTo(server) };
 }
 
 async function endRuns({ server }: Side, at: Instant): Promise<void> {
@@ -62,7 +62,7 @@ async function endRuns({ server }: Side, at: Instant): Promise<void> {
 /** Runs a tick, checks its diagnostics and returns its writes. */
 async function tick({ server, sent }: Side, now: Instant): Promise<readonly string[]> {
   await sent.next();
-  const { code, stdout, stderr } = await runHere(tickAt(server.kubeconfig, now));
+  const { code, stdout, stderr } = await runInProcess(tickAt(server.kubeconfig, now));
   const codes = stderr.match(/(?<=^(?:note|warning|error) )\w+/gm) ?? [];
   expect([code, codes.filter((one) => one !== 'KindAbsent' && one !== 'RunStuck')], stdout).toEqual([0, []]);
   // The writes of different schedules have no fixed order.
@@ -114,7 +114,7 @@ function describeUpstream(): void {
       other = await startApiServer();
       const definitions = await readDefinitions(FOLDER);
       const names = new Set(definitions.map(({ metadata }) => metadata.name));
-      const mine = await readDefinitions(OUR_DEFINITIONS);
+      const mine = await readDefinitions(BUNDLED_CRD_DIRECTORY);
       expect(mine.filter(({ metadata }) => names.has(metadata.name)).length).toBeGreaterThan(0);
       upstream = await openSide(await sharedServer(), [
         ...definitions,

@@ -7,7 +7,7 @@ export class PowerCut extends Error {}
  * What survives a restart. `killed`: every completed operation. `cut`: only synced contents and synced names.
  * `torn`: every name, but only synced contents.
  */
-export type Loss = 'killed' | 'cut' | 'torn';
+export type DataLoss = 'killed' | 'cut' | 'torn';
 
 export interface FileOperation {
   /** Counted from 1. */
@@ -33,7 +33,7 @@ export interface MemoryFiles {
   /** Every file with its text, by path. */
   readonly texts: () => ReadonlyMap<string, string>;
   /** The same disk after a restart, with only the given fault. */
-  readonly restart: (loss: Loss, fault?: (operation: FileOperation) => FileFault) => MemoryFiles;
+  readonly restart: (loss: DataLoss, fault?: (operation: FileOperation) => FileFault) => MemoryFiles;
 }
 
 function systemError(code: string, path: string): Error {
@@ -89,7 +89,7 @@ function isReachable(names: Names, path: string): boolean {
   return directory === '/' || (names.get(directory) === 'folder' && isReachable(names, directory));
 }
 
-function afterLoss(disk: Disk, loss: Loss): Names {
+function afterLoss(disk: Disk, loss: DataLoss): Names {
   const names = loss === 'cut' ? disk.durable : disk.live;
   const left: Names = new Map();
   for (const [path, node] of names) {

@@ -1,6 +1,6 @@
 import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { Precondition } from '#core/model/change.ts';
-import { NOT_IN_THIS_TICK, within } from '#core/model/observed.ts';
+import { NOT_IN_THIS_TICK, restrictToNamespaces } from '#core/model/observed.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
@@ -9,17 +9,17 @@ import type { Instant } from '#core/time/instant.ts';
 import type { Listing, Store, WriteFailure, WriteResult } from '#store/port.ts';
 import {
   annotateObject,
+  applyDefaultNamespace,
   applyFields,
   createObject,
   failed,
   removeFinalizers,
   removeObject,
+  type StoredObjects,
   save,
   seed,
   setSpecField,
-  settleNamespaces,
   typeId,
-  type World,
 } from '#test/fakes/memory-world.ts';
 
 /** Thrown by a write to simulate a crash of the tick. */
@@ -80,7 +80,7 @@ interface Fault {
 }
 
 /** The stored objects, the injected faults and the recorded writes. */
-interface Scene extends World {
+interface Scene extends StoredObjects {
   readonly listings: Map<string, Listing>;
   readonly faults: Map<number, Fault>;
   readonly writes: MemoryWrite[];
@@ -91,7 +91,7 @@ const DEFAULT_NOW = 1_767_225_600 as Instant;
 function listType(scene: Scene, type: ResourceType): Listing {
   const instead = scene.listings.get(typeId(type));
   if (instead !== undefined) return instead;
-  settleNamespaces(scene, type);
+  applyDefaultNamespace(scene, type);
   const objects = [...scene.entries.values()]
     .filter(({ object }) => `${keyOf(object).group}/${object.kind}` === typeId(type))
     .sort((a, b) => compareKeys(keyOf(a.object), keyOf(b.object)));
@@ -107,7 +107,7 @@ function leavingOut(listing: Listing, without: FieldValue | undefined): Listing 
 
 /** Finds an object by reference. A reference with a namespace implies a namespaced kind. */
 function findLive(scene: Scene, { group, kind, namespace, name }: LiveReference): LiveObject {
-  if (namespace === 'default') settleNamespaces(scene, { group, kind, namespaced: true });
+  if (namespace === 'default') applyDefaultNamespace(scene, { group, kind, namespaced: true });
   const object = scene.entries.get(keyId({ group, kind, namespace, name }))?.object;
   return object === undefined ? { state: 'missing' } : { state: 'found', object };
 }
@@ -201,17 +201,19 @@ export function memoryStore(options: MemoryStoreOptions = {}): MemoryStore {
       const listing = listType(scene, type);
       if (!type.namespaced) return listing;
       const { namespaces, without } = narrowing ?? {};
-      return namespaces === undefined ? leavingOut(listing, without) : within(listing, namespaces);
+      return namespaces === undefined
+        ? leavingOut(listing, without)
+        : restrictToNamespaces(listing, namespaces);
     },
     get: async (type, key) => {
-      settleNamespaces(scene, type);
+      applyDefaultNamespace(scene, type);
       const object = scene.entries.get(keyId(key))?.object;
       return object === undefined ? { state: 'missing' } : { state: 'found', object };
     },
     find: async (reference) => findLive(scene, reference),
     listLabelled: async (reference) => listLabelled(scene, reference),
     create: async (type, body) => {
-      settleNamespaces(scene, type);
+      applyDefaultNamespace(scene, type);
       return attempt(scene, { verb: 'create', key: keyOf(body), body }, () =>
         createObject(scene, type, body),
       );

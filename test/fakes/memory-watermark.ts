@@ -1,7 +1,7 @@
-import { holderText } from '#core/text/holder-text.ts';
+import { lockHolderText } from '#core/text/holder-text.ts';
 import { formatInstant, instant, parseInstant } from '#core/time/instant.ts';
-import type { AcquiredLease, Recorded, Watermark } from '#store/port.ts';
-import type { WatermarkWorld } from '#test/store/watermark-contract.ts';
+import type { AcquiredLease, LastCompletedTick, LeaseLock } from '#store/port.ts';
+import type { LeaseFixture } from '#test/store/watermark-contract.ts';
 
 const LIFETIME_MS = 15_000;
 
@@ -14,7 +14,7 @@ interface Place {
   alive: boolean;
 }
 
-function recordedIn({ text }: Place): Recorded {
+function recordedIn({ text }: Place): LastCompletedTick {
   if (text === undefined) return { state: 'none' };
   const at = parseInstant(text);
   return at === undefined ? { state: 'unreadable', text } : { state: 'at', at };
@@ -29,7 +29,7 @@ function tenureIn(place: Place, holder: string): AcquiredLease {
     },
     release: async (completed) => {
       if (place.holder !== holder)
-        return { ok: false, message: `it was taken over by ${holderText(place.holder ?? 'nobody')}` };
+        return { ok: false, message: `it was taken over by ${lockHolderText(place.holder ?? 'nobody')}` };
       place.holder = undefined;
       if (completed !== undefined) place.text = formatInstant(completed);
       return { ok: true };
@@ -38,7 +38,7 @@ function tenureIn(place: Place, holder: string): AcquiredLease {
 }
 
 /** An in-memory Lease that passes the same contract tests as a cluster's. */
-export function memoryWatermark(startMs = 0): WatermarkWorld {
+export function memoryLease(startMs = 0): LeaseFixture {
   const place: Place = {
     now: startMs,
     text: undefined,
@@ -47,20 +47,20 @@ export function memoryWatermark(startMs = 0): WatermarkWorld {
     renewed: startMs,
     alive: true,
   };
-  const open = (holder: string): Watermark => ({
+  const open = (holder: string): LeaseLock => ({
     description: 'memory',
     take: async () => {
       const until = place.renewed + LIFETIME_MS;
       if (place.holder !== undefined && place.holder !== holder && until > place.now) {
         const by = {
-          name: holderText(place.holder),
+          name: lockHolderText(place.holder),
           since: instant(place.since / 1000),
           until: instant(until / 1000),
         };
         return { state: 'held', by };
       }
       Object.assign(place, { holder, since: place.now, renewed: place.now });
-      return { state: 'taken', tenure: tenureIn(place, holder) };
+      return { state: 'taken', lease: tenureIn(place, holder) };
     },
   });
   return {

@@ -21,7 +21,7 @@ import type { FailureKind, WriteResult } from '#store/port.ts';
 import { frozenCopy } from '#test/fakes/frozen-copy.ts';
 
 /** The state of a simulated API server. */
-export interface World {
+export interface StoredObjects {
   readonly now: Instant;
   readonly entries: Map<string, SourcedObject>;
   version: number;
@@ -35,7 +35,11 @@ export function failed(kind: FailureKind, message: string): WriteResult {
   return { ok: false, failure: { kind, message } };
 }
 
-export function save(world: World, object: KubeObject, placeOf?: SourcedObject['placeOf']): KubeObject {
+export function save(
+  world: StoredObjects,
+  object: KubeObject,
+  placeOf?: SourcedObject['placeOf'],
+): KubeObject {
   world.version += 1;
   const metadata: Metadata = { ...object.metadata, resourceVersion: String(world.version) };
   const saved = frozenCopy({ ...object, metadata });
@@ -48,7 +52,7 @@ export function save(world: World, object: KubeObject, placeOf?: SourcedObject['
 }
 
 /** Stores an object with the metadata that an API server would add. */
-export function seed(world: World, given: KubeObject | SourcedObject): void {
+export function seed(world: StoredObjects, given: KubeObject | SourcedObject): void {
   const isSourced = (value: KubeObject | SourcedObject): value is SourcedObject => 'object' in value;
   const object = isSourced(given) ? given.object : given;
   const creationTimestamp = object.metadata.creationTimestamp ?? formatInstant(world.now);
@@ -61,8 +65,8 @@ export function seed(world: World, given: KubeObject | SourcedObject): void {
 /**
  * Moves objects that were seeded without a namespace to `default`, once their kind is known to be namespaced.
  */
-export function settleNamespaces(
-  world: World,
+export function applyDefaultNamespace(
+  world: StoredObjects,
   type: Pick<ResourceType, 'group' | 'kind' | 'namespaced'>,
 ): void {
   for (const [id, { object, placeOf }] of [...world.entries]) {
@@ -75,7 +79,7 @@ export function settleNamespaces(
 }
 
 /** The object that a server would store for a create. It is not saved yet. */
-export function newObject(world: World, type: ResourceType, body: KubeObject): KubeObject {
+export function newObject(world: StoredObjects, type: ResourceType, body: KubeObject): KubeObject {
   const { status: _status, ...rest } = body;
   const { uid: _uid, managedFields: _fields, deletionTimestamp: _deletion, ...kept } = body.metadata;
   const { namespace: given, ...unscoped } = kept;
@@ -86,7 +90,7 @@ export function newObject(world: World, type: ResourceType, body: KubeObject): K
   return { ...object, metadata: { ...object.metadata, uid } };
 }
 
-export function createObject(world: World, type: ResourceType, body: KubeObject): WriteResult {
+export function createObject(world: StoredObjects, type: ResourceType, body: KubeObject): WriteResult {
   const problem = nameProblem(type, body);
   if (problem !== undefined) return failed('invalid', problem);
   const object = newObject(world, type, body);
@@ -95,7 +99,11 @@ export function createObject(world: World, type: ResourceType, body: KubeObject)
   return { ok: true, object: save(world, object) };
 }
 
-function findTarget(world: World, key: ObjectKey, precondition: Precondition): KubeObject | WriteResult {
+function findTarget(
+  world: StoredObjects,
+  key: ObjectKey,
+  precondition: Precondition,
+): KubeObject | WriteResult {
   const object = world.entries.get(keyId(key))?.object;
   if (object === undefined) return failed('gone', `${keyText(key)} does not exist any more.`);
   const { uid, resourceVersion } = object.metadata;
@@ -109,7 +117,7 @@ function isFailure(value: KubeObject | WriteResult): value is WriteResult {
 }
 
 export function applyFields(
-  world: World,
+  world: StoredObjects,
   key: ObjectKey,
   precondition: Precondition,
   fields: JsonObject,
@@ -130,7 +138,7 @@ export function applyFields(
 }
 
 export function annotateObject(
-  world: World,
+  world: StoredObjects,
   key: ObjectKey,
   precondition: Precondition,
   annotations: Readonly<Record<string, string | null>>,
@@ -142,7 +150,7 @@ export function annotateObject(
 }
 
 export function removeFinalizers(
-  world: World,
+  world: StoredObjects,
   key: ObjectKey,
   precondition: Precondition,
   finalizers: readonly string[],
@@ -160,7 +168,7 @@ export function removeFinalizers(
 }
 
 export function setSpecField(
-  world: World,
+  world: StoredObjects,
   key: ObjectKey,
   precondition: Precondition,
   { path, value }: { readonly path: readonly string[]; readonly value: Json },
@@ -179,7 +187,7 @@ export function setSpecField(
 }
 
 /** Deletes an object and its dependents. An object with finalizers is only marked as deleted. */
-export function removeTree(world: World, object: KubeObject): KubeObject {
+export function removeTree(world: StoredObjects, object: KubeObject): KubeObject {
   if ((object.metadata.finalizers ?? []).length > 0) {
     if (object.metadata.deletionTimestamp !== undefined) return object;
     const generation = (object.metadata.generation ?? 0) + 1;
@@ -194,7 +202,7 @@ export function removeTree(world: World, object: KubeObject): KubeObject {
   return object;
 }
 
-export function removeObject(world: World, key: ObjectKey, precondition: Precondition): WriteResult {
+export function removeObject(world: StoredObjects, key: ObjectKey, precondition: Precondition): WriteResult {
   const target = findTarget(world, key, precondition);
   return isFailure(target) ? target : { ok: true, object: removeTree(world, target) };
 }

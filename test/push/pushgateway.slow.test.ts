@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { freshTick, tick, world } from '#test/cli/telemetry/ticking.ts';
+import { freshTick, makeTickDirectory, tick } from '#test/cli/telemetry/ticking.ts';
 import { deadAddress } from '#test/support/receiver.ts';
 
 const PROGRAM = 'prometheus-pushgateway';
@@ -48,7 +48,10 @@ test.skipIf(!isThere)(
     expect(completed[0]).toContain('{instance="",job="minutehand"}');
     expect(await seriesAt(url, 'minutehand_schedules')).toHaveLength(4);
     expect(await seriesAt(url, 'minutehand_tick_exit_code')).toEqual([]);
-    const failed = await tick(await world({ 'state/foreign': 'of somebody else' }), ['--pushgateway', url]);
+    const failed = await tick(await makeTickDirectory({ 'state/foreign': 'of somebody else' }), [
+      '--pushgateway',
+      url,
+    ]);
     expect(failed.code).toBe(1);
     expect(await seriesAt(url, 'minutehand_tick_exit_code')).toEqual([
       'minutehand_tick_exit_code{instance="",job="minutehand"} 1',

@@ -2,7 +2,7 @@ import { access, chmod, readdir, readFile, symlink, writeFile } from 'node:fs/pr
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openCommit } from '#source/git/open-commit.ts';
-import { writeCommit } from '#source/git/write-commit.ts';
+import { extractCommit } from '#source/git/write-commit.ts';
 import type { RevisionManifests } from '#source/git-revision.ts';
 import {
   type RevisionKustomizationRequest,
@@ -122,7 +122,7 @@ describe('extracting a commit', () => {
     const opened = await openCommit(place);
     if ('fault' in opened) throw new Error(opened.fault.what);
     const folder = await temporaryFolder();
-    expect(await writeCommit(opened, folder, place)).toBeUndefined();
+    expect(await extractCommit(opened, folder, place)).toBeUndefined();
     expect((await readdir(folder, { recursive: true })).toSorted()).toEqual([
       '.gitattributes',
       'a',
@@ -145,7 +145,7 @@ describe('extracting a commit', () => {
     const opened = await openCommit(place);
     if ('fault' in opened) throw new Error(opened.fault.what);
     const around = await temporaryFolder({ 'inside/.keep': '' });
-    expect(await writeCommit(opened, join(around, 'inside'), place)).toBeUndefined();
+    expect(await extractCommit(opened, join(around, 'inside'), place)).toBeUndefined();
     expect((await readdir(around, { recursive: true })).toSorted()).toEqual([
       'inside',
       'inside/.keep',

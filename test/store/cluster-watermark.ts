@@ -1,8 +1,8 @@
-import type { Repeat } from '#store/cluster/lease/hold-lease.ts';
+import type { StartInterval } from '#store/cluster/lease/hold-lease.ts';
 import type { ClusterOptions, ClusterStore } from '#store/cluster/open-cluster-store.ts';
-import type { WatermarkWorld } from '#test/store/watermark-contract.ts';
+import type { LeaseFixture } from '#test/store/watermark-contract.ts';
 
-export const LEASE_OF_TEST = { namespace: 'harbor', name: 'tick' } as const;
+export const TEST_LEASE = { namespace: 'harbor', name: 'tick' } as const;
 
 /** An arbitrary time: the tests never read the server's clock. */
 const START_MS = Date.parse('2026-06-10T03:00:00.250Z');
@@ -11,7 +11,7 @@ const START_MS = Date.parse('2026-06-10T03:00:00.250Z');
 function manualClock() {
   const acts = new Set<{ readonly act: () => void; readonly everyMs: number; due: number }>();
   let now = START_MS;
-  const repeat: Repeat = (act, everyMs) => {
+  const repeat: StartInterval = (act, everyMs) => {
     const one = { act, everyMs, due: now + everyMs };
     acts.add(one);
     return () => acts.delete(one);
@@ -37,18 +37,18 @@ function manualClock() {
 }
 
 /** Simulates several processes that share one API server, each with its own store. */
-export function clusterWatermarkWorld(
+export function clusterLeaseFixture(
   openStore: (options: Pick<ClusterOptions, 'clock' | 'repeat'>) => ClusterStore,
   settle: () => Promise<void>,
   record: (text: string) => Promise<void>,
-): WatermarkWorld {
+): LeaseFixture {
   const hand = manualClock();
   const stores: ClusterStore[] = [];
   return {
     open: (holder) => {
       const store = openStore({ clock: hand.clock, repeat: hand.repeat });
       stores.push(store);
-      return store.watermark({ ...LEASE_OF_TEST, holder });
+      return store.openLease({ ...TEST_LEASE, holder });
     },
     pass: (seconds) => hand.pass(seconds, settle),
     killAll: hand.stopAll,

@@ -3,7 +3,7 @@ import { describeCreate } from '#test/store/contract/create.ts';
 import { describeDelete } from '#test/store/contract/delete.ts';
 import { describeFinalizers } from '#test/store/contract/finalizers.ts';
 import type { Harness } from '#test/store/contract/harness.ts';
-import { describeLive } from '#test/store/contract/live.ts';
+import { describeFind } from '#test/store/contract/live.ts';
 import { describeReading } from '#test/store/contract/reading.ts';
 import { describeSpecField } from '#test/store/contract/spec-field.ts';
 import { describeStatus } from '#test/store/contract/status.ts';
@@ -14,7 +14,7 @@ import { describeTicks } from '#test/store/contract/ticks.ts';
 export function describeStoreContract(name: string, harness: Harness): void {
   const suite = suiteOf(name, harness);
   describeReading(suite);
-  describeLive(suite);
+  describeFind(suite);
   describeCreate(suite);
   describeStatus(suite);
   describeAnnotate(suite);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 
 /** Work items that finish only when the test ends them. */
 function gates(count: number) {
@@ -20,7 +20,7 @@ async function turns(): Promise<void> {
 describe('inLanes', () => {
   test('runs items up to the concurrency limit, and returns results in input order', async () => {
     const { items, ends, begun, work } = gates(4);
-    const all = inLanes(items, 2, work);
+    const all = mapLimited(items, 2, work);
     await turns();
     expect(begun).toEqual([0, 1]);
     ends[1]?.();
@@ -35,7 +35,7 @@ describe('inLanes', () => {
 
   test('runs items sequentially with a limit of 1', async () => {
     const order: string[] = [];
-    await inLanes(['a', 'b'], 1, async (item) => {
+    await mapLimited(['a', 'b'], 1, async (item) => {
       order.push(`begin ${item}`);
       await turns();
       order.push(`end ${item}`);
@@ -46,7 +46,7 @@ describe('inLanes', () => {
   test('starts nothing after a failure, and waits for running items before it rejects', async () => {
     const { items, ends, begun, work } = gates(5);
     let failed: unknown;
-    const all = inLanes(items, 2, work).catch((error: unknown) => {
+    const all = mapLimited(items, 2, work).catch((error: unknown) => {
       failed = error;
     });
     await turns();
@@ -60,6 +60,6 @@ describe('inLanes', () => {
   });
 
   test('returns an empty list for no items', async () => {
-    expect(await inLanes([], 8, async () => 'never')).toEqual([]);
+    expect(await mapLimited([], 8, async () => 'never')).toEqual([]);
   });
 });

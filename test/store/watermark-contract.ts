@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseInstant } from '#core/time/instant.ts';
-import type { AcquiredLease, Taking, Watermark } from '#store/port.ts';
+import type { AcquiredLease, LeaseAcquireResult, LeaseLock } from '#store/port.ts';
 
 /** A Lease that several simulated processes share, with one clock. */
-export interface WatermarkWorld {
-  readonly open: (holder: string) => Watermark;
+export interface LeaseFixture {
+  readonly open: (holder: string) => LeaseLock;
   /** Advances the clock. A live holder renews the Lease meanwhile. */
   readonly pass: (seconds: number) => Promise<void>;
   /** Stops every holder from renewing. */
@@ -20,15 +20,15 @@ const AT = parseInstant('2026-06-10T03:00:10Z');
 const ONE = 'vm-one/1a2b/40 17 0f1e';
 const TWO = 'vm-two/1a2b/40 17 0f1e';
 
-function tenureOf(taking: Taking): AcquiredLease {
+function tenureOf(taking: LeaseAcquireResult): AcquiredLease {
   if (taking.state !== 'taken') throw new Error(`not taken: ${JSON.stringify(taking)}`);
-  return taking.tenure;
+  return taking.lease;
 }
 
 /** The tests that every Lease implementation must pass. */
-export function describeWatermarkContract(name: string, make: () => Promise<WatermarkWorld>): void {
+export function describeLeaseContract(name: string, make: () => Promise<LeaseFixture>): void {
   describe(`${name}`, () => {
-    let world: WatermarkWorld;
+    let world: LeaseFixture;
     const take = async (holder: string): Promise<AcquiredLease> => tenureOf(await world.open(holder).take());
 
     beforeEach(async () => {

@@ -5,12 +5,12 @@ import { OTHER_CASES } from './api-answers/other-cases.ts';
 import { STATUS_CASES } from './api-answers/status-cases.ts';
 
 export {
-  type Ask,
   PLAIN,
   PROBE,
   PROBE_SPEC,
   PROBE_STATUS,
   runApiCase,
+  type SendRequest as Ask,
 } from './api-answers/api-case.ts';
 
 /** Expected API server responses. Each case uses its own objects. */

@@ -1,7 +1,7 @@
 import { typesOf } from '#core/kind/types-of.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { firstTypes } from '#core/read-plan/reading.ts';
+import { firstStageTypes } from '#core/read-plan/reading.ts';
 import { KINDS } from '#kinds/index.ts';
 import { CLUSTER_DRIVERS } from './cluster-drivers.ts';
 
@@ -11,7 +11,7 @@ export const ALL_TYPES: readonly ResourceType[] = [
 ];
 
 /** The types that every tick lists: schedules and orders. */
-export const FIRST_TYPES = firstTypes({ kinds: KINDS, drivers: CLUSTER_DRIVERS });
+export const FIRST_TYPES = firstStageTypes({ kinds: KINDS, drivers: CLUSTER_DRIVERS });
 
 const FIRST = new Set(FIRST_TYPES.map(typeId));
 

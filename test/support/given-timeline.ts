@@ -4,7 +4,7 @@ import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { at, cronJobNamed, jobOf, policy, tick } from '#test/support/given-tick.ts';
 
-export interface Given {
+export interface TimelineFixtureOptions {
   readonly now?: string;
   readonly from?: string;
   readonly days?: number;
@@ -21,7 +21,7 @@ export function timelineOfObjects(
     days = 3,
     zone = 'UTC',
     settings,
-  }: Given = {},
+  }: TimelineFixtureOptions = {},
 ): Timeline {
   const window = { from: at(from), end: instant(at(from) + days * 86_400), zone: openZone(zone) };
   return timelineOf(tick(now, objects, settings), window);

@@ -4,14 +4,14 @@ import { dirname, join, posix } from 'node:path';
 import { all, copies, type Stage, single } from './dockerfile.ts';
 
 /** The result of a process in a simulated image. */
-export interface Ended {
+export interface ProcessResult {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /** Simulating an image needs chroot, which needs root on Linux. */
-export const CAN_SIMULATE =
+export const CAN_CHROOT =
   process.getuid?.() === 0 && process.platform === 'linux' && spawnSync('chroot', ['/', 'true']).status === 0;
 
 function sharedObjects(program: string): readonly string[] {
@@ -38,7 +38,7 @@ function giveTo(user: string, path: string): void {
 }
 
 /** Runs a program in a chroot with only the image's files and environment. */
-export function runInside(root: string, stage: Stage, argv: readonly string[]): Ended {
+export function runInside(root: string, stage: Stage, argv: readonly string[]): ProcessResult {
   const env = Object.fromEntries(all(stage, 'ENV').map((words) => words.split('=', 2)));
   const user = all(stage, 'USER').at(-1) ?? '0:0';
   const { status, stdout, stderr } = spawnSync('chroot', [`--userspec=${user}`, root, ...argv], {

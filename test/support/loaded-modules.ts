@@ -18,7 +18,7 @@ const HOOK = preload(`
 `);
 
 /** Runs a command from the sources, and returns the URLs of all modules that it loads. */
-export async function loadedBy(
+export async function modulesLoadedBy(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
 ): Promise<string> {

@@ -9,13 +9,13 @@ export const TEMPLATE: JsonObject = {
 
 const CREATED = '2026-01-01T00:00:00Z';
 
-export interface Parts {
+export interface ManifestOverrides {
   readonly spec?: JsonObject;
   readonly metadata?: JsonObject;
   readonly status?: JsonObject;
 }
 
-function manifest(head: JsonObject, name: string, parts: Parts, spec: JsonObject): JsonObject {
+function manifest(head: JsonObject, name: string, parts: ManifestOverrides, spec: JsonObject): JsonObject {
   const namespace = head['kind'] === 'CronJob' ? 'harbor' : 'vault-a';
   return {
     ...head,
@@ -26,7 +26,7 @@ function manifest(head: JsonObject, name: string, parts: Parts, spec: JsonObject
 }
 
 /** A nightly CronJob in the namespace harbor. */
-export function cronJob(name: string, parts: Parts = {}): JsonObject {
+export function cronJob(name: string, parts: ManifestOverrides = {}): JsonObject {
   return manifest({ apiVersion: 'batch/v1', kind: 'CronJob' }, name, parts, {
     schedule: '0 3 * * *',
     jobTemplate: TEMPLATE,
@@ -34,7 +34,7 @@ export function cronJob(name: string, parts: Parts = {}): JsonObject {
 }
 
 /** A nightly EtcdDefragPolicy in the namespace vault-a. */
-export function policy(name: string, parts: Parts = {}): JsonObject {
+export function policy(name: string, parts: ManifestOverrides = {}): JsonObject {
   const head = { apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdDefragPolicy' };
   return manifest(head, name, parts, { clusterRef: { name: 'kv' }, schedule: '0 3 * * *' });
 }

@@ -18,13 +18,13 @@ export interface Answer {
 }
 
 /** How a receiver responds. `hang` never responds, and `drip` sends a response that never ends. */
-export type Manner = 'take' | 'hang' | 'drip' | 'reset' | Answer;
+export type ReceiverBehaviour = 'take' | 'hang' | 'drip' | 'reset' | Answer;
 
 export interface Receiver {
   readonly url: string;
   readonly received: readonly Received[];
   /** Changes how later requests are answered. */
-  readonly behave: (manner: Manner) => void;
+  readonly behave: (manner: ReceiverBehaviour) => void;
 }
 
 async function bodyOf(asked: IncomingMessage): Promise<Buffer> {
@@ -46,7 +46,7 @@ function textOf({ text = '' }: Answer, received: Received): string {
 }
 
 async function answer(
-  manner: Manner,
+  manner: ReceiverBehaviour,
   asked: IncomingMessage,
   received: Received,
   reply: ServerResponse,
@@ -70,7 +70,7 @@ async function answer(
 }
 
 /** Starts a loopback HTTP server that records requests until the test ends. */
-export async function startReceiver(first: Manner = 'take'): Promise<Receiver> {
+export async function startReceiver(first: ReceiverBehaviour = 'take'): Promise<Receiver> {
   let manner = first;
   const received: Received[] = [];
   const server = createServer(async (asked, reply) => {
@@ -80,7 +80,7 @@ export async function startReceiver(first: Manner = 'take'): Promise<Receiver> {
     received.push(one);
     await answer(manner, asked, one, reply);
   });
-  const behave = (next: Manner): void => {
+  const behave = (next: ReceiverBehaviour): void => {
     manner = next;
   };
   return { url: `http://${await onLoopback(server)}`, received, behave };

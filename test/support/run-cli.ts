@@ -5,8 +5,8 @@ import type { Io } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
 import { sendPush } from '#push/send.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
-import { writeWholeFile } from '#store/directory/files/write-whole-file.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
+import { writeFileAtomically } from '#store/directory/files/write-whole-file.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { REGISTRY } from './registry.ts';
 
@@ -16,7 +16,7 @@ export interface CliResult {
   readonly stderr: string;
 }
 
-export type CliWorld = Partial<Omit<Io, 'stdout' | 'stderr'>> & {
+export type CliOverrides = Partial<Omit<Io, 'stdout' | 'stderr'>> & {
   readonly stdin?: string;
   readonly terminal?: { readonly stdout?: boolean; readonly stderr?: boolean; readonly columns?: number };
 };
@@ -24,7 +24,7 @@ export type CliWorld = Partial<Omit<Io, 'stdout' | 'stderr'>> & {
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
 /** Runs a command in this process on real files. The working directory defaults to the repository root. */
-export async function runMinutehand(argv: readonly string[], world: CliWorld = {}): Promise<CliResult> {
+export async function runMinutehand(argv: readonly string[], world: CliOverrides = {}): Promise<CliResult> {
   const { stdin, terminal = {}, ...given } = world;
   const text = { stdout: '', stderr: '' };
   const cwd = given.cwd ?? ROOT;
@@ -52,12 +52,13 @@ export async function runMinutehand(argv: readonly string[], world: CliWorld = {
     isStopped: () => false,
     readStdin: async () => new TextEncoder().encode(stdin ?? ''),
     readText: (path) => readFile(resolve(cwd, path), 'utf8'),
-    writeText: (path, text) => writeWholeFile(resolve(cwd, path), text),
+    writeText: (path, text) => writeFileAtomically(resolve(cwd, path), text),
     isDirectory: async (path) =>
       statSync(resolve(cwd, path), { throwIfNoEntry: false })?.isDirectory() === true,
-    holder: async () => lockHolder(),
+    holder: async () => newLockHolderId(),
     openCluster: (request) => openCluster(request, { env: given.env ?? {}, clock: Date.now }),
-    openStore: (request) => openDirectoryStore({ ...request, cwd, holder: lockHolder(), clock: Date.now }),
+    openStore: (request) =>
+      openDirectoryStore({ ...request, cwd, holder: newLockHolderId(), clock: Date.now }),
     push: (request) => sendPush(request, new AbortController().signal, given.env),
     ...given,
   };

@@ -18,7 +18,7 @@ ajv.addFormat('date-time', true);
 const isValid = ajv.compile(readSchema());
 
 /** The schema violations of a SARIF log. */
-export function sarifFaults(log: unknown): readonly object[] {
+export function sarifErrors(log: unknown): readonly object[] {
   isValid(log);
   return isValid.errors ?? [];
 }

@@ -5,11 +5,17 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { single, stagesOf } from '#test/support/dockerfile.ts';
-import { CAN_SIMULATE, type Ended, makeReadOnly, makeStage, runInside } from '#test/support/image-root.ts';
+import {
+  CAN_CHROOT,
+  makeReadOnly,
+  makeStage,
+  type ProcessResult,
+  runInside,
+} from '#test/support/image-root.ts';
 
 /* Runs the Dockerfile's stages on directories. Each command sees its stage's directory as the file system root. */
 
-if (!CAN_SIMULATE) console.log('skipped: only root on Linux can run a program in the files of the image');
+if (!CAN_CHROOT) console.log('skipped: only root on Linux can run a program in the files of the image');
 
 const [build, , cache, final] = stagesOf(readFileSync('Dockerfile', 'utf8'));
 let folder = '';
@@ -23,12 +29,12 @@ async function contents(): Promise<readonly string[]> {
   );
 }
 
-function started(...args: readonly string[]): Ended {
+function started(...args: readonly string[]): ProcessResult {
   if (final === undefined) throw new Error('the Dockerfile has no last stage');
   return runInside(root, final, [...JSON.parse(single(final, 'ENTRYPOINT')), ...args]);
 }
 
-describe.skipIf(!CAN_SIMULATE)('the files of the image', () => {
+describe.skipIf(!CAN_CHROOT)('the files of the image', () => {
   beforeAll(async () => {
     if (build === undefined || cache === undefined || final === undefined)
       throw new Error('a stage is missing');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Measurement } from '#tools/bench/section.ts';
-import { figures, table } from '#tools/bench/table.ts';
+import { benchmarkResults, table } from '#tools/bench/table.ts';
 
 function measured(scenario: string, subject: string, runs: readonly number[], items: number): Measurement {
   return { scenario, subject, runs, items };
@@ -15,7 +15,7 @@ const MEASURED = [
 
 test('each benchmark result is compared per item with the first subject of its scenario', () => {
   expect(
-    figures('some', MEASURED).map(({ subject, reference, median, ratio, note }) => [
+    benchmarkResults('some', MEASURED).map(({ subject, reference, median, ratio, note }) => [
       subject,
       reference,
       median,
@@ -31,7 +31,7 @@ test('each benchmark result is compared per item with the first subject of its s
 });
 
 test('the benchmark table has one line per measurement, including its note', () => {
-  const lines = table(figures('some', MEASURED)).split('\n');
+  const lines = table(benchmarkResults('some', MEASURED)).split('\n');
   expect(lines).toHaveLength(2 + MEASURED.length);
   expect(lines[3]).toMatch(/^some +small +ours +20 +10\.0 +wall +500\.00 +0\.25 +50 runs a second$/);
 });

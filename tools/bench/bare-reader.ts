@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
-import type { Racer } from './race.ts';
+import type { TimedCommand } from './race.ts';
 
 /** A minimal program that reads a list with a tick's page size, and prefetches each next page. */
 const MODULE = `
@@ -40,7 +40,7 @@ const MODULE = `
 `;
 
 /** A benchmark process that reads a list, with its required environment. */
-export interface BareReader extends Racer {
+export interface BareReader extends TimedCommand {
   readonly environment: Readonly<Record<string, string>>;
 }
 

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { startTick } from '#test/cluster/support/tick-process.ts';
 import { create, createNamespace } from '#test/cluster/world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
-import { sentTo } from '#test/cluster/world/sent.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed } from './etcd-seed.ts';
 import type { HistoryOptions } from './history.section.ts';
 import { type HistoryWorld, planWorld, SLOT } from './history-worlds.ts';
@@ -42,7 +42,7 @@ function jobOf({ metadata: { name, namespace, creationTimestamp } }: KubeObject)
 }
 
 async function populate(server: ApiServer, world: HistoryWorld): Promise<string> {
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   for (const name of new Set(world.schedules.map(({ metadata }) => metadata.namespace)))
     await createNamespace(server, name);
   const { group, version, kind } = JOB_BACKUP_STRATEGY;
@@ -64,9 +64,9 @@ async function populate(server: ApiServer, world: HistoryWorld): Promise<string>
 
 async function measureAll(server: ApiServer, world: HistoryWorld): Promise<readonly Measurement[]> {
   const config = await populate(server, world);
-  const sent = sentTo(server);
+  const sent = requestsSentTo(server);
   const minutes = Array.from({ length: 230 }, (_, index) => instant(SLOT - 60 * (230 - index)));
-  const sweeps = minutes.filter((at) => isSwept(NAMESPACE, at));
+  const sweeps = minutes.filter((at) => isSweepDue(NAMESPACE, at));
   async function measure(subject: string, line: string, pass = 0): Promise<Measurement> {
     const [command, ...flags] = line.split(' ');
     await sent.next();

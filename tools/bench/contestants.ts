@@ -9,12 +9,12 @@ import { NOW, type Schedule } from './schedules.ts';
 /**
  * A cron library. `answer` parses a schedule and returns its latest and next slots around NOW, in seconds.
  */
-export interface Contestant {
+export interface CronLibrary {
   readonly name: string;
   readonly answer: (schedule: Schedule) => readonly [latest: number | undefined, next: number | undefined];
 }
 
-export const ours: Contestant = {
+export const ours: CronLibrary = {
   name: 'minutehand',
   answer: ({ expression, zone }) => {
     const result = compileTiming({ expression, dialect: DIALECTS.kubernetes, zone });
@@ -24,7 +24,7 @@ export const ours: Contestant = {
   },
 };
 
-export const cronParser: Contestant = {
+export const cronParser: CronLibrary = {
   name: 'cron-parser',
   answer: ({ expression, zone }) => {
     // One second later, because its prev is strictly before.
@@ -38,7 +38,7 @@ export const cronParser: Contestant = {
   },
 };
 
-export const croner: Contestant = {
+export const croner: CronLibrary = {
   name: 'croner',
   answer: ({ expression, zone }) => {
     const cron = new Cron(expression, { timezone: zone, paused: true, mode: '5-part' });

@@ -8,7 +8,7 @@ import { buildRun, runName } from '#kinds/etcd-defrag-policy/build.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { seed } from './etcd-seed.ts';
 
 const DAY = 86_400;
@@ -115,7 +115,7 @@ export function seedHealthyCronJobs(server: ApiServer, count: number): Promise<I
 
 /** Stores daily EtcdDefragPolicies with their complete runs. @returns a time at which none is due */
 export async function seedHealthyPolicies(server: ApiServer, count: number, runs: number): Promise<Instant> {
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   const policies = Array.from({ length: count }, (_, index) => policy(index, runs));
   return seedAll(server, [POLICY, DEFRAG], policies, (owner) =>
     lastSlots(runs).map((slot) => completeDefrag(owner, slot)),

@@ -1,12 +1,12 @@
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { startTick } from '#test/cluster/support/tick-process.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
-import { sentTo } from '#test/cluster/world/sent.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryWorld, planWorld, policyWorld, SLOT } from './history-worlds.ts';
 import { accountOf } from './scale.section.ts';
@@ -45,10 +45,10 @@ async function compare(
 ): Promise<readonly Measurement[]> {
   const { scenario, type, runType, schedules, due } = world;
   const namespaces = [...new Set(schedules.map(({ metadata }) => metadata.namespace ?? ''))];
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   for (const namespace of namespaces) await createNamespace(server, namespace);
   const ticker = { bundle: BUNDLE, kubeconfig: await accountOf(server) };
-  const sent = sentTo(server);
+  const sent = requestsSentTo(server);
 
   async function measure(subject: string, delay: number, count: number): Promise<Measurement> {
     const now = instant(SLOT + delay);
@@ -73,7 +73,7 @@ async function compare(
         `${subject}: ${milliseconds.toFixed(0)} ms, CPU ${usage.cpu.toFixed(0)} ms, ${usage.peak.toFixed(0)} MiB; ${profile(entries)}`,
       );
     }
-    const swept = namespaces.filter((one) => isSwept(one, now)).length;
+    const swept = namespaces.filter((one) => isSweepDue(one, now)).length;
     const note = `peak ${peak.toFixed(0)} MiB, ${swept} of ${namespaces.length} namespaces swept`;
     return { scenario, subject, runs, items: due.length, note };
   }
@@ -83,7 +83,7 @@ async function compare(
   const baseline = await measure('without history', 10, rounds);
   for (const [one, objects] of world.history()) await seed(server, one, objects);
   let sweep = -60;
-  while (!isSwept('team-0', instant(SLOT + sweep))) sweep -= 60;
+  while (!isSweepDue('team-0', instant(SLOT + sweep))) sweep -= 60;
   return [
     baseline,
     await measure('with history', 10, rounds),

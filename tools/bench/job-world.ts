@@ -3,7 +3,7 @@ import type { Live } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { NOTHING_LIVE } from '#core/reconcile/orders.ts';
+import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
@@ -23,7 +23,7 @@ export interface JobWorld {
 }
 
 /** `running`: the pods need no action. `over`: all pods have finished and must be counted. */
-export type Moment = 'running' | 'over';
+export type PodState = 'running' | 'over';
 
 function job(index: number, pods: number): KubeObject {
   return {
@@ -52,7 +52,7 @@ function job(index: number, pods: number): KubeObject {
   };
 }
 
-function statusOf(moment: Moment): JsonObject {
+function statusOf(moment: PodState): JsonObject {
   if (moment === 'running')
     return { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [] };
   const terminated = { exitCode: 0, finishedAt: formatInstant(instant(START + 60)) };
@@ -65,7 +65,7 @@ function statusOf(moment: Moment): JsonObject {
 function podOf(
   { metadata: { name, namespace = '', uid = '' } }: KubeObject,
   index: number,
-  moment: Moment,
+  moment: PodState,
 ): KubeObject {
   return {
     apiVersion: 'v1',
@@ -89,7 +89,7 @@ function podOf(
   };
 }
 
-export function jobWorldText(jobs: number, pods: number, moment: Moment): string {
+export function jobWorldText(jobs: number, pods: number, moment: PodState): string {
   const all = Array.from({ length: jobs }, (_, index) => job(index, pods));
   const world: JobWorld = {
     jobs: all,
@@ -103,7 +103,7 @@ export function decideJobs({ jobs, pods }: JobWorld): Reconciliation {
   const observed = new Map([
     [typeId(JOB), { state: 'read', objects: jobs.map((object) => ({ object })) } as const],
   ]);
-  const live: Live = { ...NOTHING_LIVE, labelled: () => ({ state: 'read', objects: pods }) };
+  const live: Live = { ...NO_LIVE_READS, labelled: () => ({ state: 'read', objects: pods }) };
   return reconcile({ observed, kinds: [], drivers: [MANAGED_JOBS], settings: SETTINGS, now: NOW, live });
 }
 

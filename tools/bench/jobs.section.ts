@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { countReleases, decideJobs, type JobWorld, jobWorldText, type Moment } from './job-world.ts';
+import { countReleases, decideJobs, type JobWorld, jobWorldText, type PodState } from './job-world.ts';
 import { type Measurement, type Section, threadMilliseconds } from './section.ts';
 
 const RUNS = 9;
@@ -29,7 +29,7 @@ setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
 /** Times one reconciliation of freshly parsed Jobs and pods. */
-function pass({ jobs, pods, text }: World, moment: Moment): number {
+function pass({ jobs, pods, text }: World, moment: PodState): number {
   const world = JSON.parse(text) as JobWorld;
   collectGarbage();
   const start = threadMilliseconds();
@@ -45,14 +45,14 @@ function pass({ jobs, pods, text }: World, moment: Moment): number {
 /** The number of pods per run. Passes are repeated so that a run far exceeds the CPU clock's resolution. */
 const PODS_EACH = 20_000;
 
-function passes(world: World, moment: Moment): number {
+function passes(world: World, moment: PodState): number {
   const count = PODS_EACH / (world.jobs * world.pods);
   const times = Array.from({ length: count }, () => pass(world, moment));
   return times.reduce((sum, took) => sum + took, 0) / count;
 }
 
 /** Interleaves the sizes, so that they share the machine's noise. */
-function measure(moment: Moment): readonly Measurement[] {
+function measure(moment: PodState): readonly Measurement[] {
   const worlds: World[] = SIZES.map((size) => ({
     ...size,
     text: jobWorldText(size.jobs, size.pods, moment),

@@ -16,7 +16,7 @@ import type { Section } from './section.ts';
 import { slotSection } from './slot.section.ts';
 import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
-import { type Figure, figures, table } from './table.ts';
+import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
@@ -67,10 +67,12 @@ if (unknown.length > 0) {
   process.exit(64);
 }
 
-const rows: Figure[] = [];
+const rows: BenchmarkResult[] = [];
 for (const section of SECTIONS) {
   if (positionals.length > 0 && !positionals.includes(section.name)) continue;
-  rows.push(...figures(section.name, await section.run((line) => console.error(`${section.name}: ${line}`))));
+  rows.push(
+    ...benchmarkResults(section.name, await section.run((line) => console.error(`${section.name}: ${line}`))),
+  );
 }
 const machine = {
   node: process.version,

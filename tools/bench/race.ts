@@ -2,13 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { preload, WITH_PEAK } from '#test/support/preload.ts';
 
 /** A command to start repeatedly. */
-export interface Racer {
+export interface TimedCommand {
   readonly program: string;
   readonly args: readonly string[];
 }
 
 export interface Race {
-  readonly racers: readonly Racer[];
+  readonly racers: readonly TimedCommand[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly runs: number;
 }
@@ -38,7 +38,7 @@ const TELL = preload(`${WITH_PEAK}
 `);
 
 /** The peak memory of a Node process in megabytes. This run is not timed, because reporting adds overhead. */
-export function peakMemory({ program, args }: Racer, environment: Race['environment']): number {
+export function peakMemory({ program, args }: TimedCommand, environment: Race['environment']): number {
   const { status, output } = spawnSync(program, [...TELL, ...args], {
     env: { ...environment },
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],

@@ -6,15 +6,15 @@ import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { buildRun, runName } from '#kinds/etcd-defrag-policy/build.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { request as apiRequest } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { createNamespace, must } from '#test/cluster/world/api.ts';
+import { createNamespace, mustRequest } from '#test/cluster/world/api.ts';
 import {
+  BUNDLED_CRD_DIRECTORY,
   type Definition,
   install,
-  OUR_DEFINITIONS,
   readDefinitions,
 } from '#test/cluster/world/definitions.ts';
 
@@ -118,14 +118,14 @@ export async function populate(
   world: ScaleWorld,
   say: (line: string) => void,
 ): Promise<void> {
-  const definitions = await readDefinitions(OUR_DEFINITIONS);
+  const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
   await install(server, definitions.map(openStatus));
   for (let index = 0; index < world.namespaces; index++)
     await createNamespace(server, namespaceOf(index, world));
   const { post, close } = sender(server);
   const indexes = Array.from({ length: world.schedules }, (_, index) => index);
   let done = 0;
-  await inLanes(indexes, LANES, async (index) => {
+  await mapLimited(indexes, LANES, async (index) => {
     const namespace = namespaceOf(index, world);
     const { uid } = await post(resourcePath(POLICY, { namespace }), policyBody(index, world));
     for (let age = 0; age < world.runsEach; age++)
@@ -138,7 +138,7 @@ export async function populate(
   if (whole === undefined) throw new Error('no definition of the runs');
   const { name } = whole.metadata;
   const patch = { spec: { versions: whole.spec.versions } };
-  await must(server, 'PATCH', `${DEFINITIONS}/${name}`, patch, 'application/merge-patch+json');
+  await mustRequest(server, 'PATCH', `${DEFINITIONS}/${name}`, patch, 'application/merge-patch+json');
   // A changed CRD rebuilds its watch cache, and the server answers unpaged lists with 429 until it is ready.
   await sleep(2000);
   const path = resourcePath(DEFRAG, { namespace: namespaceOf(0, world) });

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
@@ -10,7 +10,7 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { startTick, type Usage } from '#test/cluster/support/tick-process.ts';
-import { type SentRequests, sentTo } from '#test/cluster/world/sent.ts';
+import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';
 import { BUNDLE, type Measurement, type Section } from './section.ts';
@@ -60,7 +60,7 @@ export function download(kubeconfig: string, path: string): number {
 
 function sweptAt(world: ScaleWorld, now: Instant): number {
   return Array.from({ length: world.namespaces }, (_, index) => namespaceOf(index, world)).filter((name) =>
-    isSwept(name, now),
+    isSweepDue(name, now),
   ).length;
 }
 
@@ -144,7 +144,7 @@ export const scaleSection: Section = {
     return withServer(async (server) => {
       await populate(server, world, say);
       const kubeconfig = await accountOf(server);
-      const sent = sentTo(server);
+      const sent = requestsSentTo(server);
       say('the first tick writes the status of every schedule');
       return [...(await idle(server, sent, kubeconfig, world)), ...(await due(sent, kubeconfig, world))];
     });

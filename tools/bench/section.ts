@@ -49,6 +49,6 @@ function timed(work: () => void): number {
 }
 
 /** The CPU milliseconds of each run, after `unmeasured` warm-up runs. */
-export function worked(runs: number, unmeasured: number, work: () => void): number[] {
+export function measureCpuTime(runs: number, unmeasured: number, work: () => void): number[] {
   return Array.from({ length: runs + unmeasured }, () => timed(work)).slice(unmeasured);
 }

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type Contestant, croner, cronParser, ours } from './contestants.ts';
+import { type CronLibrary, croner, cronParser, ours } from './contestants.ts';
 import { askRobfig } from './robfig.ts';
 import { SCENARIOS, type Schedule, schedules } from './schedules.ts';
-import { type Measurement, type Section, worked } from './section.ts';
+import { type Measurement, measureCpuTime, type Section } from './section.ts';
 
 const COUNT = 10_000;
 const clock = 'cpu';
@@ -38,7 +38,7 @@ function anchorOf(schedule: Schedule): number {
 }
 
 function measureOurs(scenario: string, list: readonly Schedule[]): Measurement[] {
-  const runs = worked(15, 5, () => {
+  const runs = measureCpuTime(15, 5, () => {
     for (const schedule of list) ours.answer(schedule);
   });
   const cold = Array.from({ length: 7 }, () =>
@@ -58,7 +58,7 @@ function measureOurs(scenario: string, list: readonly Schedule[]): Measurement[]
 }
 
 /** Times a library on the schedules that it interprets as Kubernetes does, and counts the others. */
-function measureLibrary(scenario: string, library: Contestant, list: readonly Schedule[]): Measurement {
+function measureLibrary(scenario: string, library: CronLibrary, list: readonly Schedule[]): Measurement {
   let refused = 0;
   let other = 0;
   const able = list.filter((schedule) => {
@@ -72,7 +72,7 @@ function measureLibrary(scenario: string, library: Contestant, list: readonly Sc
     }
     return false;
   });
-  const runs = worked(3, 0, () => {
+  const runs = measureCpuTime(3, 0, () => {
     for (const schedule of able) library.answer(schedule);
   });
   const note = `${refused} rows refused, ${other} answered otherwise`;

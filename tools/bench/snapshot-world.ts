@@ -11,9 +11,9 @@ const RUNS = 20;
 const DAY = 86_400;
 
 /** A time at which every schedule has already fired for the day. */
-export const SETTLED: Instant = parseInstant('2026-06-10T21:00:10Z') as Instant;
+export const NOTHING_DUE: Instant = parseInstant('2026-06-10T21:00:10Z') as Instant;
 /** One day later, with no tick in between, so every schedule has one due slot. */
-export const DAY_LATER: Instant = instant(SETTLED + DAY);
+export const DAY_LATER: Instant = instant(NOTHING_DUE + DAY);
 
 /** Schedules, Snapshots, policies and repositories. */
 type Lists = readonly [
@@ -86,7 +86,7 @@ function repository(group: number): KubeObject {
 
 /** The newest first; one in seven failed. */
 function snapshot(index: number, run: number): KubeObject {
-  const slot = instant(SETTLED - (run + 1) * DAY);
+  const slot = instant(NOTHING_DUE - (run + 1) * DAY);
   const [start, end] = [formatInstant(instant(slot + 20)), formatInstant(instant(slot + 300))];
   const name = `nightly-${index}-${formatInstant(slot).replace(/\D/g, '')}`;
   return {
@@ -158,6 +158,6 @@ export function snapshotWorldText(count: number): string {
   const repositories = Array.from({ length: Math.ceil(count / PER_NAMESPACE) }, (_, group) =>
     repository(group),
   );
-  const decided = decideSnapshots([schedules, snapshots, policies, repositories], SETTLED);
+  const decided = decideSnapshots([schedules, snapshots, policies, repositories], NOTHING_DUE);
   return JSON.stringify([settled(schedules, decided), snapshots, policies, repositories]);
 }

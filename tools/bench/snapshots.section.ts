@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Instant } from '#core/time/instant.ts';
 import { type Measurement, type Section, threadMilliseconds } from './section.ts';
-import { DAY_LATER, decideSnapshots, SETTLED, snapshotWorldText } from './snapshot-world.ts';
+import { DAY_LATER, decideSnapshots, NOTHING_DUE, snapshotWorldText } from './snapshot-world.ts';
 
 const SIZES = [500, 5000];
 const RUNS = 11;
@@ -25,7 +25,7 @@ function pass({ schedules, text }: World, now: Instant): number {
   const { changeSet } = decideSnapshots(lists, now);
   const took = threadMilliseconds() - start;
   const { verdicts, creates, deletes, statuses } = changeSet.counts;
-  const [code, changes] = now === SETTLED ? (['waiting', 0] as const) : (['fired', schedules] as const);
+  const [code, changes] = now === NOTHING_DUE ? (['waiting', 0] as const) : (['fired', schedules] as const);
   if (verdicts[code] !== schedules || creates !== changes || statuses !== changes || deletes !== 0) {
     throw new Error(`not the world that it should be: ${JSON.stringify(changeSet.counts)}`);
   }
@@ -56,6 +56,6 @@ export const snapshotsSection: Section = {
   name: 'snapshots',
   run: async () => {
     const texts = new Map(SIZES.map((size) => [size, snapshotWorldText(size)]));
-    return [...measure('nothing due', SETTLED, texts), ...measure('everything due', DAY_LATER, texts)];
+    return [...measure('nothing due', NOTHING_DUE, texts), ...measure('everything due', DAY_LATER, texts)];
   },
 };

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { peakMemory, type Racer, race } from './race.ts';
+import { peakMemory, race, type TimedCommand } from './race.ts';
 import { BUNDLE, type Measurement, type Section } from './section.ts';
 
 const RUNS = 25;
@@ -20,7 +20,7 @@ spec:
 `;
 }
 
-function node(...args: readonly string[]): Racer {
+function node(...args: readonly string[]): TimedCommand {
   return { program: process.execPath, args };
 }
 

@@ -1,7 +1,7 @@
 import { type Measurement, median } from './section.ts';
 
 /** A measurement with its median and ratio, for the table and the JSON output. */
-export interface Figure extends Measurement {
+export interface BenchmarkResult extends Measurement {
   readonly section: string;
   readonly median: number;
   /** The first subject of its scenario. */
@@ -10,7 +10,7 @@ export interface Figure extends Measurement {
   readonly ratio: number;
 }
 
-export function figures(section: string, measurements: readonly Measurement[]): Figure[] {
+export function benchmarkResults(section: string, measurements: readonly Measurement[]): BenchmarkResult[] {
   return measurements.map((measurement) => {
     const first = measurements.find((other) => other.scenario === measurement.scenario) ?? measurement;
     const perItem = (one: Measurement) => median(one.runs) / one.items;
@@ -36,7 +36,7 @@ const HEADINGS = [
   'note',
 ];
 
-export function table(rows: readonly Figure[]): string {
+export function table(rows: readonly BenchmarkResult[]): string {
   const cells = rows.map((row) => [
     row.section,
     row.scenario,

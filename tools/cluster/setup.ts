@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import type { Assets, Binary } from '#test/cluster/support/assets.ts';
 import {
   BINARIES,
+  KUBERNETES_BINARIES,
   kubernetesVersion,
   missingReason,
-  OF_KUBERNETES,
   readAssets,
 } from '#test/cluster/support/assets.ts';
 
@@ -142,7 +142,7 @@ async function built(assets: Assets, binary: Binary): Promise<string> {
 
 /** Links the Kubernetes programs from conda-forge if micromamba is installed. Its etcd is too old to use. */
 function installPrebuilt(assets: Assets): void {
-  const missing = OF_KUBERNETES.filter((name) => !assets.has.has(name));
+  const missing = KUBERNETES_BINARIES.filter((name) => !assets.has.has(name));
   if (missing.length === 0) return;
   const { version } = assets;
   const prefix = join(assets.folder, '..', version === undefined ? 'conda' : `conda-${version}`);

@@ -1,5 +1,5 @@
 import { configJsonSchema } from '#app/config/config-schema.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { COMMANDS } from '#test/support/commands.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -131,7 +131,7 @@ On a cluster, CronJobs and retention are only observed by default. Other schedul
 unless another controller writes their status. Drivers need additional RBAC permissions, so their
 defaults are:
 
-${REGISTRY.drivers.map(({ id, unset }) => `- \`${fieldOf(id)}: ${unset}\``).join('\n')}
+${REGISTRY.drivers.map(({ id, unset }) => `- \`${configKeyOf(id)}: ${unset}\``).join('\n')}
 `;
 }
 

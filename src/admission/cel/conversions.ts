@@ -26,7 +26,7 @@ function intOfDouble(value: number): bigint {
 }
 
 /** Formats a double as Go does, with the fewest digits that round-trip. */
-export function textOfDouble(value: number): string {
+export function formatCelDouble(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
   const [digits = '', power = '0'] = value.toExponential().split('e');
@@ -35,14 +35,14 @@ export function textOfDouble(value: number): string {
   return `${digits}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
 
-export function textOfDuration(value: Duration): string {
+export function formatCelDuration(value: Duration): string {
   const negative = value.seconds < 0n || value.nanos < 0;
   const seconds = value.seconds < 0n ? -value.seconds : value.seconds;
   const fraction = String(Math.abs(value.nanos)).padStart(9, '0').replace(/0+$/, '');
   return `${negative ? '-' : ''}${seconds}${fraction === '' ? '' : `.${fraction}`}s`;
 }
 
-export function textOfTimestamp(value: Date): string {
+export function formatCelTimestamp(value: Date): string {
   return value.toISOString().replace(/\.?0+Z$/, 'Z');
 }
 
@@ -60,10 +60,10 @@ function addTextConversions({ add }: FunctionSet): void {
   add('string(bool): string', String);
   add('string(int): string', String);
   add('string(uint): string', String);
-  add('string(double): string', textOfDouble);
+  add('string(double): string', formatCelDouble);
   add('string(bytes): string', (value: Uint8Array) => new TextDecoder().decode(value));
-  add(`string(${TIMESTAMP}): string`, textOfTimestamp);
-  add(`string(${DURATION}): string`, textOfDuration);
+  add(`string(${TIMESTAMP}): string`, formatCelTimestamp);
+  add(`string(${DURATION}): string`, formatCelDuration);
 }
 
 /** Returns the UTC offset in seconds for a zone name or an offset such as `+03:00`. */

@@ -78,12 +78,12 @@ function sameInstance(a: object, b: object): boolean {
  * types are unequal.
  * @param visit called for each comparison, to meter the cost
  */
-export function equal(a: unknown, b: unknown, visit: () => void): boolean {
+export function celEquals(a: unknown, b: unknown, visit: () => void): boolean {
   visit();
   if (a === b) return true;
   if (isNumber(a) && isNumber(b)) return sameNumber(a, b);
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const inside: Equal = (left, right) => equal(left, right, visit);
+  const inside: Equal = (left, right) => celEquals(left, right, visit);
   if (Array.isArray(a)) return Array.isArray(b) && sameList(a, b, inside);
   const [left, right] = [asMap(a), asMap(b)];
   if (left !== undefined || right !== undefined)

@@ -1,40 +1,47 @@
 import { Environment, EvaluationError, ParseError, type ParseResult, serialize } from '@marcbachmann/cel-js';
 import { addConversions } from './conversions.ts';
 import { addFormatFunction } from './format-function.ts';
-import { type FunctionSet, functionSet, libraryCalls } from './function-set.ts';
+import { createFunctionSet, type FunctionSet, libraryFunctionMatcher } from './function-set.ts';
 import { addIpFunctions } from './ip-functions.ts';
 import { addListFunctions } from './list-functions.ts';
-import { createMeter, MAX_EXPRESSION, type Meter, TooCostly } from './meter.ts';
+import { CostLimitError, createCostMeter, MAX_EXPRESSION_LENGTH, type Meter } from './meter.ts';
 import { addOperators } from './operators.ts';
 import { addQuantityFunctions } from './quantity-functions.ts';
-import { allTerms, type Call, callsOf, OWN, rewritten, type Term } from './rewrite.ts';
+import {
+  type AstNode,
+  allAstNodes,
+  type Call,
+  FUNCTION_PREFIX,
+  functionCallsIn,
+  rewriteForKubernetes,
+} from './rewrite.ts';
 import { addSemverFunctions } from './semver-functions.ts';
 import { addStringFunctions } from './string-functions.ts';
-import { Unknown } from './unknown.ts';
+import { UnknownOfflineError } from './unknown.ts';
 import { addUrlFunctions } from './url-functions.ts';
 
 /** The result of an expression. `open` means that it cannot be evaluated offline. */
-export type Result =
+export type CelResult =
   | { readonly state: 'value'; readonly value: unknown }
   | { readonly state: 'error'; readonly message: string }
   | { readonly state: 'open'; readonly reason: string };
 
-export interface Program {
+export interface CelProgram {
   /** All identifiers in the expression, including loop variables. */
   readonly names: ReadonlySet<string>;
-  readonly term: Term;
-  readonly run: (variables: ReadonlyMap<string, unknown>) => Result;
+  readonly term: AstNode;
+  readonly run: (variables: ReadonlyMap<string, unknown>) => CelResult;
 }
 
-export type Compiled =
-  | { readonly ok: true; readonly program: Program }
+export type CelCompileResult =
+  | { readonly ok: true; readonly program: CelProgram }
   | { readonly ok: false; readonly reason: string };
 
-export interface Evaluator {
+export interface CelEvaluator {
   /** @param names the variables that the expression may read */
-  readonly compile: (expression: string, names: readonly string[]) => Compiled;
+  readonly compile: (expression: string, names: readonly string[]) => CelCompileResult;
   /** Called when an expression reads a value that only the API server knows. */
-  readonly reportUnknown: (reason: Unknown) => void;
+  readonly reportUnknown: (reason: UnknownOfflineError) => void;
   /** Adds one object's allowance to the cost budget. */
   readonly grant: () => void;
 }
@@ -59,8 +66,8 @@ function createBase(meter: Meter): Base {
     enableOptionalTypes: true,
     limits: LIMITS,
   });
-  const ofLibrary = libraryCalls();
-  const own = functionSet(environment);
+  const ofLibrary = libraryFunctionMatcher();
+  const own = createFunctionSet(environment);
   addOperators(own, meter);
   addConversions(own);
   addStringFunctions(own, meter);
@@ -76,41 +83,41 @@ function createBase(meter: Meter): Base {
 /** Drops the source excerpt that the library appends to its messages. */
 function messageOf(error: unknown): string {
   const [line = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
-  return line.replaceAll(OWN, '').slice(0, 200);
+  return line.replaceAll(FUNCTION_PREFIX, '').slice(0, 200);
 }
 
 /** Expressions that use this variable cannot be evaluated offline. */
 const AUTHORIZER = 'authorizer';
 
 /** The library converts map keys to strings, so it cannot distinguish `1` from `'1'`. */
-function hasNonStringKeys({ op, args }: Term): boolean {
+function hasNonStringKeys({ op, args }: AstNode): boolean {
   if (op !== 'map') return false;
-  return (args as readonly (readonly [Term, Term])[]).some(
+  return (args as readonly (readonly [AstNode, AstNode])[]).some(
     ([key]) => key.op === 'value' && typeof key.args !== 'string',
   );
 }
 
 /** Returns a reason if the library lacks a feature of the expression or differs from Kubernetes on it. */
-function unsupportedFeature(term: Term, isKnown: Base['isKnown']): string | undefined {
+function unsupportedFeature(term: AstNode, isKnown: Base['isKnown']): string | undefined {
   if (namesOf(term).has(AUTHORIZER)) return 'authorization checks need an API server';
-  if ([...allTerms(term)].some(hasNonStringKeys))
+  if ([...allAstNodes(term)].some(hasNonStringKeys))
     return 'maps with non-string keys are not supported offline';
   // Kubernetes has no `bind`; the rewriter uses it internally.
-  const call = callsOf(term).find((one) => !isKnown(one) || one.name === 'bind');
+  const call = functionCallsIn(term).find((one) => !isKnown(one) || one.name === 'bind');
   return call === undefined ? undefined : `the function ${call.name} is not supported offline`;
 }
 
-function namesOf(term: Term): ReadonlySet<string> {
-  return new Set([...allTerms(term)].flatMap(({ op, args }) => (op === 'id' ? [String(args)] : [])));
+function namesOf(term: AstNode): ReadonlySet<string> {
+  return new Set([...allAstNodes(term)].flatMap(({ op, args }) => (op === 'id' ? [String(args)] : [])));
 }
 
 /** Compiles and runs expressions, which share one cost budget. */
-export function createEvaluator(): Evaluator {
-  const meter = createMeter();
+export function createCelEvaluator(): CelEvaluator {
+  const meter = createCostMeter();
   const { environment, own, isKnown } = createBase(meter);
   const byNames = new Map<string, Environment>();
-  const compiled = new Map<string, Compiled>();
-  let unknownRead: Unknown | undefined;
+  const compiled = new Map<string, CelCompileResult>();
+  let unknownRead: UnknownOfflineError | undefined;
   let depth = 0;
 
   function environmentFor(names: readonly string[]): Environment {
@@ -123,31 +130,31 @@ export function createEvaluator(): Evaluator {
     return made;
   }
 
-  function failed(error: unknown): Result {
-    if (error instanceof TooCostly) return { state: 'open', reason: error.message };
-    if (error instanceof Unknown) return { state: 'open', reason: error.message };
+  function failed(error: unknown): CelResult {
+    if (error instanceof CostLimitError) return { state: 'open', reason: error.message };
+    if (error instanceof UnknownOfflineError) return { state: 'open', reason: error.message };
     // An error after reading an unknown value might not occur on the API server.
     if (unknownRead !== undefined) return { state: 'open', reason: unknownRead.message };
     if (error instanceof EvaluationError) return { state: 'error', message: messageOf(error) };
     return { state: 'open', reason: messageOf(error) };
   }
 
-  function compile(expression: string, names: readonly string[]): Compiled {
+  function compile(expression: string, names: readonly string[]): CelCompileResult {
     const id = `${names.join(' ')}\n${expression}`;
     const made = compiled.get(id) ?? compileNew(expression, names);
     compiled.set(id, made);
     return made;
   }
 
-  function compileNew(expression: string, names: readonly string[]): Compiled {
-    if (expression.length > MAX_EXPRESSION)
-      return { ok: false, reason: `it has more than ${MAX_EXPRESSION} characters` };
+  function compileNew(expression: string, names: readonly string[]): CelCompileResult {
+    if (expression.length > MAX_EXPRESSION_LENGTH)
+      return { ok: false, reason: `it has more than ${MAX_EXPRESSION_LENGTH} characters` };
     const scope = environmentFor(names);
     try {
       const { ast } = scope.parse(expression);
       const reason = unsupportedFeature(ast, isKnown);
       if (reason !== undefined) return { ok: false, reason };
-      const parsed = scope.parse(serialize(rewritten(ast, own.has)));
+      const parsed = scope.parse(serialize(rewriteForKubernetes(ast, own.has)));
       const { valid, error } = parsed.check();
       if (!valid) return { ok: false, reason: messageOf(error) };
       return {
@@ -162,7 +169,7 @@ export function createEvaluator(): Evaluator {
     }
   }
 
-  function run(parsed: ParseResult, variables: ReadonlyMap<string, unknown>): Result {
+  function run(parsed: ParseResult, variables: ReadonlyMap<string, unknown>): CelResult {
     // The cost of a variable is charged to the expression that reads it.
     if (depth++ === 0) meter.begin();
     const before = unknownRead;

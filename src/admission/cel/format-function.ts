@@ -1,13 +1,13 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { Duration, UnsignedInt } from '@marcbachmann/cel-js/evaluator';
-import { textOfDouble, textOfDuration, textOfTimestamp } from './conversions.ts';
+import { formatCelDouble, formatCelDuration, formatCelTimestamp } from './conversions.ts';
 import { asMap } from './equality.ts';
 import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
-import { quoted } from './string-functions.ts';
+import { quoteCelString } from './string-functions.ts';
 
 function formatElement(value: unknown, spend: Meter['spend']): string {
-  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'string') return quoteCelString(value);
   // Kubernetes versions format these differently, so the rule is left unevaluated.
   if (value instanceof Date || value instanceof Duration || value instanceof Uint8Array)
     throw new Error('format: timestamps and bytes in a list are not supported offline');
@@ -17,10 +17,10 @@ function formatElement(value: unknown, spend: Meter['spend']): string {
 function formatValue(value: unknown, spend: Meter['spend']): string {
   spend(1);
   if (typeof value === 'string') return value;
-  if (typeof value === 'number') return textOfDouble(value);
+  if (typeof value === 'number') return formatCelDouble(value);
   if (value === null) return 'null';
-  if (value instanceof Date) return textOfTimestamp(value);
-  if (value instanceof Duration) return textOfDuration(value);
+  if (value instanceof Date) return formatCelTimestamp(value);
+  if (value instanceof Duration) return formatCelDuration(value);
   if (value instanceof Uint8Array) return new TextDecoder().decode(value);
   if (Array.isArray(value)) return `[${value.map((item) => formatElement(item, spend)).join(', ')}]`;
   if (typeof value !== 'object') return String(value);

@@ -1,5 +1,5 @@
 import { Environment, type RegisteredFunctionHandler } from '@marcbachmann/cel-js';
-import { type Call, OWN } from './rewrite.ts';
+import { type Call, FUNCTION_PREFIX } from './rewrite.ts';
 
 /** Registers CEL functions under the `k8s_` prefix. */
 export interface FunctionSet {
@@ -26,11 +26,11 @@ function callOf(signature: string): { readonly call: Call; readonly renamed: str
   const head = receiver === undefined ? '' : `${receiver}.`;
   return {
     call: { name, receiver: receiver !== undefined, count },
-    renamed: `${head}${OWN}${signature.slice(head.length)}`,
+    renamed: `${head}${FUNCTION_PREFIX}${signature.slice(head.length)}`,
   };
 }
 
-export function functionSet(environment: Environment): FunctionSet {
+export function createFunctionSet(environment: Environment): FunctionSet {
   const known = new Set<string>();
   return {
     add: (signature, handler) => {
@@ -49,7 +49,7 @@ export function functionSet(environment: Environment): FunctionSet {
  * Tests whether the library has a function built in. It uses a throwaway Environment: after getDefinitions(),
  * an Environment leaks later registrations to all others.
  */
-export function libraryCalls(): (call: Call) => boolean {
+export function libraryFunctionMatcher(): (call: Call) => boolean {
   const known = new Set(
     new Environment()
       .getDefinitions()

@@ -1,5 +1,5 @@
 /** 4 bytes for IPv4, 16 for IPv6. */
-export interface Address {
+export interface IpAddress {
   readonly bytes: readonly number[];
 }
 
@@ -32,7 +32,7 @@ function sixteenBytes(text: string): readonly number[] | undefined {
 }
 
 /** Like Kubernetes, rejects zones, leading zeros and IPv4-mapped IPv6 addresses. */
-export function parseAddress(text: string): Address | undefined {
+export function parseAddress(text: string): IpAddress | undefined {
   if (text.length > 45) return undefined;
   const bytes = text.includes(':') ? sixteenBytes(text) : fourBytes(text);
   const mapped = bytes?.length === 16 && bytes.slice(0, 10).every((byte) => byte === 0);
@@ -51,7 +51,7 @@ function longestZeros(groups: readonly string[]): { readonly from: number; reado
   return best;
 }
 
-export function addressText({ bytes }: Address): string {
+export function addressText({ bytes }: IpAddress): string {
   if (bytes.length === 4) return bytes.join('.');
   const groups = Array.from({ length: 8 }, (_, index) =>
     (((bytes[2 * index] ?? 0) << 8) | (bytes[2 * index + 1] ?? 0)).toString(16),
@@ -62,7 +62,7 @@ export function addressText({ bytes }: Address): string {
 }
 
 /** Clears all bits after the prefix. */
-export function masked({ bytes }: Address, prefix: number): Address {
+export function maskToPrefix({ bytes }: IpAddress, prefix: number): IpAddress {
   return {
     bytes: bytes.map((byte, index) => {
       const kept = Math.min(8, Math.max(0, prefix - 8 * index));
@@ -71,6 +71,6 @@ export function masked({ bytes }: Address, prefix: number): Address {
   };
 }
 
-export function sameAddress(a: Address, b: Address): boolean {
+export function sameAddress(a: IpAddress, b: IpAddress): boolean {
   return a.bytes.length === b.bytes.length && a.bytes.every((byte, index) => byte === b.bytes[index]);
 }

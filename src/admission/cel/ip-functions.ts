@@ -1,11 +1,11 @@
 import { type Environment, EvaluationError } from '@marcbachmann/cel-js';
 import type { FunctionSet } from './function-set.ts';
-import { type Address, addressText, masked, parseAddress, sameAddress } from './ip-address.ts';
+import { addressText, type IpAddress, maskToPrefix, parseAddress, sameAddress } from './ip-address.ts';
 
 class IpValue {
-  readonly address: Address;
+  readonly address: IpAddress;
 
-  constructor(address: Address) {
+  constructor(address: IpAddress) {
     this.address = address;
   }
 
@@ -15,10 +15,10 @@ class IpValue {
 }
 
 class CidrValue {
-  readonly address: Address;
+  readonly address: IpAddress;
   readonly prefix: number;
 
-  constructor(address: Address, prefix: number) {
+  constructor(address: IpAddress, prefix: number) {
     this.address = address;
     this.prefix = prefix;
   }
@@ -50,38 +50,38 @@ function cidr(text: string): CidrValue {
   return value;
 }
 
-function isZero(address: Address): boolean {
+function isZero(address: IpAddress): boolean {
   return address.bytes.every((byte) => byte === 0);
 }
 
-function isLoopback({ bytes }: Address): boolean {
+function isLoopback({ bytes }: IpAddress): boolean {
   return bytes.length === 4
     ? bytes[0] === 127
     : bytes.slice(0, 15).every((byte) => byte === 0) && bytes[15] === 1;
 }
 
-function isMulticast({ bytes }: Address): boolean {
+function isMulticast({ bytes }: IpAddress): boolean {
   return bytes.length === 4 ? ((bytes[0] ?? 0) & 0xf0) === 0xe0 : bytes[0] === 0xff;
 }
 
-function isLinkLocalMulticast({ bytes }: Address): boolean {
+function isLinkLocalMulticast({ bytes }: IpAddress): boolean {
   if (bytes.length === 4) return bytes[0] === 224 && bytes[1] === 0 && bytes[2] === 0;
   return bytes[0] === 0xff && ((bytes[1] ?? 0) & 0x0f) === 2;
 }
 
-function isLinkLocalUnicast({ bytes }: Address): boolean {
+function isLinkLocalUnicast({ bytes }: IpAddress): boolean {
   if (bytes.length === 4) return bytes[0] === 169 && bytes[1] === 254;
   return bytes[0] === 0xfe && ((bytes[1] ?? 0) & 0xc0) === 0x80;
 }
 
-function isGlobalUnicast(address: Address): boolean {
+function isGlobalUnicast(address: IpAddress): boolean {
   const broadcast = address.bytes.length === 4 && address.bytes.every((byte) => byte === 255);
   const special = [isZero, isLoopback, isMulticast, isLinkLocalUnicast].some((is) => is(address));
   return !broadcast && !special;
 }
 
-function contains(range: CidrValue, { bytes }: Address): boolean {
-  return sameAddress(masked(range.address, range.prefix), masked({ bytes }, range.prefix));
+function contains(range: CidrValue, { bytes }: IpAddress): boolean {
+  return sameAddress(maskToPrefix(range.address, range.prefix), maskToPrefix({ bytes }, range.prefix));
 }
 
 function containsRange(range: CidrValue, { address, prefix }: CidrValue): boolean {
@@ -113,7 +113,7 @@ export function addIpFunctions(set: FunctionSet, environment: Environment): void
   add('CIDR.prefixLength(): int', ({ prefix }: CidrValue) => BigInt(prefix));
   add(
     'CIDR.masked(): CIDR',
-    ({ address, prefix }: CidrValue) => new CidrValue(masked(address, prefix), prefix),
+    ({ address, prefix }: CidrValue) => new CidrValue(maskToPrefix(address, prefix), prefix),
   );
   add('CIDR.containsIP(string): bool', (range: CidrValue, text: string) => contains(range, ip(text).address));
   add('CIDR.containsIP(IP): bool', (range: CidrValue, { address }: IpValue) => contains(range, address));

@@ -1,9 +1,9 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { Duration, UnsignedInt } from '@marcbachmann/cel-js/evaluator';
-import { equal } from './equality.ts';
+import { celEquals } from './equality.ts';
 import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
-import { plus } from './operators.ts';
+import { celAdd } from './operators.ts';
 
 function isNumber(value: unknown): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint';
@@ -31,11 +31,11 @@ function extreme(list: readonly unknown[], sign: 1 | -1): unknown {
 
 function sum(list: readonly unknown[]): unknown {
   // An empty list has no element type here, so assume int.
-  return list.length === 0 ? 0n : list.reduce((total, item) => plus(total, item));
+  return list.length === 0 ? 0n : list.reduce((total, item) => celAdd(total, item));
 }
 
 export function addListFunctions({ add }: FunctionSet, { spend }: Meter): void {
-  const isSame = (a: unknown, b: unknown): boolean => equal(a, b, () => spend(1));
+  const isSame = (a: unknown, b: unknown): boolean => celEquals(a, b, () => spend(1));
   const metered = (list: readonly unknown[]): readonly unknown[] => {
     spend(list.length);
     return list;

@@ -1,5 +1,5 @@
 /** Thrown when an evaluation exceeds its cost budget. */
-export class TooCostly extends Error {}
+export class CostLimitError extends Error {}
 
 /** The cost limit of one expression. A step is a loop iteration, or one character or item processed. */
 const MAX_STEPS = 500_000;
@@ -7,7 +7,7 @@ const MAX_STEPS = 500_000;
 const FIRST_SHARE = 10_000_000;
 const SHARE = 50_000;
 /** Maximum length in characters. The longest shipped expression has about 500. */
-export const MAX_EXPRESSION = 16_384;
+export const MAX_EXPRESSION_LENGTH = 16_384;
 
 /** Limits the cost of evaluation, so that a rule cannot hang the program. */
 export interface Meter {
@@ -17,7 +17,7 @@ export interface Meter {
   readonly grant: () => void;
 }
 
-export function createMeter(): Meter {
+export function createCostMeter(): Meter {
   let left = 0;
   let total = FIRST_SHARE;
   return {
@@ -30,8 +30,8 @@ export function createMeter(): Meter {
     spend: (steps) => {
       left -= steps;
       total -= steps;
-      if (total < 0) throw new TooCostly('the rules exceed their total cost budget');
-      if (left < 0) throw new TooCostly(`it costs more than ${MAX_STEPS} steps`);
+      if (total < 0) throw new CostLimitError('the rules exceed their total cost budget');
+      if (left < 0) throw new CostLimitError(`it costs more than ${MAX_STEPS} steps`);
     },
   };
 }

@@ -1,12 +1,12 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { Duration, UnsignedInt } from '@marcbachmann/cel-js/evaluator';
-import { asMap, equal, sameKeys } from './equality.ts';
+import { asMap, celEquals, sameKeys } from './equality.ts';
 import type { FunctionSet } from './function-set.ts';
 import { asListType, listTypeOf } from './list-type.ts';
 import type { Meter } from './meter.ts';
 
 function isSame(a: unknown, b: unknown): boolean {
-  return equal(a, b, () => {});
+  return celEquals(a, b, () => {});
 }
 
 /** Concatenates lists. Lists of type set or map are merged, and items of `b` win. */
@@ -32,7 +32,7 @@ function timeSum(a: unknown, b: unknown): unknown {
   return undefined;
 }
 
-export function plus(a: unknown, b: unknown): unknown {
+export function celAdd(a: unknown, b: unknown): unknown {
   if (typeof a === 'string' && typeof b === 'string') return a + b;
   if (typeof a === 'bigint' && typeof b === 'bigint') return integerSum(a, b);
   if (typeof a === 'number' && typeof b === 'number') return a + b;
@@ -51,7 +51,7 @@ function sizeOf(value: unknown): number {
 
 /** Whether a value is in a list, or a key in a map. */
 function isIn(wanted: unknown, holder: unknown, spend: Meter['spend']): boolean {
-  if (Array.isArray(holder)) return holder.some((item) => equal(wanted, item, () => spend(1)));
+  if (Array.isArray(holder)) return holder.some((item) => celEquals(wanted, item, () => spend(1)));
   const map = asMap(holder);
   if (map === undefined) throw new EvaluationError('no such overload: in needs a list or a map');
   return map.has(wanted);
@@ -63,11 +63,11 @@ export function addOperators({ addOperator: add }: FunctionSet, { spend }: Meter
     return true;
   });
   add('text(string): string', decodeURIComponent);
-  add('equal(dyn, dyn): bool', (a: unknown, b: unknown) => equal(a, b, () => spend(1)));
+  add('equal(dyn, dyn): bool', (a: unknown, b: unknown) => celEquals(a, b, () => spend(1)));
   add('in(dyn, dyn): bool', (wanted: unknown, holder: unknown) => isIn(wanted, holder, spend));
   add('add(dyn, dyn): dyn', (a: unknown, b: unknown) => {
     // Charge by size: repeated doubling of a string would exhaust memory.
     spend(sizeOf(a) + sizeOf(b));
-    return plus(a, b);
+    return celAdd(a, b);
   });
 }

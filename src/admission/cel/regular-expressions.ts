@@ -8,14 +8,14 @@ const MAX_LENGTH = 4096;
 const COMPILATION = 50;
 
 /** Offsets are in UTF-16 code units. */
-export interface Match {
+export interface RegexMatch {
   readonly start: number;
   readonly end: number;
   readonly text: string;
 }
 
 /** Returns the next match, or undefined after the last. */
-export type Search = () => Match | undefined;
+export type RegexSearch = () => RegexMatch | undefined;
 
 function compiled(expression: string, spend: Meter['spend']): RE2JS {
   if (expression.length > MAX_LENGTH)
@@ -30,7 +30,9 @@ function compiled(expression: string, spend: Meter['spend']): RE2JS {
 }
 
 /** Caches compiled patterns. Each search is charged in advance for the whole remaining text. */
-export function regexSearches({ spend }: Pick<Meter, 'spend'>): (text: string, expression: string) => Search {
+export function createRegexSearcher({
+  spend,
+}: Pick<Meter, 'spend'>): (text: string, expression: string) => RegexSearch {
   const known = new Map<string, RE2JS>();
   return (text, expression) => {
     const regex = known.get(expression) ?? compiled(expression, spend);

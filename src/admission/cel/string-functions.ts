@@ -1,7 +1,7 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
-import { regexSearches } from './regular-expressions.ts';
+import { createRegexSearcher } from './regular-expressions.ts';
 
 function codePoints(text: string): number[] {
   return Array.from(text, (letter) => letter.codePointAt(0) ?? 0);
@@ -14,7 +14,7 @@ function textOf(points: readonly number[]): string {
 }
 
 function addRegexFunctions({ add }: FunctionSet, meter: Meter): void {
-  const searchIn = regexSearches(meter);
+  const searchIn = createRegexSearcher(meter);
   const findAll = (text: string, expression: string, most: bigint): string[] => {
     const search = searchIn(text, expression);
     const found: string[] = [];
@@ -157,7 +157,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\\\',
 };
 
-export function quoted(text: string): string {
+export function quoteCelString(text: string): string {
   return `"${Array.from(text, (letter) => ESCAPES[letter] ?? letter).join('')}"`;
 }
 
@@ -176,5 +176,5 @@ export function addStringFunctions(set: FunctionSet, meter: Meter): void {
   add('string.trim(): string', (text: string) =>
     text.replace(/^\p{White_Space}+/u, '').replace(/(?<!\p{White_Space})\p{White_Space}+$/u, ''),
   );
-  add('strings_quote(string): string', quoted);
+  add('strings_quote(string): string', quoteCelString);
 }

@@ -1,5 +1,5 @@
 /** Thrown for a value that only the API server knows. A rule whose result depends on it stays unevaluated. */
-export class Unknown extends Error {}
+export class UnknownOfflineError extends Error {}
 
 /**
  * Creates a map with entries that only the API server knows. The library checks the constructor, so this
@@ -8,12 +8,12 @@ export class Unknown extends Error {}
 export function withUnknown(
   entries: Iterable<readonly [string, unknown]>,
   unknown: ReadonlyMap<string, string>,
-  onUnknown: (reason: Unknown) => void,
+  onUnknown: (reason: UnknownOfflineError) => void,
 ): Map<string, unknown> {
   return lazyMap(new Map(entries), (key) => {
     const reason = unknown.get(key);
     if (reason === undefined) return undefined;
-    const error = new Unknown(reason);
+    const error = new UnknownOfflineError(reason);
     onUnknown(error);
     throw error;
   });

@@ -1,12 +1,12 @@
 import {
-  absence,
+  type BackupCaveat,
   CLAIM,
   DATA_TYPES,
   DATABASE,
-  type Declared,
   isUncertain,
   keyIn,
-  type Reservation,
+  type ManifestLookup,
+  missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -19,22 +19,28 @@ import { memberAt } from '#core/object/value-at.ts';
 import { backupSettings, CRON_JOB } from './annotations.ts';
 import {
   type Coverage,
+  type CoverageReason,
   type CoverageRow,
-  isCertain,
-  type Judgement,
+  isCertainBackup,
   type MissingSource,
   worstCoverageFirst,
 } from './coverage.ts';
-import { type Data, declaredData, fromTemplate, itemsAt } from './data.ts';
-import { declaredIn } from './declared.ts';
-import { evidentlyCreates, type Hidden, mayCreate, reaches, toHidden } from './hidden.ts';
+import { type DataStore, declaredDataStores, fromTemplate, itemsAt } from './data.ts';
+import { manifestLookupOf } from './declared.ts';
 import { inventoryOf, WORKLOAD_TYPES } from './inventory.ts';
-import { type Assessment, judgeData } from './judge.ts';
-import { blindSpots, linksOf, type PlacedLink, whyUnread } from './links.ts';
-import { type GapMeter, gapMeter } from './longest-gap.ts';
-import { backupReader, type Evaluated, type Link } from './schedules.ts';
+import { type Assessment, assessDataStore } from './judge.ts';
+import { backupLinksOf, type LocatedBackupLink, unknownBackupFinder, whyUnread } from './links.ts';
+import { type GapMeter, longestGapFinder } from './longest-gap.ts';
+import { type BackupLink, backupLinkEvaluator, type EvaluatedSchedules } from './schedules.ts';
+import {
+  canDeployToNamespace,
+  evidentlyCreates,
+  inspectUnrendered,
+  mayCreate,
+  type UnrenderedInput,
+} from './unrendered.ts';
 
-export interface CoverageInput extends Evaluated {
+export interface CoverageInput extends EvaluatedSchedules {
   readonly kinds: readonly BaseKind[];
   /** The data, the backup schedules and the types that their rules read. */
   readonly observed: Observed;
@@ -51,8 +57,12 @@ export interface CoverageInput extends Evaluated {
   readonly isSelected?: (object: KubeObject) => boolean;
 }
 
-function undeclared(key: ObjectKey, hidden: readonly Hidden[], place: Data['place']): Data {
-  const users = hidden.filter((one) => reaches(one, key) && one.mentions(key.name));
+function undeclared(
+  key: ObjectKey,
+  hidden: readonly UnrenderedInput[],
+  place: DataStore['place'],
+): DataStore {
+  const users = hidden.filter((one) => canDeployToNamespace(one, key) && one.mentions(key.name));
   const mentionedBy = users.map(({ input }) => input.id);
   return {
     key,
@@ -62,17 +72,17 @@ function undeclared(key: ObjectKey, hidden: readonly Hidden[], place: Data['plac
   };
 }
 
-function placeOf({ input: { file, line } }: Hidden): Data['place'] {
+function placeOf({ input: { file, line } }: UnrenderedInput): DataStore['place'] {
   return { file, line, column: 1 };
 }
 
 /** Appends the items of `more` that are not in `data` yet. */
-function withData(data: readonly Data[], more: readonly Data[]): readonly Data[] {
+function withData(data: readonly DataStore[], more: readonly DataStore[]): readonly DataStore[] {
   const ids = new Set(data.flatMap(({ key, claims }) => [key, ...claims.map(keyOf)]).map(keyId));
   return [...data, ...more.filter(({ key }) => !ids.has(keyId(key)) && ids.add(keyId(key)))];
 }
 
-function storageRows(hidden: Hidden): readonly CoverageRow[] {
+function storageRows(hidden: UnrenderedInput): readonly CoverageRow[] {
   const { object: key, id } = hidden.input;
   if (key === undefined) return [];
   return hidden.storage.map((volume) => ({
@@ -88,7 +98,7 @@ function storageRows(hidden: Hidden): readonly CoverageRow[] {
   }));
 }
 
-function whyUnknown({ mentionedBy, key }: Data, { metadata }: KubeObject): Judgement | undefined {
+function whyUnknown({ mentionedBy, key }: DataStore, { metadata }: KubeObject): CoverageReason | undefined {
   if (isUncertain([key.namespace, key.name, metadata.name]))
     return { reason: 'NotRendered', message: 'its name has an unknown variable' };
   return (
@@ -101,9 +111,9 @@ function whyUnknown({ mentionedBy, key }: Data, { metadata }: KubeObject): Judge
 
 /** Why a backup that selects this claim may not protect it. */
 function claimDoubt(
-  { key, mentionedBy }: Data,
+  { key, mentionedBy }: DataStore,
   { metadata, status }: KubeObject,
-  link: Link,
+  link: BackupLink,
   isLive: boolean,
 ): string | undefined {
   if (key.kind === DATABASE.kind) return 'it copies only volumes of the database';
@@ -123,26 +133,26 @@ function worstOf(assessments: readonly Assessment[]): Assessment | undefined {
 
 function rowReader(
   input: CoverageInput,
-  links: readonly Link[],
-  hidden: readonly Hidden[],
+  links: readonly BackupLink[],
+  hidden: readonly UnrenderedInput[],
   known: ReadonlySet<string>,
   gapOf: GapMeter,
-): (data: Data) => readonly CoverageRow[] {
+): (data: DataStore) => readonly CoverageRow[] {
   const { kinds, observed, isLive, now } = input;
   const bySource = Map.groupBy(links, ({ key }) => keyId(key));
-  const linksTo = (object: KubeObject): readonly Link[] => bySource.get(keyId(keyOf(object))) ?? [];
-  const blindSpotOf = blindSpots(kinds, observed, hidden, links);
-  const readBackup = backupReader(input, gapOf);
+  const linksTo = (object: KubeObject): readonly BackupLink[] => bySource.get(keyId(keyOf(object))) ?? [];
+  const blindSpotOf = unknownBackupFinder(kinds, observed, hidden, links);
+  const readBackup = backupLinkEvaluator(input, gapOf);
   const scheduleIds = new Set(input.schedules.map(({ key }) => keyId(key)));
   // A dump CronJob cannot run if a claim that it mounts is missing.
-  const mountReservation = ({ metadata, spec }: KubeObject): Reservation => {
+  const mountReservation = ({ metadata, spec }: KubeObject): BackupCaveat => {
     const absent = itemsAt(spec, 'jobTemplate', 'spec', 'template', 'spec', 'volumes')
       .flatMap((volume) => textMember(memberAt(volume, 'persistentVolumeClaim'), 'claimName') ?? [])
       .map((name) => keyIn(CLAIM, metadata.namespace, name))
       .find((key) => !known.has(keyId(key)) && !hidden.some((one) => evidentlyCreates(one, key)));
-    return absent ? absence(`its claim ${absent.name}`, input) : {};
+    return absent ? missingObjectCaveat(`its claim ${absent.name}`, input) : {};
   };
-  const dumpOf = (schedule: ObjectKey, key: ObjectKey): Link => {
+  const dumpOf = (schedule: ObjectKey, key: ObjectKey): BackupLink => {
     const found = referentsOf(observed).find(CRON_JOB, schedule.namespace, schedule.name);
     if (found.state === 'found') return { key, schedule, ...mountReservation(found.object) };
     if (scheduleIds.has(keyId(schedule))) return { key, schedule };
@@ -153,7 +163,7 @@ function rowReader(
       (creator && `${absent}, unless ${creator.name} creates it`);
     return doubt ? { key, schedule, doubt } : { key, schedule, obstacle: absent };
   };
-  const assess = (data: Data, subject: KubeObject, claims: readonly KubeObject[]): Assessment => {
+  const assess = (data: DataStore, subject: KubeObject, claims: readonly KubeObject[]): Assessment => {
     const { key, owner } = data;
     const settings = backupSettings(subject, owner);
     const whole = key.kind === CLAIM.kind ? [] : [...(bySource.get(keyId(key)) ?? [])];
@@ -167,7 +177,7 @@ function rowReader(
       ),
     ];
     const backups = [...Map.groupBy(all, ({ schedule }) => keyId(schedule)).values()].flatMap(
-      (same) => same.find(isCertain) ?? same.slice(0, 1),
+      (same) => same.find(isCertainBackup) ?? same.slice(0, 1),
     );
     const evidence = {
       backups,
@@ -175,7 +185,7 @@ function rowReader(
       unknownData: whyUnknown(data, subject),
       unknownBackups: blindSpotOf(keyOf(subject)),
     };
-    return judgeData(evidence, gapOf, now);
+    return assessDataStore(evidence, gapOf, now);
   };
   return (data) => {
     const { owner, claims, ...identity } = data;
@@ -190,14 +200,14 @@ function rowReader(
 
 /** Splits the backup sources that were not found into those that a chart may create and those that are missing. */
 function absentSources(
-  links: readonly PlacedLink[],
-  data: readonly Data[],
-  hidden: readonly Hidden[],
+  links: readonly LocatedBackupLink[],
+  data: readonly DataStore[],
+  hidden: readonly UnrenderedInput[],
   known: ReadonlySet<string>,
   { observed, wasDeclared }: CoverageInput,
-): { readonly possible: readonly Data[]; readonly missing: readonly MissingSource[] } {
+): { readonly possible: readonly DataStore[]; readonly missing: readonly MissingSource[] } {
   const vague = data.filter(({ key }) => isUncertain([key.namespace, key.name]));
-  const possible: Data[] = [];
+  const possible: DataStore[] = [];
   const missing: MissingSource[] = [];
   for (const { key, isNamed, schedule, place } of links) {
     if (!isNamed || known.has(keyId(key))) continue;
@@ -216,7 +226,10 @@ function absentSources(
 }
 
 /** Lists the claims and databases of one cluster, with their backups. */
-export function assessCoverage(input: CoverageInput, gapOf: GapMeter = gapMeter(input.now)): Coverage {
+export function assessCoverage(
+  input: CoverageInput,
+  gapOf: GapMeter = longestGapFinder(input.now),
+): Coverage {
   const { kinds, observed, isLive, isSelected = () => true } = input;
   const read = referentsOf(observed);
   const isRead = (key: ObjectKey): boolean =>
@@ -227,21 +240,21 @@ export function assessCoverage(input: CoverageInput, gapOf: GapMeter = gapMeter(
       (type) => typeId(type) === typeId(key) && read.find(type, key.namespace, key.name).state === 'found',
     );
   // Skip objects that were read despite unknown variables, because the backup rules handle those.
-  const hidden = input.unresolved.filter(({ object }) => !(object && isRead(object))).map(toHidden);
+  const hidden = input.unresolved.filter(({ object }) => !(object && isRead(object))).map(inspectUnrendered);
   const mounted = hidden.flatMap((one) => one.claims.map((key) => undeclared(key, hidden, placeOf(one))));
   const expected = (input.expected ?? [])
     .map((key) => undeclared(key, hidden, undefined))
     .filter(({ mentionedBy }) => mentionedBy?.length);
-  const declared = declaredData(observed);
+  const declared = declaredDataStores(observed);
   const known = new Set([
     ...declared.flatMap(({ claims }) => claims).map((object) => keyId(keyOf(object))),
     ...DATA_TYPES.flatMap((type) => objectsOf(observed, type)).map(({ object }) => keyId(keyOf(object))),
   ]);
   const data = withData(declared, [...mounted, ...expected]);
   const workloads = WORKLOAD_TYPES.flatMap((type) => objectsOf(observed, type));
-  let installed: Declared | undefined;
-  const links = linksOf(kinds, observed, inventoryOf(observed, data, isLive), () => {
-    installed ??= declaredIn({ objects: workloads, unresolved: input.unresolved });
+  let installed: ManifestLookup | undefined;
+  const links = backupLinksOf(kinds, observed, inventoryOf(observed, data, isLive), () => {
+    installed ??= manifestLookupOf({ objects: workloads, unresolved: input.unresolved });
     return installed;
   });
   const { possible, missing } = absentSources(links, data, hidden, known, input);

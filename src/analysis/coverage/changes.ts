@@ -1,6 +1,6 @@
 import { keyId, keyText } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
-import { type Coverage, type CoverageRow, isCertain } from './coverage.ts';
+import { type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';
 import type { BrokenSchedule } from './prerequisites.ts';
 
@@ -26,7 +26,7 @@ export function isLoss({ change }: CoverageChange): boolean {
 
 /** Scores a row's protection: 2 for a certain backup, 1 for a possible one, 0 for none. */
 function strength({ backups }: CoverageRow): number {
-  if (backups.some(isCertain)) return 2;
+  if (backups.some(isCertainBackup)) return 2;
   return backups.some(({ obstacle }) => obstacle === undefined) ? 1 : 0;
 }
 

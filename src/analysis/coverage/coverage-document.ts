@@ -15,7 +15,7 @@ function timeText(at: Instant | undefined): string | null {
   return at === undefined ? null : formatInstant(at);
 }
 
-export function toRowDocument(row: CoverageRow, now: Instant): CoverageRowDocument {
+export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageRowDocument {
   const { key, volume, claims, state, reason, message, lastSuccess } = row;
   return {
     ...toKeyDocument(key),
@@ -49,7 +49,7 @@ export function toCoverageDocument(report: CoverageReport): CoverageDocument {
     now: formatInstant(now),
     complete,
     counts: countCoverage(rows),
-    data: rows.map((row) => toRowDocument(row, now)),
+    data: rows.map((row) => toCoverageRowDocument(row, now)),
     missingSources: missingSources.map((one) => ({
       schedule: toKeyDocument(one.schedule),
       source: toKeyDocument(one.source),

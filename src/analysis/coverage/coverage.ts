@@ -1,4 +1,4 @@
-import type { Reservation } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat } from '#core/kind/backup-rules.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -20,19 +20,19 @@ export const COVERAGE_BY_REASON = {
   BackedUp: 'protected',
 } as const satisfies Record<string, CoverageState>;
 
-export interface Judgement {
+export interface CoverageReason {
   readonly reason: keyof typeof COVERAGE_BY_REASON;
   readonly message: string;
 }
 
 /** A schedule that selects the data. It protects the data if it has neither an obstacle nor a doubt. */
-export interface Backup extends Reservation {
+export interface CoveringSchedule extends BackupCaveat {
   readonly schedule: ObjectKey;
   readonly gapSeconds?: number | undefined;
   readonly lastSuccess?: Instant | undefined;
 }
 
-export interface CoverageRow extends Judgement {
+export interface CoverageRow extends CoverageReason {
   readonly key: ObjectKey;
   /** The name of a StatefulSet's claim template, or the path of a chart's storage values. */
   readonly volume?: string | undefined;
@@ -43,7 +43,7 @@ export interface CoverageRow extends Judgement {
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
   readonly state: CoverageState;
-  readonly backups: readonly Backup[];
+  readonly backups: readonly CoveringSchedule[];
   /** The longest time between two slots of the backups that can run. */
   readonly gapSeconds?: number | undefined;
   readonly maxGapSeconds?: number | undefined;
@@ -73,7 +73,7 @@ export interface CoverageReport extends Coverage {
   readonly complete: boolean;
 }
 
-export function isCertain({ obstacle, doubt }: Reservation): boolean {
+export function isCertainBackup({ obstacle, doubt }: BackupCaveat): boolean {
   return obstacle === undefined && doubt === undefined;
 }
 

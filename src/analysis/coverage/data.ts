@@ -6,7 +6,7 @@ import type { Json, KubeObject, ObjectKey, Place, SourcedObject } from '#core/ob
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 
 /** A claim, a claim template or a database. */
-export interface Data {
+export interface DataStore {
   readonly key: ObjectKey;
   readonly volume?: string | undefined;
   readonly place?: Place | undefined;
@@ -54,7 +54,10 @@ export function claimTemplatesOf({ spec }: KubeObject): readonly { volume: strin
   }));
 }
 
-function templateData({ object, placeOf }: SourcedObject, claims: ReadonlyMap<string, KubeObject>): Data[] {
+function templateData(
+  { object, placeOf }: SourcedObject,
+  claims: ReadonlyMap<string, KubeObject>,
+): DataStore[] {
   const key = keyOf(object);
   const labels = valueAt(object.spec ?? null, ['selector', 'matchLabels']);
   return claimTemplatesOf(object).map(({ volume, template }, index) => ({
@@ -69,7 +72,10 @@ function templateData({ object, placeOf }: SourcedObject, claims: ReadonlyMap<st
   }));
 }
 
-function databaseData({ object, placeOf }: SourcedObject, claims: readonly KubeObject[] | undefined): Data {
+function databaseData(
+  { object, placeOf }: SourcedObject,
+  claims: readonly KubeObject[] | undefined,
+): DataStore {
   const key = keyOf(object);
   const storage = memberAt(object.spec, 'storage');
   const template = memberAt(storage, 'pvcTemplate');
@@ -92,7 +98,7 @@ function databaseData({ object, placeOf }: SourcedObject, claims: readonly KubeO
  * Lists the claims, claim templates and databases. Claims of a StatefulSet or database are grouped under their
  * owner.
  */
-export function declaredData(observed: Observed): readonly Data[] {
+export function declaredDataStores(observed: Observed): readonly DataStore[] {
   const sources = objectsOf(observed, CLAIM);
   const claims = new Map(sources.map(({ object }) => [keyId(keyOf(object)), object]));
   const byDatabase = Map.groupBy(
@@ -109,6 +115,8 @@ export function declaredData(observed: Observed): readonly Data[] {
   const grouped = new Set(groups.flatMap((one) => one.claims));
   const single = sources
     .filter(({ object }) => !grouped.has(object))
-    .map(({ object, placeOf }): Data => ({ key: keyOf(object), place: placeOf?.([]), claims: [object] }));
+    .map(
+      ({ object, placeOf }): DataStore => ({ key: keyOf(object), place: placeOf?.([]), claims: [object] }),
+    );
   return [...single, ...groups];
 }

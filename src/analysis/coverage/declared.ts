@@ -1,13 +1,19 @@
 /** Finds operators, storage and Secrets in manifests and in the values of unrendered charts. */
-import { type Declared, type Part, SECRET_KINDS, secretNameOf, toPart } from '#core/kind/backup-rules.ts';
+import {
+  type BackupDependency,
+  type ManifestLookup,
+  SECRET_KINDS,
+  secretNameOf,
+  toDependency,
+} from '#core/kind/backup-rules.ts';
 import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 import { itemsAt } from './data.ts';
-import { toHidden } from './hidden.ts';
+import { inspectUnrendered } from './unrendered.ts';
 
-export interface Installed {
+export interface ManifestSet {
   readonly objects: readonly SourcedObject[];
   readonly unresolved: readonly UnresolvedInput[];
 }
@@ -22,16 +28,16 @@ function lookUp<T>(items: readonly T[], keyOf: (item: T) => string): (key: strin
   return (key) => groups.get(key) ?? [];
 }
 
-export function declaredIn({ objects: sources, unresolved }: Installed): Declared {
+export function manifestLookupOf({ objects: sources, unresolved }: ManifestSet): ManifestLookup {
   const objects = sources.map(({ object }) => object);
-  const charts = unresolved.map(toHidden).map(({ name, destination, input, chartNames }) => ({
+  const charts = unresolved.map(inspectUnrendered).map(({ name, destination, input, chartNames }) => ({
     part: { name, namespace: destination, content: input.content },
     names: chartNames ?? [input.object?.name ?? ''],
   }));
   const workloads = objects
     .filter(({ spec }) => memberAt(spec, 'template') !== undefined && memberAt(spec, 'replicas') !== 0)
     .map((object) => ({
-      part: toPart(object),
+      part: toDependency(object),
       names: itemsAt(object.spec, 'template', 'spec', 'containers').map(
         (one) => textMember(one, 'image') ?? '',
       ),
@@ -45,8 +51,8 @@ export function declaredIn({ objects: sources, unresolved }: Installed): Declare
   );
   const ofKind = lookUp(objects, ({ kind }) => kind);
   const secrets = lookUp(SECRET_KINDS.flatMap(ofKind), secretNameOf);
-  const program = (name: string): readonly Part[] => programs(name).map(({ part }) => part);
-  const byPath = new Map<string, readonly Part[]>();
+  const program = (name: string): readonly BackupDependency[] => programs(name).map(({ part }) => part);
+  const byPath = new Map<string, readonly BackupDependency[]>();
   return {
     ofKind,
     secrets,

@@ -6,7 +6,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { claimTemplatesOf, type Data, fromTemplate, itemsAt, podNamesOf } from './data.ts';
+import { claimTemplatesOf, type DataStore, fromTemplate, itemsAt, podNamesOf } from './data.ts';
 
 const POD = resourceType('', 'v1', 'Pod', 'pods');
 
@@ -32,7 +32,7 @@ function podsOf(workload: KubeObject): readonly KubeObject[] {
   });
 }
 
-export function inventoryOf(observed: Observed, data: readonly Data[], isLive: boolean): Inventory {
+export function inventoryOf(observed: Observed, data: readonly DataStore[], isLive: boolean): Inventory {
   const objects = data.flatMap(({ claims }) => claims.map((object) => ({ object })));
   const all: Observed = new Map([...observed, [typeId(CLAIM), { state: 'read', objects }]]);
   const referents = referentsOf(all);

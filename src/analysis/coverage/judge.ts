@@ -2,29 +2,35 @@ import { keyText } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import type { BackupSettings } from './annotations.ts';
-import { type Backup, COVERAGE_BY_REASON, type CoverageRow, isCertain, type Judgement } from './coverage.ts';
+import {
+  COVERAGE_BY_REASON,
+  type CoverageReason,
+  type CoverageRow,
+  type CoveringSchedule,
+  isCertainBackup,
+} from './coverage.ts';
 import type { GapMeter } from './longest-gap.ts';
 import type { TimedBackup } from './schedules.ts';
 
-export interface Evidence {
+export interface CoverageEvidence {
   readonly backups: readonly TimedBackup[];
   readonly settings: BackupSettings;
   /** Set if the object itself is not known. */
-  readonly unknownData: Judgement | undefined;
+  readonly unknownData: CoverageReason | undefined;
   /** Set if the input may lack one of its backups. */
-  readonly unknownBackups: Judgement | undefined;
+  readonly unknownBackups: CoverageReason | undefined;
 }
 
 export type Assessment = Omit<CoverageRow, 'key' | 'claims'>;
 
-export function describeBackups(backups: readonly Backup[]): string {
+export function describeBackups(backups: readonly CoveringSchedule[]): string {
   return backups
     .map(({ schedule, obstacle, doubt }) => `${keyText(schedule)}: ${obstacle ?? doubt}`)
     .join('; ');
 }
 
 /** Explains the coverage of data that has no certain backup. */
-function judgeUnbacked({ backups, unknownBackups }: Evidence): Judgement {
+function judgeUnbacked({ backups, unknownBackups }: CoverageEvidence): CoverageReason {
   if (backups.some(({ obstacle }) => obstacle === undefined))
     return { reason: 'BackupUncertain', message: describeBackups(backups) };
   if (unknownBackups !== undefined)
@@ -38,22 +44,22 @@ function judgeUnbacked({ backups, unknownBackups }: Evidence): Judgement {
 }
 
 /** Applies the rules in order: annotations, the gap, and then the backups. */
-export function judgeData(evidence: Evidence, gapOf: GapMeter, now: Instant): Assessment {
+export function assessDataStore(evidence: CoverageEvidence, gapOf: GapMeter, now: Instant): Assessment {
   const { backups, settings, unknownData } = evidence;
   const { maxGapSeconds, problem } = settings;
   const possible = backups.filter(({ obstacle }) => obstacle === undefined);
-  const certain = backups.filter(isCertain);
+  const certain = backups.filter(isCertainBackup);
   const counted = certain.length > 0 ? certain : possible;
   const gapSeconds = gapOf(counted.flatMap(({ triggers }) => triggers));
   const lastSuccess = latestOf((certain.length > 0 ? certain : backups).map((one) => one.lastSuccess));
-  const exceeded = (what: string, seconds: number | undefined): Judgement | undefined =>
+  const exceeded = (what: string, seconds: number | undefined): CoverageReason | undefined =>
     maxGapSeconds !== undefined && seconds !== undefined && seconds > maxGapSeconds
       ? {
           reason: 'GapExceeded',
           message: `${what} is ${spanText(seconds)}, and the limit is ${spanText(maxGapSeconds)}`,
         }
       : undefined;
-  const judge = (): Judgement => {
+  const judge = (): CoverageReason => {
     if (settings.isExempt) return { reason: 'Exempt', message: 'an annotation exempts it' };
     if (problem !== undefined) return { reason: 'InvalidAnnotation', message: problem };
     return (

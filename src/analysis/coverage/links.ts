@@ -1,15 +1,15 @@
-import { CLAIM, type Declared, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import { CLAIM, type Inventory, isUncertain, type ManifestLookup } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
-import { gapIn, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
+import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Judgement } from './coverage.ts';
-import { type Hidden, reaches } from './hidden.ts';
-import type { Link } from './schedules.ts';
+import type { CoverageReason } from './coverage.ts';
+import type { BackupLink } from './schedules.ts';
+import { canDeployToNamespace, type UnrenderedInput } from './unrendered.ts';
 
-export interface PlacedLink extends Link {
+export interface LocatedBackupLink extends BackupLink {
   readonly place: () => Place | undefined;
 }
 
@@ -21,7 +21,7 @@ export function whyUnread(observed: Observed, type: ResourceType, namespace?: st
     listing.state === 'unreadable'
       ? (listing.fault?.reason ?? listing.reason)
       : type.namespaced && namespace !== undefined
-        ? gapIn(listing, namespace)
+        ? incompleteReason(listing, namespace)
         : (listing.scope?.reason ?? [...(listing.incomplete?.values() ?? [])][0]);
   return reason && `${[type.plural, type.group].filter(Boolean).join('.')} could not be read: ${reason}`;
 }
@@ -34,7 +34,7 @@ function unreadDetails({ backups }: BaseKind, observed: Observed, namespace: str
 function misplacement(
   { backups }: BaseKind,
   { metadata }: KubeObject,
-  declared: () => Declared,
+  declared: () => ManifestLookup,
 ): string | undefined {
   if (!backups?.isClusterWide || backups.operator === undefined) return undefined;
   const homes = declared()
@@ -46,12 +46,12 @@ function misplacement(
 }
 
 /** Finds the sources of every backup schedule. */
-export function linksOf(
+export function backupLinksOf(
   kinds: readonly BaseKind[],
   observed: Observed,
   inventory: Inventory,
-  declared: () => Declared,
-): PlacedLink[] {
+  declared: () => ManifestLookup,
+): LocatedBackupLink[] {
   return kinds.flatMap((kind) =>
     objectsOf(observed, kind.resource).flatMap(({ object, placeOf }) => {
       const elsewhere = misplacement(kind, object, declared);
@@ -76,12 +76,12 @@ function mayEqual(pattern: string, name: string): boolean {
 }
 
 /** Returns a function that explains why an object's backup may be missing from the input. */
-export function blindSpots(
+export function unknownBackupFinder(
   kinds: readonly BaseKind[],
   observed: Observed,
-  hidden: readonly Hidden[],
-  links: readonly Link[],
-): (key: ObjectKey) => Judgement | undefined {
+  hidden: readonly UnrenderedInput[],
+  links: readonly BackupLink[],
+): (key: ObjectKey) => CoverageReason | undefined {
   const vague = links.filter(({ key, isNamed }) => isNamed && isUncertain([key.namespace, key.name]));
   const suspects = hidden.filter(({ backups }) => backups !== undefined);
   const unreadOf = (kind: BaseKind, namespace: string): string | undefined => {
@@ -111,7 +111,7 @@ export function blindSpots(
     const suspect = suspects.find(
       (one) =>
         one.backups === 'cluster' ||
-        (reaches(one, key) && (one.backups !== 'dump' || key.kind !== CLAIM.kind)),
+        (canDeployToNamespace(one, key) && (one.backups !== 'dump' || key.kind !== CLAIM.kind)),
     );
     return (
       suspect && {

@@ -1,6 +1,6 @@
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import { ALL_MONTHS } from '#core/slot/fields.ts';
-import { unbound } from '#core/slot/timing.ts';
+import { withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { transitionsBetween } from '#core/time/zone.ts';
 
@@ -12,7 +12,7 @@ const STRIDE_SECONDS = DAY / 2;
 const HORIZON_SECONDS = 366 * DAY;
 
 function withoutJitter({ debt: _debt, ...trigger }: CompiledTrigger): CompiledTrigger {
-  const compiled = { ...unbound(trigger.range?.first ?? trigger.compiled), spread: undefined };
+  const compiled = { ...withoutLowerBound(trigger.range?.first ?? trigger.compiled), spread: undefined };
   return { ...trigger, compiled, range: undefined };
 }
 
@@ -46,7 +46,7 @@ function search(triggers: readonly CompiledTrigger[], now: Instant): number | un
 export type GapMeter = (triggers: readonly CompiledTrigger[]) => number | undefined;
 
 /** Returns a function that gives the longest time between two slots in the next year, including jitter. */
-export function gapMeter(now: Instant): GapMeter {
+export function longestGapFinder(now: Instant): GapMeter {
   const known = new Map<string, number | undefined>();
   const measure = (group: readonly CompiledTrigger[]): readonly number[] => {
     const plain = group.map(withoutJitter);

@@ -1,17 +1,17 @@
 /** Finds the backup schedules that lose their operator, storage or credentials in a change. */
 import {
+  type BackupDependency,
   type BackupRules,
-  type Declared,
-  type Part,
+  type ManifestLookup,
   type Requirements,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import { declaredIn, type Installed } from './declared.ts';
+import { type ManifestSet, manifestLookupOf } from './declared.ts';
 
 export interface BrokenSchedule {
   readonly key: ObjectKey;
@@ -20,14 +20,14 @@ export interface BrokenSchedule {
   readonly why: string;
 }
 
-type Sides = readonly [base: Declared, head: Declared];
+type Sides = readonly [base: ManifestLookup, head: ManifestLookup];
 
 const SECRET_FIELD = /secret|credential|valuesFrom/i;
 
 function requirementsOf(
   schedule: KubeObject,
   { operator, needs }: BackupRules,
-  side: Declared,
+  side: ManifestLookup,
 ): Requirements {
   return {
     ...(operator && { operator: { what: `its operator ${operator}`, parts: side.program(operator) } }),
@@ -36,7 +36,11 @@ function requirementsOf(
 }
 
 /** Returns a referenced Secret that the change removes. Embedded YAML is searched line by line. */
-function removedSecret({ namespace, content }: Part, base: Declared, head: Declared): string | undefined {
+function removedSecret(
+  { namespace, content }: BackupDependency,
+  base: ManifestLookup,
+  head: ManifestLookup,
+): string | undefined {
   const leaves = leavesOf(content);
   const isVisible = ({ metadata }: KubeObject): boolean =>
     !namespace ||
@@ -69,7 +73,7 @@ function whyBroken(
     if (old?.parts.length || (peers.every((one) => countOf(one) !== 0) && peers.some(countOf)))
       return `${what} is not in the manifests`;
   }
-  for (const part of [toPart(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
+  for (const part of [toDependency(schedule), ...Object.values(fresh).flatMap(({ parts }) => parts)]) {
     const secret = removedSecret(part, base, head);
     if (secret) return `the Secret ${secret} is removed, but ${part.name} still names it`;
   }
@@ -82,8 +86,8 @@ function whyBroken(
  */
 export function brokenSchedules(
   kinds: readonly BaseKind[],
-  baseInput: Installed,
-  headInput: Installed,
+  baseInput: ManifestSet,
+  headInput: ManifestSet,
 ): ReadonlyMap<string, BrokenSchedule> {
   let sides: Sides | undefined;
   const broken = kinds.flatMap(({ resource, backups: rules }) => {
@@ -93,7 +97,7 @@ export function brokenSchedules(
     );
     const byId = new Map(formers.map(({ object }) => [keyId(keyOf(object)), object]));
     return schedules.flatMap(({ object, placeOf }): BrokenSchedule | [] => {
-      sides ??= [declaredIn(baseInput), declaredIn(headInput)];
+      sides ??= [manifestLookupOf(baseInput), manifestLookupOf(headInput)];
       const key = keyOf(object);
       const former = byId.get(keyId(key));
       const why = whyBroken(object, former ?? object, former ? [] : formers, rules, sides);

@@ -2,17 +2,17 @@ import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import type { BackupSource, Reservation } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat, BackupSource } from '#core/kind/backup-rules.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import type { Backup } from './coverage.ts';
+import type { CoveringSchedule } from './coverage.ts';
 import type { GapMeter } from './longest-gap.ts';
 
 /** The evaluated schedules, as input for the coverage check. */
-export interface Evaluated extends EntryList {
+export interface EvaluatedSchedules extends EntryList {
   readonly schedules: readonly ScheduleChanges[];
   /** Set only if the input is a live cluster. */
   readonly health?: readonly ScheduleHealth[] | undefined;
@@ -21,11 +21,11 @@ export interface Evaluated extends EntryList {
   readonly now: Instant;
 }
 
-export interface TimedBackup extends Backup {
+export interface TimedBackup extends CoveringSchedule {
   readonly triggers: readonly CompiledTrigger[];
 }
 
-export interface Link extends BackupSource {
+export interface BackupLink extends BackupSource {
   readonly schedule: ObjectKey;
   readonly trigger?: string | undefined;
 }
@@ -35,7 +35,7 @@ const RUN_SECONDS = 3600;
 
 /** Returns a reason to doubt the backup, unless it has a recent success that is newer than the claim. */
 function healthDoubt(
-  { lastSuccess, gapSeconds = 0 }: Pick<Backup, 'lastSuccess' | 'gapSeconds'>,
+  { lastSuccess, gapSeconds = 0 }: Pick<CoveringSchedule, 'lastSuccess' | 'gapSeconds'>,
   health: ScheduleHealth | undefined,
   claim: KubeObject | undefined,
   now: Instant,
@@ -51,13 +51,13 @@ function healthDoubt(
 }
 
 /** Returns a function that adds a schedule's timing and health to its link with an object. */
-export function backupReader(
-  { entries, schedules, health, whyStopped, now }: Evaluated,
+export function backupLinkEvaluator(
+  { entries, schedules, health, whyStopped, now }: EvaluatedSchedules,
   gapOf: GapMeter,
-): (link: Link, object: KubeObject | undefined) => TimedBackup {
+): (link: BackupLink, object: KubeObject | undefined) => TimedBackup {
   const verdicts = new Map(schedules.map(({ key, verdict }) => [keyId(key), effectiveVerdict(verdict)]));
   const healthById = new Map(health?.map((row) => [keyId(row.key), row]));
-  const stateOf = (id: string, hasSlots: boolean, link: Link): Reservation => {
+  const stateOf = (id: string, hasSlots: boolean, link: BackupLink): BackupCaveat => {
     const { code, detail } = verdicts.get(id) ?? {};
     if (code === 'invalid') return { obstacle: ['it is invalid', detail].filter(Boolean).join(': ') };
     if (code === 'deleting') return { obstacle: 'it is being deleted' };

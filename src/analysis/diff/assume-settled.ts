@@ -6,12 +6,12 @@ import { keyId } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
-import { type Timing, unbound } from '#core/slot/timing.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import type { Side } from './merge-effects.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
 
 /** The assumed state of a schedule without a status. */
-export interface Assumed {
+export interface AssumedState {
   readonly status: JsonObject;
   /** RFC 3339. Used if the manifest has none. */
   readonly creationTimestamp: string;
@@ -33,12 +33,16 @@ function missesSlots({ kind, schedule }: Entry, { writers }: Settings): boolean 
  */
 function settledSlot(timing: Timing, isMissed: boolean, now: Instant): Instant | undefined {
   if (timing.kind === 'every') return undefined;
-  const latest = latestAtOrBefore(unbound(timing), now);
+  const latest = latestAtOrBefore(withoutLowerBound(timing), now);
   if (latest === undefined || !isMissed) return latest;
-  return latestAtOrBefore(unbound(timing), instant(latest - 1));
+  return latestAtOrBefore(withoutLowerBound(timing), instant(latest - 1));
 }
 
-function assumedOf({ changes, entry }: Side, settings: Settings, now: Instant): Assumed | undefined {
+function assumedOf(
+  { changes, entry }: DiffedSchedule,
+  settings: Settings,
+  now: Instant,
+): AssumedState | undefined {
   if (entry?.decision === undefined || entry.range !== undefined) return undefined;
   const { decision, schedule } = entry;
   if (schedule.object.status !== undefined) return undefined;
@@ -54,16 +58,20 @@ function assumedOf({ changes, entry }: Side, settings: Settings, now: Instant): 
     ...(written === undefined ? {} : { status: written.fields }),
   };
   const plan = schedule.planRuns(slot, timing);
-  const status = schedule.moveAnchor(fresh, { slot, next: firstAfter(unbound(timing), slot), plan });
+  const status = schedule.moveAnchor(fresh, {
+    slot,
+    next: firstAfter(withoutLowerBound(timing), slot),
+    plan,
+  });
   return { status, creationTimestamp: formatInstant(slot) };
 }
 
 /** Assumes that each base schedule ran its latest slot, or missed it if suspended. Keyed by `keyId`. */
-export function assumeSettled(
+export function assumeLatestSlotsRan(
   { changeSet, entries }: Reconciliation,
   settings: Settings,
-): ReadonlyMap<string, Assumed> {
-  const found = new Map<string, Assumed>();
+): ReadonlyMap<string, AssumedState> {
+  const found = new Map<string, AssumedState>();
   for (const changes of changeSet.schedules) {
     const id = keyId(changes.key);
     const assumed = assumedOf({ changes, entry: entries.get(id) }, settings, changeSet.now);

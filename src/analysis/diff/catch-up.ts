@@ -1,9 +1,7 @@
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { previousSlot } from '#core/forecast/triggers.ts';
+import { type CompiledTrigger, previousSlot } from '#core/forecast/triggers.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { latestOf } from '#core/time/instant.ts';
+import { type Instant, latestOf } from '#core/time/instant.ts';
 
 /** The reason why merging makes a slot run in the next tick. */
 export type FiresNowCause =

@@ -5,17 +5,17 @@ import type { DstNote } from '#core/slot/notes.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ClockChange } from './diff.ts';
 import type { Window } from './firings.ts';
-import type { Side } from './merge-effects.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
 
-function notesOf(side: Side | undefined, { now, until }: Window): ReadonlyMap<Instant, DstNote> {
+function notesOf(side: DiffedSchedule | undefined, { now, until }: Window): ReadonlyMap<Instant, DstNote> {
   const notes = side?.entry?.schedule.suspended ? [] : triggerDstNotes(triggersOf(side?.entry), now, until);
   return new Map(notes.map((note) => [note.at, note]));
 }
 
 /** Returns the clock changes in the window that affect the two sides differently. */
 export function clockChanges(
-  before: Side | undefined,
-  after: Side | undefined,
+  before: DiffedSchedule | undefined,
+  after: DiffedSchedule | undefined,
   window: Window,
 ): readonly ClockChange[] {
   const old = notesOf(before, window);

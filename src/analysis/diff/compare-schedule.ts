@@ -9,21 +9,21 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { clockChanges } from './clock-changes.ts';
-import { declaredDiffs, type FieldRules } from './declared-fields.ts';
+import { declaredDiffs, type FieldDiffRules } from './declared-fields.ts';
 import type { ObjectChange, ScheduleDiff, Timetable } from './diff.ts';
 import { type FiringChanges, firingChanges } from './firing-changes.ts';
-import type { FiringsOf, Window } from './firings.ts';
-import { type Lookup, newProblems, type Presence } from './lookup.ts';
-import { type MergeEffects, mergeEffects, type Side } from './merge-effects.ts';
+import type { FiringsFinder, Window } from './firings.ts';
+import { type Lookup, type Presence, problemChanges } from './lookup.ts';
+import { type DiffedSchedule, type MergeEffects, mergeEffects } from './merge-effects.ts';
 import { runsPerFiring } from './starts.ts';
 
-export interface Context {
+export interface DiffContext {
   readonly before: Lookup;
   readonly after: Lookup;
   readonly window: Window;
   readonly kinds: readonly ComparedKind[];
-  readonly firingsOf: FiringsOf;
-  readonly rules: Omit<FieldRules, 'defaults'>;
+  readonly firingsOf: FiringsFinder;
+  readonly rules: Omit<FieldDiffRules, 'defaults'>;
   readonly undeployed?: ((id: string) => Undeployed | undefined) | undefined;
 }
 
@@ -63,7 +63,7 @@ function changeOf(isBefore: boolean, isAfter: boolean, fields: readonly FieldDif
 }
 
 /** Whether the schedule exists and is not suspended, but has no future slot. */
-function hasNoFutureSlot(side: Side | undefined): boolean {
+function hasNoFutureSlot(side: DiffedSchedule | undefined): boolean {
   if (side?.entry === undefined || side.entry.schedule.suspended) return false;
   const state = side.entry.decision?.state;
   if (state === 'never' || state === 'badTiming') return state === 'never';
@@ -71,7 +71,7 @@ function hasNoFutureSlot(side: Side | undefined): boolean {
   return code !== 'invalid' && code !== 'deleting' && next === undefined;
 }
 
-function timetableOf(side: Side | undefined): Timetable | undefined {
+function timetableOf(side: DiffedSchedule | undefined): Timetable | undefined {
   const entry = side?.entry;
   if (entry === undefined) return undefined;
   const triggers =
@@ -97,7 +97,7 @@ function acknowledgedBy(source: SourcedObject | undefined): readonly string[] {
     .filter((word) => word !== '');
 }
 
-export function saysSomething({
+export function hasDifferences({
   fields,
   firings,
   merge,
@@ -121,13 +121,13 @@ export function saysSomething({
 function editsOf(
   id: string,
   type: ResourceType,
-  { before, after, kinds, rules }: Context,
+  { before, after, kinds, rules }: DiffContext,
 ): Pick<ScheduleDiff, 'fields' | 'broken' | 'mended'> {
   const kind = kinds.find(({ resource }) => typeId(resource) === typeId(type));
   if (kind === undefined) return { fields: [], broken: [], mended: [] };
   const [old, fresh] = [before, after].map(({ sources }) => sources.get(id)?.object);
   const fields = declaredDiffs(old, fresh, { ...rules, defaults: kind.defaults ?? NO_DEFAULTS });
-  return { fields, ...newProblems(id, before, after) };
+  return { fields, ...problemChanges(id, before, after) };
 }
 
 /** Returns why the schedule cannot be compared, if its state on one side is unknown. */
@@ -147,13 +147,13 @@ const NO_CHANGE: Effects = {
 };
 
 function effectsOf(
-  old: Side | undefined,
-  fresh: Side | undefined,
+  old: DiffedSchedule | undefined,
+  fresh: DiffedSchedule | undefined,
   {
     unknown,
     firingsOf,
     window,
-  }: Pick<Context, 'firingsOf' | 'window'> & { readonly unknown: ScheduleDiff['unknown'] },
+  }: Pick<DiffContext, 'firingsOf' | 'window'> & { readonly unknown: ScheduleDiff['unknown'] },
 ): Effects {
   if (unknown !== undefined) return NO_CHANGE;
   const before = firingsOf(old);
@@ -203,7 +203,7 @@ function placesOf(
 }
 
 /** Returns undefined if nothing differs. */
-export function compareSchedule(id: string, context: Context): ScheduleDiff | undefined {
+export function compareSchedule(id: string, context: DiffContext): ScheduleDiff | undefined {
   const { before, after, window, firingsOf, kinds } = context;
   const [old, fresh] = [before.sides.get(id), after.sides.get(id)];
   const [oldSource, source] = [before.sources.get(id), after.sources.get(id)];
@@ -230,5 +230,5 @@ export function compareSchedule(id: string, context: Context): ScheduleDiff | un
     acknowledged: acknowledgedBy(source ?? oldSource),
     ...deploymentOf(context.undeployed?.(id)),
   };
-  return saysSomething(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
+  return hasDifferences(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
 }

@@ -5,23 +5,34 @@ import { typeId } from '#core/model/observed.ts';
 import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
-import type { ComparedKind } from './compare-schedule.ts';
-import { type Context, compareSchedule, placeOf, saysSomething } from './compare-schedule.ts';
-import { declaredDiffs, type SameMeaning } from './declared-fields.ts';
+import {
+  type ComparedKind,
+  compareSchedule,
+  type DiffContext,
+  hasDifferences,
+  placeOf,
+} from './compare-schedule.ts';
+import { declaredDiffs, type ValueEquivalence } from './declared-fields.ts';
 import type { Diff, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
 import { dayChanges } from './firing-changes.ts';
-import { firingsIn, type Window } from './firings.ts';
-import { type ComparedSide, type Lookup, lookUp, type NewProblems, newProblems } from './lookup.ts';
-import type { Side } from './merge-effects.ts';
+import { firingsFinder, type Window } from './firings.ts';
+import {
+  type ComparedSide,
+  indexDiffSide,
+  type Lookup,
+  type ProblemChanges,
+  problemChanges,
+} from './lookup.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
-import { type Starts, startsOf } from './starts.ts';
+import { type StartTotals, totalStarts } from './starts.ts';
 import { countTotals } from './totals.ts';
 
 interface TargetSides {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
   readonly target?: string | undefined;
-  readonly undeployed?: Context['undeployed'];
+  readonly undeployed?: DiffContext['undeployed'];
 }
 
 export interface CompareInput {
@@ -34,7 +45,7 @@ export interface CompareInput {
   readonly types: readonly ResourceType[];
   readonly window: Window;
   readonly basis: StatusBasis;
-  readonly sameMeaning: SameMeaning;
+  readonly sameMeaning: ValueEquivalence;
   readonly unresolved: Diff['unresolved'];
 }
 
@@ -53,7 +64,7 @@ function retentionPrunes(base: ComparedSide, head: ComparedSide): ReadonlyMap<st
   return found;
 }
 
-function changeOf(id: string, { before, after }: Context): ReferentDiff['change'] {
+function changeOf(id: string, { before, after }: DiffContext): ReferentDiff['change'] {
   if (!before.mayHold(id)) return 'added';
   return after.mayHold(id) ? 'changed' : 'removed';
 }
@@ -62,8 +73,8 @@ function changeOf(id: string, { before, after }: Context): ReferentDiff['change'
 function compareUnrelated(
   id: string,
   source: SourcedObject,
-  found: NewProblems,
-  context: Context,
+  found: ProblemChanges,
+  context: DiffContext,
 ): ReferentDiff | undefined {
   if (found.broken.length + found.mended.length === 0) return undefined;
   const { apiVersion } = source.object;
@@ -83,13 +94,13 @@ function compareUnrelated(
 function compareReferent(
   id: string,
   type: ResourceType | undefined,
-  context: Context,
+  context: DiffContext,
   prunes: readonly ObjectKey[],
 ): ReferentDiff | undefined {
   const [old, fresh] = [context.before.sources.get(id), context.after.sources.get(id)];
   const side = fresh ?? old;
   if (side === undefined) return undefined;
-  const found = newProblems(id, context.before, context.after);
+  const found = problemChanges(id, context.before, context.after);
   if (type === undefined) return compareUnrelated(id, side, found, context);
   const fields = declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} });
   const isEdited = fields.length + found.broken.length + found.mended.length > 0;
@@ -99,7 +110,7 @@ function compareReferent(
   return { type, key: keyOf(side.object), change, ...placeOf(side), ...found, fields, prunes };
 }
 
-function referentsOf(input: CompareInput & TargetSides, context: Context): readonly ReferentDiff[] {
+function referentsOf(input: CompareInput & TargetSides, context: DiffContext): readonly ReferentDiff[] {
   const { before, after, kinds } = context;
   const prunes = retentionPrunes(input.base, input.head);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
@@ -115,13 +126,13 @@ function referentsOf(input: CompareInput & TargetSides, context: Context): reado
 }
 
 /** If a schedule is unknown on one side, the other side's result is used for both. */
-function sidesOf(own: Lookup, other: Lookup): readonly Side[] {
+function sidesOf(own: Lookup, other: Lookup): readonly DiffedSchedule[] {
   const silent = [...other.sides].filter(([id]) => ['unreadable', 'unselected'].includes(own.presenceOf(id)));
   return [...own.sides.values(), ...silent.map(([, side]) => side)];
 }
 
 /** Schedules that were evaluated on neither side. Identical manifests are unchanged, and the rest are unknown. */
-function unseenSchedules(context: Context): readonly ScheduleDiff[] {
+function unseenSchedules(context: DiffContext): readonly ScheduleDiff[] {
   const { before, after } = context;
   const ids = [...new Set([...before.unseen, ...after.unseen])].sort(compareText);
   return ids.flatMap((id) => {
@@ -135,11 +146,11 @@ function unseenSchedules(context: Context): readonly ScheduleDiff[] {
 }
 
 /** Returns new problems that belong to no compared object. */
-function unattributedProblems({ before, after }: Context): readonly Diagnostic[] {
+function unattributedProblems({ before, after }: DiffContext): readonly Diagnostic[] {
   const isShown = ({ sides, sources, unseen }: Lookup, id: string): boolean =>
     sides.has(id) || sources.has(id) || unseen.has(id);
   const ids = [...after.problems.keys()].filter((id) => !isShown(before, id) && !isShown(after, id));
-  return ids.sort(compareText).flatMap((id) => newProblems(id, before, after).broken);
+  return ids.sort(compareText).flatMap((id) => problemChanges(id, before, after).broken);
 }
 
 function byName(a: ScheduleDiff, b: ScheduleDiff): number {
@@ -156,19 +167,19 @@ function isVersionBump(one: ScheduleDiff | ReferentDiff): boolean {
     !one.fields.every(({ path }) => VERSION_FIELD.test(path))
   )
     return false;
-  if ('merge' in one) return !saysSomething({ ...one, fields: [], change: 'affected' });
+  if ('merge' in one) return !hasDifferences({ ...one, fields: [], change: 'affected' });
   return one.broken.length + one.mended.length + one.prunes.length === 0;
 }
 
 function compareTarget(sides: TargetSides, input: CompareInput) {
   const { window, sameMeaning, hidesVersionBumps } = input;
   const { base, head, target } = sides;
-  const context: Context = {
+  const context: DiffContext = {
     ...input,
     undeployed: sides.undeployed,
-    before: lookUp(base),
-    after: lookUp(head),
-    firingsOf: firingsIn(window),
+    before: indexDiffSide(base),
+    after: indexDiffSide(head),
+    firingsOf: firingsFinder(window),
     rules: { mask: newMask(), sameMeaning },
   };
   const listed = <T extends ScheduleDiff | ReferentDiff>(all: readonly T[]): T[] =>
@@ -177,8 +188,8 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
       .map((one) => (target === undefined ? one : { ...one, target }));
   const ids = [...new Set([...context.before.sides.keys(), ...context.after.sides.keys()])].sort(compareText);
   const seen = listed(ids.flatMap((id) => compareSchedule(id, context) ?? []));
-  const starts = (own: Lookup, other: Lookup): Starts =>
-    startsOf(sidesOf(own, other), context.firingsOf, window);
+  const starts = (own: Lookup, other: Lookup): StartTotals =>
+    totalStarts(sidesOf(own, other), context.firingsOf, window);
   const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];
   return {
     schedules: [...seen, ...listed(unseenSchedules(context))].sort(byName),
@@ -191,7 +202,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
   };
 }
 
-function startsPerDay(all: readonly Starts[]): ReadonlyMap<string, number> {
+function startsPerDay(all: readonly StartTotals[]): ReadonlyMap<string, number> {
   const sums = new Map<string, number>();
   for (const [day, count] of all.flatMap(({ days }) => [...days]))
     sums.set(day, (sums.get(day) ?? 0) + count);
@@ -209,7 +220,7 @@ function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
 }
 
 /** Compares the base and the head: the first tick after the merge, and the firings in the window. */
-export function compare(input: CompareInput): Diff {
+export function compareSides(input: CompareInput): Diff {
   const { window, basis, targets, unresolved } = input;
   const parts = targets.map((sides) => compareTarget(sides, input));
   const sum = (of: (part: (typeof parts)[number]) => number): number =>

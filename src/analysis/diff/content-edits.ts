@@ -1,40 +1,40 @@
-import { type Leaf, leavesOf } from '#core/model/unresolved.ts';
+import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
 
 /** A value that differs between the two sides. */
-export type Edit = readonly [before: Leaf | undefined, after: Leaf | undefined];
+export type LeafEdit = readonly [before: JsonLeaf | undefined, after: JsonLeaf | undefined];
 
-function isText(leaf: Leaf | undefined): boolean {
+function isText(leaf: JsonLeaf | undefined): boolean {
   return typeof leaf?.value === 'string' && leaf.value.includes('\n');
 }
 
 /** Comment lines do not count, unless they hold a template action. */
-function codeLines(leaf: Leaf | undefined): readonly string[] {
+function codeLines(leaf: JsonLeaf | undefined): readonly string[] {
   return String(leaf?.value ?? '')
     .split('\n')
     .map((line) => line.trimEnd())
     .filter((line) => line !== '' && !/^\s*#(?!.*(?:\{\{|<<))/.test(line));
 }
 
-function lineLeaf({ path, label }: Leaf, line: string): Leaf {
+function lineLeaf({ path, label }: JsonLeaf, line: string): JsonLeaf {
   const [, key, value = line] = /^[\s-]*([\w./-]+): +["']?(.*?)["']?$/.exec(line) ?? [];
   return { path, label: key === undefined ? label : `${label}.${key}`, value: value.trim() };
 }
 
 /** Splits a multi-line value, such as a template or script, into one leaf per line. Other leaves are unchanged. */
-export function withLines(leaf: Leaf): readonly Leaf[] {
+export function withLines(leaf: JsonLeaf): readonly JsonLeaf[] {
   return isText(leaf) ? codeLines(leaf).map((line) => lineLeaf(leaf, line)) : [leaf];
 }
 
 /** Pairs the changed lines of a text by their keys. */
-function lineEdits([before, after]: Edit): readonly Edit[] {
+function lineEdits([before, after]: LeafEdit): readonly LeafEdit[] {
   const [old, fresh] = [codeLines(before), codeLines(after)];
   if (old.join('\n') === fresh.join('\n')) return [];
   const onlyIn = (
-    leaf: Leaf | undefined,
+    leaf: JsonLeaf | undefined,
     lines: readonly string[],
     other: readonly string[],
-  ): Map<string, Leaf[]> => {
+  ): Map<string, JsonLeaf[]> => {
     const unmatched = Map.groupBy(other, (line) => line);
     const own = lines.filter((line) => unmatched.get(line)?.pop() === undefined);
     return Map.groupBy(
@@ -45,19 +45,19 @@ function lineEdits([before, after]: Edit): readonly Edit[] {
   const [removed, added] = [onlyIn(before, old, fresh), onlyIn(after, fresh, old)];
   const edits = [...new Set([...added.keys(), ...removed.keys()])].flatMap((label) => {
     const [a = [], b = []] = [removed.get(label), added.get(label)];
-    return (a.length > b.length ? a : b).map((_, index): Edit => [a[index], b[index]]);
+    return (a.length > b.length ? a : b).map((_, index): LeafEdit => [a[index], b[index]]);
   });
   // The lines may only have been reordered.
   return edits.length > 0 ? edits : [[before, after]];
 }
 
 /** Returns the values that differ. Multi-line strings are compared line by line. */
-export function contentEdits(before: Json | undefined, after: Json | undefined): readonly Edit[] {
-  const byLabel = (content: Json | undefined): Map<string, Leaf> =>
+export function contentEdits(before: Json | undefined, after: Json | undefined): readonly LeafEdit[] {
+  const byLabel = (content: Json | undefined): Map<string, JsonLeaf> =>
     new Map(content === undefined ? [] : leavesOf(content).map((leaf) => [leaf.label, leaf]));
   const [old, fresh] = [byLabel(before), byLabel(after)];
   return [...new Set([...fresh.keys(), ...old.keys()])]
-    .map((label): Edit => [old.get(label), fresh.get(label)])
+    .map((label): LeafEdit => [old.get(label), fresh.get(label)])
     .filter(([a, b]) => a?.value !== b?.value)
     .flatMap((edit) => (edit.some(isText) ? lineEdits(edit) : [edit]));
 }

@@ -11,11 +11,11 @@ const KEPT_BY_TOOLS = [
   'argocd.argoproj.io/tracking-id',
 ];
 
-export type SameMeaning = (keys: readonly string[], before: Json, after: Json) => boolean;
+export type ValueEquivalence = (keys: readonly string[], before: Json, after: Json) => boolean;
 
-export interface FieldRules {
+export interface FieldDiffRules {
   readonly mask: Mask;
-  readonly sameMeaning: SameMeaning;
+  readonly sameMeaning: ValueEquivalence;
   /** API defaults by JSON pointer. */
   readonly defaults: Readonly<Record<string, Json>>;
 }
@@ -42,7 +42,7 @@ function declaredPart({ metadata, status: _status, kind: _kind, ...rest }: KubeO
   return { ...(rest as JsonObject), metadata: declared };
 }
 
-function isDefault({ path, before, after }: FieldDiff, defaults: FieldRules['defaults']): boolean {
+function isDefault({ path, before, after }: FieldDiff, defaults: FieldDiffRules['defaults']): boolean {
   const value = Object.hasOwn(defaults, path) ? defaults[path] : undefined;
   if (value === undefined || (before !== undefined && after !== undefined)) return false;
   return sameValue(before ?? after ?? null, value);
@@ -53,7 +53,7 @@ function isOmitted(value: Json | undefined): boolean {
   return value === undefined || value === null || isEmpty(value);
 }
 
-function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldRules): boolean {
+function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldDiffRules): boolean {
   const { path, before, after } = diff;
   if (isDefault(diff, defaults) || (isOmitted(before) && isOmitted(after))) return false;
   return before === undefined || after === undefined || !sameMeaning(pointerKeys(path), before, after);
@@ -63,7 +63,7 @@ function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldRules): boolean
 export function declaredDiffs(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
-  rules: FieldRules,
+  rules: FieldDiffRules,
 ): readonly FieldDiff[] {
   if (before === undefined || after === undefined) return [];
   const [old, fresh] = [declaredPart(before), declaredPart(after)];

@@ -1,4 +1,4 @@
-import { toRowDocument } from '#analysis/coverage/coverage-document.ts';
+import { toCoverageRowDocument } from '#analysis/coverage/coverage-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { toKeyDocument } from '#core/change/key-document.ts';
@@ -10,13 +10,13 @@ import type { DiffDocument, ScheduleDiffDocument } from '#schemas/diff-schema.ts
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import type { Firing } from './firings.ts';
-import type { Peak } from './peaks.ts';
+import type { PeakMinute } from './peaks.ts';
 
 function toFiring({ slot, until }: Firing): ScheduleDiffDocument['firings']['added'][number] {
   return { slot: formatInstant(slot), ...(until === undefined ? {} : { until: formatInstant(until) }) };
 }
 
-function toPeak(peak: Peak | undefined): DiffDocument['peaks'][number]['before'] {
+function toPeak(peak: PeakMinute | undefined): DiffDocument['peaks'][number]['before'] {
   return peak === undefined ? null : { at: formatInstant(peak.at), starts: peak.starts };
 }
 
@@ -136,7 +136,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
       ...(object === undefined ? {} : { object: toKeyDocument(object) }),
     })),
     ...(coverage.length > 0 && {
-      coverage: coverage.map((one) => ({ change: one.change, ...toRowDocument(one, now) })),
+      coverage: coverage.map((one) => ({ change: one.change, ...toCoverageRowDocument(one, now) })),
     }),
     tripped: tripped.map(({ guard, schedules: keys }) => ({
       guard: guard.name,

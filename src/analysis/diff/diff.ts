@@ -51,7 +51,10 @@ export interface ScheduleDiff {
   readonly before?: Verdict;
   readonly after?: Verdict;
   /** Undefined for a side on which the schedule is absent or cannot be read. */
-  readonly timetables: { readonly before: Timetable | undefined; readonly after: Timetable | undefined };
+  readonly timetables: {
+    readonly before: Timetable | undefined;
+    readonly after: Timetable | undefined;
+  };
   /** The number of runs that the next firing starts. */
   readonly runsBefore: number;
   readonly runsAfter: number;

@@ -1,7 +1,7 @@
 import { compareText } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { Firing } from './firings.ts';
-import { acrossEdges, pairFirings } from './pairing.ts';
+import { pairFirings, realignPairsAtEdges } from './pairing.ts';
 
 export interface MovedFiring {
   readonly from: Firing;
@@ -53,7 +53,7 @@ function pairUp(
   gone: readonly Firing[],
   fresh: readonly Firing[],
 ): Pick<FiringChanges, 'added' | 'removed' | 'moved'> {
-  const pairs = acrossEdges(pairFirings(gone, fresh), gone, fresh);
+  const pairs = realignPairsAtEdges(pairFirings(gone, fresh), gone, fresh);
   const left = new Set(pairs.map(({ from }) => gone[from]));
   const reached = new Set(pairs.map(({ to }) => fresh[to]));
   return {
@@ -94,5 +94,9 @@ export function firingChanges(before: readonly Firing[], after: readonly Firing[
   const counts = { before: before.length, after: after.length };
   if (before === after) return { ...counts, added: [], removed: [], moved: [], days: [] };
   const { one: gone, other: fresh } = onlyIn(before, after);
-  return { ...counts, ...pairUp(gone, fresh), days: dayChanges(countDays(before), countDays(after)) };
+  return {
+    ...counts,
+    ...pairUp(gone, fresh),
+    days: dayChanges(countDays(before), countDays(after)),
+  };
 }

@@ -1,4 +1,4 @@
-import { counted } from '#core/text/counted.ts';
+import { countWithNoun } from '#core/text/counted.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { ScheduleDiff } from './diff.ts';
 import type { Firing } from './firings.ts';
@@ -13,7 +13,7 @@ function listedFirings(verb: string, firings: readonly Firing[]): readonly strin
   const [first] = firings;
   if (first === undefined) return [];
   const which = firings.length === 1 ? ',' : ', the first one';
-  return [`${verb} ${counted(firings.length, 'firing')}${which} at ${at(first)}`];
+  return [`${verb} ${countWithNoun(firings.length, 'firing')}${which} at ${at(first)}`];
 }
 
 function nextSlot(one: ScheduleDiff): readonly string[] {
@@ -28,7 +28,7 @@ function movedFirings({ firings: { moved } }: ScheduleDiff): readonly string[] {
   const [first] = moved;
   if (first === undefined) return [];
   const which = moved.length === 1 ? '' : ', the first one';
-  return [`moves ${counted(moved.length, 'firing')}${which} from ${at(first.from)} to ${at(first.to)}`];
+  return [`moves ${countWithNoun(moved.length, 'firing')}${which} from ${at(first.from)} to ${at(first.to)}`];
 }
 
 /** Describes changes to a schedule's slots, other than stopping it. Undefined if there are none. */
@@ -40,7 +40,9 @@ export function firingSentence(one: ScheduleDiff): string | undefined {
     ...listedFirings('adds', firings.added),
     ...listedFirings('removes', firings.removed),
     ...nextSlot(one),
-    ...(isOtherwise ? [`makes each firing start ${counted(runsAfter, 'run')} instead of ${runsBefore}`] : []),
+    ...(isOtherwise
+      ? [`makes each firing start ${countWithNoun(runsAfter, 'run')} instead of ${runsBefore}`]
+      : []),
     ...(merge.noLongerFires === undefined
       ? []
       : [`skips the slot ${formatInstant(merge.noLongerFires)}, which is due`]),

@@ -4,9 +4,9 @@ import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
 import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
-import { unbound } from '#core/slot/timing.ts';
+import { withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import type { Side } from './merge-effects.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
 
 /**
  * A future start of a schedule. With `until` it is a range, because the time depends on a uid that is not assigned
@@ -28,7 +28,7 @@ const MINUTE = 60;
 const NONE: readonly Firing[] = [];
 
 /** Returns the firings in (now, until]. */
-export type FiringsOf = (side: Side | undefined) => readonly Firing[];
+export type FiringsFinder = (side: DiffedSchedule | undefined) => readonly Firing[];
 
 /** Returns a cache key for the entry's slots, or undefined if they cannot be shared. */
 function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string | undefined {
@@ -40,7 +40,7 @@ function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string
 }
 
 /** Caches results, so that schedules with the same timing need only one search. */
-export function firingsIn(window: Window): FiringsOf {
+export function firingsFinder(window: Window): FiringsFinder {
   const byShape = new Map<string, readonly Firing[]>();
   const byEntry = new WeakMap<AnyEntry, readonly Firing[]>();
   const find = (entry: AnyEntry): readonly Firing[] => {
@@ -65,12 +65,12 @@ export function firingsIn(window: Window): FiringsOf {
  * begun is clipped to the future.
  */
 function ranges({ first, last, all, reach }: SlotRange, { now, until }: Window): readonly Firing[] {
-  const whole = unbound(first);
+  const whole = withoutLowerBound(first);
   const found: Firing[] = [];
   for (let high = firstAfter(last, now); high !== undefined; high = firstAfter(last, high)) {
     const low = latestAtOrBefore(whole, high) ?? high;
     if (low > until) break;
-    const step = (firstAfter(unbound(all), low) ?? high) - low;
+    const step = (firstAfter(withoutLowerBound(all), low) ?? high) - low;
     // `0 H * * *` can start only on the hour. Adjacent minutes count as one window.
     const count = step > MINUTE ? Math.floor((high - low) / step) + 1 : 1;
     const bases = { first: low, step, count };

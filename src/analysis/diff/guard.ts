@@ -3,7 +3,7 @@ import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { compareKeys } from '#core/object/key.ts';
 import type { Diff, Guard, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
-import { nextOf } from './next-beyond.ts';
+import { nextSlotOfVerdict } from './next-beyond.ts';
 
 /** A guard acknowledged with a flag, for one object or for all. */
 export interface Acknowledgement {
@@ -14,7 +14,7 @@ export interface Acknowledgement {
 
 /** Whether the schedule starts runs, within the window or later. */
 function fires(firings: number, runs: number, verdict: Verdict | undefined): boolean {
-  return firings > 0 ? runs > 0 : nextOf(verdict) !== undefined;
+  return firings > 0 ? runs > 0 : nextSlotOfVerdict(verdict) !== undefined;
 }
 
 /** Whether the schedule had future firings and now has none, for any reason. */

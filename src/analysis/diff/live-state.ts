@@ -1,16 +1,16 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import {
-  type Claims,
-  claimsOf,
-  inside,
-  insideItem,
-  isAtomic,
-  isClaimed,
-  itemFieldsOf,
+  type FieldOwnership,
+  fieldOwnershipOf,
+  isAtomicMap,
   itemKeyOf,
+  listMergeKeys,
+  ownershipOfField,
+  ownershipOfItem,
   similarItem,
-} from './claims.ts';
+  wasFieldApplied,
+} from './field-ownership.ts';
 
 /** Adds the live object's uid, creation time and status to a manifest. */
 export function withLiveState(manifest: KubeObject, live: KubeObject): KubeObject {
@@ -42,13 +42,13 @@ export function withLiveState(manifest: KubeObject, live: KubeObject): KubeObjec
 }
 
 /** Whether two values are equivalent, for example after defaulting. */
-export type SameWhole = (key: string, live: Json, declared: Json) => boolean;
+export type AtomicValueEquivalence = (key: string, live: Json, declared: Json) => boolean;
 
 interface Merging {
-  readonly claims: Claims;
+  readonly claims: FieldOwnership;
   /** The name of the field being merged, ignoring list indexes. */
   readonly key: string;
-  readonly isSame: SameWhole;
+  readonly isSame: AtomicValueEquivalence;
 }
 
 /** Keeps the stored form of an atomic value if it differs only by API defaults. */
@@ -57,7 +57,7 @@ function replaced(live: Json, declared: Json, { key, isSame }: Merging): Json {
 }
 
 function mergeLists(live: readonly Json[], declared: readonly Json[], merging: Merging): Json {
-  const fields = itemFieldsOf(merging.claims);
+  const fields = listMergeKeys(merging.claims);
   const byKey = new Map(live.map((item) => [itemKeyOf(item, fields), item]));
   if (byKey.has(undefined) || byKey.size < live.length) return replaced(live, declared, merging);
   const meant = new Set(declared.map((item) => itemKeyOf(item, fields)));
@@ -65,19 +65,19 @@ function mergeLists(live: readonly Json[], declared: readonly Json[], merging: M
   return declared.map((item) => {
     const known = byKey.get(itemKeyOf(item, fields)) ?? similarItem(others, item, fields);
     if (known === undefined) return item;
-    return merge(known, item, { ...merging, claims: insideItem(merging.claims, known, fields) });
+    return merge(known, item, { ...merging, claims: ownershipOfItem(merging.claims, known, fields) });
   });
 }
 
 /** An empty mapping looks atomic in the claims, but other managers' keys in it must be kept. */
 function replacesWhole(declared: JsonObject, { claims }: Merging): boolean {
-  return Object.keys(declared).length > 0 && isAtomic(claims);
+  return Object.keys(declared).length > 0 && isAtomicMap(claims);
 }
 
 /** Keeps fields that are neither declared nor previously applied. A declared null keeps the stored default. */
-function keptOf(live: JsonObject, declared: JsonObject, claims: Claims): Record<string, Json> {
+function keptOf(live: JsonObject, declared: JsonObject, claims: FieldOwnership): Record<string, Json> {
   const isKept = ([key]: readonly [string, Json]): boolean =>
-    (declared[key] ?? null) !== null || !isClaimed(claims, key);
+    (declared[key] ?? null) !== null || !wasFieldApplied(claims, key);
   return Object.fromEntries(Object.entries(live).filter(isKept));
 }
 
@@ -91,7 +91,9 @@ function merge(live: Json, declared: Json, merging: Merging): Json {
     if (value === null) continue;
     const known = merged[key];
     merged[key] =
-      known === undefined ? value : merge(known, value, { claims: inside(claims, key), key, isSame });
+      known === undefined
+        ? value
+        : merge(known, value, { claims: ownershipOfField(claims, key), key, isSame });
   }
   return merged;
 }
@@ -100,15 +102,19 @@ function merge(live: Json, declared: Json, merging: Merging): Json {
  * Simulates an apply: sets the declared fields, removes previously applied fields that are no longer
  * declared, and keeps the rest.
  */
-export function applyOnto(live: KubeObject, manifest: KubeObject, isSame: SameWhole): KubeObject {
+export function simulateApply(
+  live: KubeObject,
+  manifest: KubeObject,
+  isSame: AtomicValueEquivalence,
+): KubeObject {
   const { metadata, status: _status, ...declared } = manifest;
   const { metadata: known, status, ...rest } = live;
-  const claims = claimsOf(live);
+  const claims = fieldOwnershipOf(live);
   const merging = { claims, key: '', isSame };
   const merged = merge(rest as JsonObject, declared as JsonObject, merging) as JsonObject;
-  const inMetadata = inside(claims, 'metadata');
+  const inMetadata = ownershipOfField(claims, 'metadata');
   const part = (name: 'labels' | 'annotations'): JsonObject => {
-    const within = { claims: inside(inMetadata, name), key: name, isSame };
+    const within = { claims: ownershipOfField(inMetadata, name), key: name, isSame };
     const value = merge({ ...known[name] }, { ...metadata[name] }, within) as JsonObject;
     return Object.keys(value).length === 0 ? {} : { [name]: value };
   };

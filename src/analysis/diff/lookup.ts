@@ -2,7 +2,7 @@ import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import type { Side } from './merge-effects.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
 
 /** The base or the head of a diff, evaluated as a tick would evaluate it. */
 export interface ComparedSide {
@@ -23,7 +23,7 @@ export interface ComparedSide {
 
 /** An index of the base or the head of a diff, by `keyId`. */
 export interface Lookup {
-  readonly sides: ReadonlyMap<string, Side>;
+  readonly sides: ReadonlyMap<string, DiffedSchedule>;
   readonly sources: ReadonlyMap<string, SourcedObject>;
   readonly unseen: ReadonlySet<string>;
 
@@ -37,7 +37,7 @@ export interface Lookup {
 /** `unreadable`: invalid, or possibly in unreadable input. `unselected`: excluded by label or namespace. */
 export type Presence = 'there' | 'gone' | 'unreadable' | 'unselected';
 
-export interface NewProblems {
+export interface ProblemChanges {
   readonly broken: readonly Diagnostic[];
   readonly mended: readonly Diagnostic[];
 }
@@ -67,7 +67,7 @@ function problemsOf(diagnostics: readonly Diagnostic[], unusable: readonly Objec
   return found;
 }
 
-export function lookUp(side: ComparedSide): Lookup {
+export function indexDiffSide(side: ComparedSide): Lookup {
   const { reconciliation, sources, unusable, complete, diagnostics } = side;
   const { changeSet, entries } = reconciliation;
   const sides = new Map(
@@ -121,7 +121,7 @@ export function problemsNotIn(
   });
 }
 
-export function newProblems(id: string, before: Lookup, after: Lookup): NewProblems {
+export function problemChanges(id: string, before: Lookup, after: Lookup): ProblemChanges {
   const old = before.problems.get(id) ?? NONE;
   const fresh = after.problems.get(id) ?? NONE;
   return { broken: problemsNotIn(fresh, old), mended: problemsNotIn(old, fresh) };

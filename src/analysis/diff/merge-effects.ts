@@ -1,6 +1,6 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
-import { type AnyEntry, ifDecided } from '#core/forecast/entries.ts';
+import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import type { DeleteChange } from '#core/model/change.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -24,12 +24,12 @@ export interface MergeEffects {
 }
 
 /** A schedule's decision in the base or the head of a diff. */
-export interface Side {
+export interface DiffedSchedule {
   readonly changes: ScheduleChanges;
   readonly entry: AnyEntry | undefined;
 }
 
-function verdictOn({ changes }: Side): Verdict {
+function verdictOn({ changes }: DiffedSchedule): Verdict {
   return effectiveVerdict(changes.verdict);
 }
 
@@ -37,7 +37,7 @@ function isDelete(change: { readonly verb: string }): change is DeleteChange {
   return change.verb === 'delete';
 }
 
-function deletesOf(side: Side | undefined, isCancel: boolean): readonly DeleteChange[] {
+function deletesOf(side: DiffedSchedule | undefined, isCancel: boolean): readonly DeleteChange[] {
   const deletes = side?.changes.changes.filter(isDelete) ?? [];
   return deletes.filter(({ reason }) => (reason === 'Replaced') === isCancel);
 }
@@ -48,7 +48,7 @@ function without(keys: readonly ObjectKey[], others: readonly ObjectKey[]): read
 }
 
 /** Returns the runs that are garbage-collected with the schedule: only those that have an owner reference to it. */
-function garbageCollectedRuns({ entry }: Side, isDone: boolean): readonly ObjectKey[] {
+function garbageCollectedRuns({ entry }: DiffedSchedule, isDone: boolean): readonly ObjectKey[] {
   if (entry?.decision === undefined || entry.kind.rules.ownedBy !== 'controller') return [];
   return entry.runs
     .filter((run) => isFinished(run) === isDone && run.phase !== 'unknown')
@@ -56,13 +56,13 @@ function garbageCollectedRuns({ entry }: Side, isDone: boolean): readonly Object
 }
 
 function resolvedTiming(
-  side: Side | undefined,
+  side: DiffedSchedule | undefined,
 ): { readonly expression: string; readonly zone: string } | undefined {
   const timing = timingOf(side?.entry?.decision);
   return timing === undefined ? undefined : { expression: timing.resolved, zone: timing.zone.name };
 }
 
-function causeOf(before: Side | undefined, after: Side): FiresNowCause {
+function causeOf(before: DiffedSchedule | undefined, after: DiffedSchedule): FiresNowCause {
   if (before === undefined) return 'added';
   if (before.entry?.schedule.suspended === true) return 'unsuspended';
   const old = resolvedTiming(before);
@@ -70,17 +70,21 @@ function causeOf(before: Side | undefined, after: Side): FiresNowCause {
   if (old?.zone !== fresh?.zone) return 'zone';
   if (old?.expression !== fresh?.expression) return 'expression';
   if (verdictOn(before).code === 'held') return 'released';
-  return ifDecided(before.entry)?.schedule.deadlineSeconds ===
-    ifDecided(after.entry)?.schedule.deadlineSeconds
+  return asDecidedEntry(before.entry)?.schedule.deadlineSeconds ===
+    asDecidedEntry(after.entry)?.schedule.deadlineSeconds
     ? 'other'
     : 'deadline';
 }
 
-function createsOf({ changes }: Side): readonly ObjectKey[] {
+function createsOf({ changes }: DiffedSchedule): readonly ObjectKey[] {
   return changes.changes.flatMap((change) => (change.verb === 'create' ? [change.key] : []));
 }
 
-function firesNow(before: Side | undefined, after: Side, now: Instant): FiresNow | undefined {
+function firesNow(
+  before: DiffedSchedule | undefined,
+  after: DiffedSchedule,
+  now: Instant,
+): FiresNow | undefined {
   const old = before?.entry;
   if (after.entry && !after.entry.decision && !old?.decision) return forecastCatchUp(old, after.entry, now);
   const { code, slot, lateSeconds = 0 } = verdictOn(after);
@@ -92,22 +96,29 @@ function firesNow(before: Side | undefined, after: Side, now: Instant): FiresNow
   return { slot, lateSeconds, cause: causeOf(before, after), runs };
 }
 
-function heldSlot(side: Side | undefined): Instant | undefined {
+function heldSlot(side: DiffedSchedule | undefined): Instant | undefined {
   if (side === undefined) return undefined;
   const { code, slot } = verdictOn(side);
   return code === 'held' ? slot : undefined;
 }
 
-function stoppedSlot(before: Side | undefined, after: Side | undefined): Instant | undefined {
+function stoppedSlot(
+  before: DiffedSchedule | undefined,
+  after: DiffedSchedule | undefined,
+): Instant | undefined {
   if (before === undefined || verdictOn(before).code !== 'fired') return undefined;
   return after !== undefined && verdictOn(after).code === 'fired' ? undefined : verdictOn(before).slot;
 }
 
-export function mergeEffects(before: Side | undefined, after: Side | undefined, now: Instant): MergeEffects {
+export function mergeEffects(
+  before: DiffedSchedule | undefined,
+  after: DiffedSchedule | undefined,
+  now: Instant,
+): MergeEffects {
   const keysOf = (deletes: readonly DeleteChange[]): readonly ObjectKey[] => deletes.map(({ key }) => key);
-  const pruned = (side: Side | undefined): readonly ObjectKey[] => [
+  const pruned = (side: DiffedSchedule | undefined): readonly ObjectKey[] => [
     ...keysOf(deletesOf(side, false)),
-    ...(ifDecided(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
+    ...(asDecidedEntry(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
   ];
   const isGone = before !== undefined && after === undefined;
   const going = (isDone: boolean): readonly ObjectKey[] =>

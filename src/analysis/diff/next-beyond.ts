@@ -2,14 +2,14 @@ import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ScheduleDiff } from './diff.ts';
 
-export interface NextBeyond {
+export interface NextSlotChange {
   /** Omitted if the base has slots in the window or has no next slot. */
   readonly before?: Instant;
   readonly after?: Instant;
 }
 
 /** Returns the verdict's next slot, or undefined if the schedule is suspended. */
-export function nextOf(verdict: Verdict | undefined): Instant | undefined {
+export function nextSlotOfVerdict(verdict: Verdict | undefined): Instant | undefined {
   if (verdict === undefined) return undefined;
   const { code, next } = effectiveVerdict(verdict);
   return code === 'suspended' ? undefined : next;
@@ -18,10 +18,10 @@ export function nextOf(verdict: Verdict | undefined): Instant | undefined {
 type ComparedSides = Pick<ScheduleDiff, 'before' | 'after' | 'firings' | 'unknown'>;
 
 /** Returns a changed next slot if the head has no slots in the window. */
-export function nextBeyond({ before, after, firings, unknown }: ComparedSides): NextBeyond | undefined {
+export function nextBeyond({ before, after, firings, unknown }: ComparedSides): NextSlotChange | undefined {
   if (unknown !== undefined || firings.after > 0) return undefined;
-  const old = firings.before > 0 ? undefined : nextOf(before);
-  const fresh = nextOf(after);
+  const old = firings.before > 0 ? undefined : nextSlotOfVerdict(before);
+  const fresh = nextSlotOfVerdict(after);
   if (old === fresh) return undefined;
   return { ...(old === undefined ? {} : { before: old }), ...(fresh === undefined ? {} : { after: fresh }) };
 }

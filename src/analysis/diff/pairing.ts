@@ -1,7 +1,7 @@
 import type { Firing } from './firings.ts';
 
 /** Indexes into two lists sorted by time. */
-export interface Pair {
+export interface FiringPair {
   readonly from: number;
   readonly to: number;
 }
@@ -26,8 +26,8 @@ function mayPair(one: number, other: number): boolean {
 }
 
 /** Finds a maximum matching, greedily from the start (`step` 1) or the end (-1). */
-function mostPairs(from: Times, to: Times, step: 1 | -1): readonly Pair[] {
-  const pairs: Pair[] = [];
+function mostPairs(from: Times, to: Times, step: 1 | -1): readonly FiringPair[] {
+  const pairs: FiringPair[] = [];
   let i = step === 1 ? 0 : from.length - 1;
   let j = step === 1 ? 0 : to.length - 1;
   for (;;) {
@@ -49,7 +49,7 @@ interface Choice {
 }
 
 /** Narrows each item's candidate range to within `REACH` of its nearest candidate. */
-function nearby(few: Times, many: Times, windows: readonly Pair[]): readonly Pair[] {
+function nearby(few: Times, many: Times, windows: readonly FiringPair[]): readonly FiringPair[] {
   let near = 0;
   let taken = -1;
   return windows.map(({ from, to }, index) => {
@@ -65,7 +65,7 @@ function nearby(few: Times, many: Times, windows: readonly Pair[]): readonly Pai
 function choicesFor(
   own: number,
   many: Times,
-  { from, to }: Pair,
+  { from, to }: FiringPair,
   row: readonly Choice[] | undefined,
 ): readonly Choice[] {
   const choices: Choice[] = [];
@@ -83,7 +83,7 @@ function choicesFor(
 }
 
 /** Assigns each item of `few` to an item of `many`, preserving order and minimizing the total distance. */
-function nearest(few: Times, many: Times, windows: readonly Pair[]): readonly number[] {
+function nearest(few: Times, many: Times, windows: readonly FiringPair[]): readonly number[] {
   let row: readonly Choice[] | undefined;
   for (const [index, window] of nearby(few, many, windows).entries())
     row = choicesFor(few[index] ?? 0, many, window, row);
@@ -94,12 +94,12 @@ function nearest(few: Times, many: Times, windows: readonly Pair[]): readonly nu
 }
 
 interface Span {
-  readonly early: Pair;
-  readonly late: Pair;
+  readonly early: FiringPair;
+  readonly late: FiringPair;
 }
 
 /** Resolves pairs in which one index is fixed and the other is a range. */
-function settle(spans: readonly Span[], from: Times, to: Times): readonly Pair[] {
+function settle(spans: readonly Span[], from: Times, to: Times): readonly FiringPair[] {
   const isFree = spans.some(({ early, late }) => early.from !== late.from);
   const windows = spans.map(({ early, late }) =>
     isFree ? { from: early.from, to: late.from } : { from: early.to, to: late.to },
@@ -118,7 +118,7 @@ function settle(spans: readonly Span[], from: Times, to: Times): readonly Pair[]
  * the earliest and latest matchings, and only one of its indexes can vary. Only nearby candidates are tried,
  * so the cost is linear.
  */
-export function pairFirings(gone: readonly Firing[], fresh: readonly Firing[]): readonly Pair[] {
+export function pairFirings(gone: readonly Firing[], fresh: readonly Firing[]): readonly FiringPair[] {
   const from = gone.map(({ slot }) => slot);
   const to = fresh.map(({ slot }) => slot);
   const late = mostPairs(from, to, -1);
@@ -139,18 +139,18 @@ export function pairFirings(gone: readonly Firing[], fresh: readonly Firing[]): 
  * paired with the wrong neighbour. Shifting the pairs is preferred if it brings them closer, and leaves one
  * unpaired firing at each end.
  */
-export function acrossEdges(
-  pairs: readonly Pair[],
+export function realignPairsAtEdges(
+  pairs: readonly FiringPair[],
   gone: readonly Firing[],
   fresh: readonly Firing[],
-): readonly Pair[] {
+): readonly FiringPair[] {
   if (pairs.length < 3 || pairs.length < Math.max(gone.length, fresh.length)) return pairs;
-  const apart = (some: readonly Pair[], unit: number): number => {
+  const apart = (some: readonly FiringPair[], unit: number): number => {
     const index = (firing: Firing | undefined): number => Math.floor((firing?.slot ?? 0) / unit);
     return some.reduce((sum, { from, to }) => sum + Math.abs(index(gone[from]) - index(fresh[to])), 0);
   };
   const rest = pairs.slice(1);
-  const isBetter = (shifted: readonly Pair[]): boolean =>
+  const isBetter = (shifted: readonly FiringPair[]): boolean =>
     apart(shifted, 1) < apart(rest, 1) &&
     [HOUR, 24 * HOUR].every((unit) => apart(shifted, unit) <= apart(rest, unit));
   const shifts = [

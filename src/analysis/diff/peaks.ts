@@ -4,7 +4,7 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import type { Firing, Window } from './firings.ts';
 
 /** The first minute in the window with the most starts. */
-export interface Peak {
+export interface PeakMinute {
   readonly at: Instant;
   readonly starts: number;
 }
@@ -12,8 +12,8 @@ export interface Peak {
 export interface PeakChange {
   /** Omitted for the overall peak. */
   readonly lane?: ObjectKey;
-  readonly before: Peak | undefined;
-  readonly after: Peak | undefined;
+  readonly before: PeakMinute | undefined;
+  readonly after: PeakMinute | undefined;
 }
 
 const MINUTE = 60;
@@ -22,7 +22,7 @@ const MINUTE = 60;
 export interface StartCounts {
   /** @param runs how many runs each firing starts */
   readonly add: (firings: readonly Firing[], runs: number, lanes: readonly ObjectKey[]) => void;
-  readonly peak: (lane?: string) => Peak | undefined;
+  readonly peak: (lane?: string) => PeakMinute | undefined;
   readonly lanes: () => ReadonlyMap<string, ObjectKey>;
 }
 
@@ -47,8 +47,8 @@ function countMinutes(steps: Float64Array, first: number, firings: readonly Firi
   }
 }
 
-function highest(steps: Float64Array | undefined, first: number): Peak | undefined {
-  let peak: Peak | undefined;
+function highest(steps: Float64Array | undefined, first: number): PeakMinute | undefined {
+  let peak: PeakMinute | undefined;
   let expected = 0;
   steps?.forEach((step, index) => {
     expected += step;
@@ -58,7 +58,7 @@ function highest(steps: Float64Array | undefined, first: number): Peak | undefin
   return peak;
 }
 
-export function startCounts({ now, until }: Window): StartCounts {
+export function newStartCounts({ now, until }: Window): StartCounts {
   const first = Math.floor(now / MINUTE);
   const size = Math.floor(until / MINUTE) - first + 1;
   const all = new Float64Array(size);

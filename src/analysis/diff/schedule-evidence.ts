@@ -1,13 +1,13 @@
 /** Decides whether a change that could not be evaluated shows a sign of touching a schedule. */
 import {
-  isFailure,
-  isTiming,
-  type Leaf,
+  isRepositoryError,
+  isTimingLeaf,
+  type JsonLeaf,
   leavesOf,
   looksLikeCron,
   type UnresolvedInput,
 } from '#core/model/unresolved.ts';
-import { type Edit, withLines } from './content-edits.ts';
+import { type LeafEdit, withLines } from './content-edits.ts';
 
 const SCHEDULE_KEY = /(?:cron|schedule)s?(?:Expression|Spec)?(?:\]\.value)?$/i;
 const SCHEDULE_KIND = /Cron[A-Z]|Schedule|^(?:ReplicationSource|RecurringJob|Plan|EtcdDefragPolicy)$/;
@@ -17,7 +17,7 @@ const SCHEDULE_WORD = /(?<![a-z])cron|[a-z]Cron|[sS]chedule(?![rR])|[bB]ackup|vo
 const SWITCH = /(?:^|\.)(?:enabled?|disabled?|create|concurrencyPolicy|startingDeadlineSeconds)$/;
 const INCLUDE = /(?:^|\.)(?:resources|components|bases|valueFiles|valuesFiles)\[\d+\]$/;
 
-function marksSchedule({ label, value }: Leaf): boolean {
+function marksSchedule({ label, value }: JsonLeaf): boolean {
   if (looksLikeCron(value)) return true;
   // An application's own setting only counts if it is a cron expression.
   if (typeof value !== 'string' || value === '' || /\.env[.[]/.test(label)) return false;
@@ -26,18 +26,18 @@ function marksSchedule({ label, value }: Leaf): boolean {
 }
 
 /** Returns the label without its file name, so that words in the file's path do not count as evidence. */
-function keyPath({ label, path: [first] }: Leaf): string {
+function keyPath({ label, path: [first] }: JsonLeaf): string {
   return typeof first === 'string' && /[./]/.test(first) ? label.slice(first.length) : label;
 }
 
-function isEvidence(leaf: Leaf, marks: readonly Leaf[]): boolean {
+function isEvidence(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
   const { label, value } = leaf;
   if (marksSchedule(leaf)) return true;
   if (INCLUDE.test(label)) {
     const name = String(value).replace(/^[./]+|\?.*/g, '');
     return SCHEDULE_WORD.test(name) || marks.some(({ path }) => `/${path[0]}/`.includes(`/${name}/`));
   }
-  if (!isTiming(leaf) && !SWITCH.test(label)) return false;
+  if (!isTimingLeaf(leaf) && !SWITCH.test(label)) return false;
   const block = label.replace(/[^.]*$/, '');
   return (
     SCHEDULE_WORD.test(keyPath(leaf)) ||
@@ -45,7 +45,7 @@ function isEvidence(leaf: Leaf, marks: readonly Leaf[]): boolean {
     marks.some(
       (mark) =>
         mark.label.startsWith(block) ||
-        (isTiming(leaf) && label.includes('spec.') && mark.label.endsWith('.kind')),
+        (isTimingLeaf(leaf) && label.includes('spec.') && mark.label.endsWith('.kind')),
     )
   );
 }
@@ -57,10 +57,10 @@ function isEvidence(leaf: Leaf, marks: readonly Leaf[]): boolean {
 export function touchesSchedule(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
-  edits: readonly Edit[],
+  edits: readonly LeafEdit[],
 ): boolean {
   // A change that repairs a failed build must not trip the guard.
-  if (after === undefined && before?.holdsSchedule && isFailure(before)) return false;
+  if (after === undefined && before?.holdsSchedule && isRepositoryError(before)) return false;
   const sides = [before, after].filter((one) => one !== undefined);
   if (sides.some(({ holdsSchedule }) => holdsSchedule)) return true;
   const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);

@@ -1,11 +1,11 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
-import { type AnyEntry, ifDecided } from '#core/forecast/entries.ts';
+import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import { countDays } from './firing-changes.ts';
-import type { Firing, FiringsOf, Window } from './firings.ts';
-import type { Side } from './merge-effects.ts';
-import { type StartCounts, startCounts } from './peaks.ts';
+import type { Firing, FiringsFinder, Window } from './firings.ts';
+import type { DiffedSchedule } from './merge-effects.ts';
+import { newStartCounts, type StartCounts } from './peaks.ts';
 
-export interface Starts {
+export interface StartTotals {
   readonly counts: StartCounts;
   readonly days: ReadonlyMap<string, number>;
   readonly total: number;
@@ -20,8 +20,12 @@ export function runsPerFiring(entry: AnyEntry | undefined, firings: readonly Fir
   return entry.schedule.planRuns(first.slot, timing).runs.length;
 }
 
-export function startsOf(sides: Iterable<Side>, firingsOf: FiringsOf, window: Window): Starts {
-  const counts = startCounts(window);
+export function totalStarts(
+  sides: Iterable<DiffedSchedule>,
+  firingsOf: FiringsFinder,
+  window: Window,
+): StartTotals {
+  const counts = newStartCounts(window);
   const days = new Map<string, number>();
   const perList = new Map<readonly Firing[], number>();
   let total = 0;
@@ -31,7 +35,7 @@ export function startsOf(sides: Iterable<Side>, firingsOf: FiringsOf, window: Wi
     if (firings.length === 0) continue;
     const runs = runsPerFiring(entry, firings);
     total += firings.length * runs;
-    counts.add(firings, runs, ifDecided(entry)?.schedule.lanes() ?? []);
+    counts.add(firings, runs, asDecidedEntry(entry)?.schedule.lanes() ?? []);
     perList.set(firings, (perList.get(firings) ?? 0) + runs);
   }
   // Schedules with the same timing share a list, which is processed once.

@@ -1,6 +1,6 @@
 import {
-  isTiming,
-  type Leaf,
+  isTimingLeaf,
+  type JsonLeaf,
   type Scalar,
   toUnresolved,
   type Unresolved,
@@ -8,7 +8,7 @@ import {
 } from '#core/model/unresolved.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
-import { contentEdits, type Edit } from './content-edits.ts';
+import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
@@ -37,14 +37,14 @@ const IMAGE =
 const RESOURCES = /\.resources\.(?:requests|limits)\.(?:cpu|memory|ephemeral-storage)$/;
 const VERSION = /(?:^|\.)(?:version|appVersion|targetRevision|tag|digest|semver|commit)$/;
 
-function isContainerChange([before, after]: Edit): boolean {
+function isContainerChange([before, after]: LeafEdit): boolean {
   const label = (after ?? before)?.label ?? '';
   return IMAGE.test(label) || RESOURCES.test(label);
 }
 
-function isVersionBump([before, after]: Edit): boolean {
+function isVersionBump([before, after]: LeafEdit): boolean {
   if (before === undefined || after === undefined) return false;
-  const unpinned = ({ value }: Leaf): string =>
+  const unpinned = ({ value }: JsonLeaf): string =>
     String(value).replace(
       /(?<=[?&](?:ref|version)=)[^&]+|(?<=\/)(?:v?\d+\.\d+[\w.-]*|[\da-f]{40})(?=\/)/g,
       '',
@@ -52,7 +52,7 @@ function isVersionBump([before, after]: Edit): boolean {
   return VERSION.test(after.label) || unpinned(before) === unpinned(after);
 }
 
-function toValueChange([before, after]: Edit, file: string): ValueChange {
+function toValueChange([before, after]: LeafEdit, file: string): ValueChange {
   const { label = '', path: [first] = [] } = after ?? before ?? {};
   const isInFile = typeof first === 'string' && first.includes('.') && file.endsWith(first);
   return {
@@ -86,7 +86,7 @@ function emptiesOf(input: UnresolvedInput | undefined): string {
 function relevantEdits(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
-): readonly Edit[] {
+): readonly LeafEdit[] {
   const edits = contentEdits(before?.content, after?.content).filter((edit) => !isContainerChange(edit));
   if (before && after) return edits;
   // An entry on only one side is no evidence that its shared variables or the files of its failed build changed.
@@ -94,7 +94,7 @@ function relevantEdits(
   return edits.filter(([a, b]) => (a ?? b)?.path[0] !== 'ConfigMaps');
 }
 
-function keysOf(edits: readonly Edit[], file: string): readonly string[] {
+function keysOf(edits: readonly LeafEdit[], file: string): readonly string[] {
   return [...new Set(edits.map((edit) => toValueChange(edit, file).path))].slice(0, MAX_KEYS);
 }
 
@@ -108,7 +108,7 @@ function changeOf(
   if (isSameReason && sameValue(before?.content, after?.content)) return [];
   const pairs = relevantEdits(before, after);
   if (isSameReason && pairs.length === 0 && emptiesOf(before) === emptiesOf(after)) return [];
-  const timing = pairs.filter((pair) => pair.some((leaf) => leaf !== undefined && isTiming(leaf)));
+  const timing = pairs.filter((pair) => pair.some((leaf) => leaf !== undefined && isTimingLeaf(leaf)));
   const edited = (timing[0] ?? pairs[0])?.[1];
   const entry = toUnresolved(input);
   const { file, line } = (before && edited && input.placeOf?.(edited.path)) ?? entry;

@@ -3,7 +3,7 @@ import { readTimeValue } from '#core/object/time-field.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { eventOfSlot } from './event-summary.ts';
-import type { Absence, DueExplanation, EventSummary, Explanation, PastSlot } from './explanation.ts';
+import type { DueExplanation, EventSummary, Explanation, MissingRunReason, PastSlot } from './explanation.ts';
 
 interface AbsenceInput {
   readonly schedule: Schedule;
@@ -21,7 +21,7 @@ function hasOlder(runs: readonly Run[], slot: Instant): boolean {
   return runs.some((run) => !run.manual && run.slot !== undefined && run.slot < slot);
 }
 
-function absenceOf(slot: Instant, { schedule, runs, owed }: AbsenceInput): Absence {
+function absenceOf(slot: Instant, { schedule, runs, owed }: AbsenceInput): MissingRunReason {
   const fate = owed?.fates.find((one) => one.slot === slot);
   if (fate !== undefined)
     return { code: 'owed', fate: fate.code, ...(fate.by === undefined ? {} : { by: fate.by }) };

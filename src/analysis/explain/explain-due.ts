@@ -1,13 +1,13 @@
 import type { Schedule } from '#core/kind/kind.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import type { Run } from '#core/run/phase.ts';
-import { COUNT_LIMIT, isExpired, type LatenessRule, wantedUntil } from '#core/slot/decide-slot.ts';
-import { type DueWindow, dueWindowOf, isNamed } from '#core/slot/due-window.ts';
+import { COUNT_LIMIT, isExpired, type LatenessRule, slotDeadline } from '#core/slot/decide-slot.ts';
+import { type DueWindow, dueWindowOf, isSlotOf } from '#core/slot/due-window.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { DueExplanation, SlotOutcome } from './explanation.ts';
 
-export interface DueInput {
+export interface DueSlotsInput {
   readonly timing: Timing;
   readonly schedule: Schedule;
   readonly runs: readonly Run[];
@@ -23,7 +23,7 @@ const SHOWN = 10;
 function olderOutcome(
   slot: Instant,
   latest: Instant,
-  input: DueInput,
+  input: DueSlotsInput,
 ): Pick<SlotOutcome, 'code' | 'by' | 'runs'> {
   const run = input.runs.find((one) => !one.manual && one.slot === slot);
   if (run !== undefined) return { code: 'ran', runs: [run.object.metadata.name] };
@@ -34,14 +34,14 @@ function olderOutcome(
   return { code: 'superseded', by: latest };
 }
 
-function latestOutcome({ verdict }: DueInput): Pick<SlotOutcome, 'code' | 'runs'> {
+function latestOutcome({ verdict }: DueSlotsInput): Pick<SlotOutcome, 'code' | 'runs'> {
   const { code, runs } = effectiveVerdict(verdict);
   return runs === undefined ? { code } : { code, runs };
 }
 
-export function slotOutcome(slot: Instant, latest: Instant, input: DueInput): SlotOutcome {
+export function slotOutcome(slot: Instant, latest: Instant, input: DueSlotsInput): SlotOutcome {
   const fate = slot === latest ? latestOutcome(input) : olderOutcome(slot, latest, input);
-  const until = wantedUntil(slot, input.rules);
+  const until = slotDeadline(slot, input.rules);
   return {
     slot,
     lateSeconds: input.now - slot,
@@ -54,14 +54,14 @@ export function slotOutcome(slot: Instant, latest: Instant, input: DueInput): Sl
  * Returns the due slots to explain. They include those before an unrecorded run, unless it came from a different
  * timing.
  */
-export function reportedDueWindow({ timing, schedule, proved }: DueInput): DueWindow {
+export function reportedDueWindow({ timing, schedule, proved }: DueSlotsInput): DueWindow {
   const { anchor, pin } = schedule;
-  const isOdd = pin !== undefined && proved !== undefined && !isNamed(timing, proved);
+  const isOdd = pin !== undefined && proved !== undefined && !isSlotOf(timing, proved);
   return dueWindowOf(timing, { anchor, pin, proved: isOdd ? proved : undefined });
 }
 
 /** Returns the slots in (anchor, now] with their outcomes, or undefined if none is due. */
-export function dueSlots(input: DueInput): DueExplanation | undefined {
+export function dueSlots(input: DueSlotsInput): DueExplanation | undefined {
   const { now } = input;
   const dueWindow = reportedDueWindow(input);
   const latest = dueWindow.latest(now);

@@ -1,7 +1,7 @@
 import type { RetentionChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Settings } from '#core/kind/kind.ts';
-import { statusManager } from '#core/kind/writer.ts';
+import { otherStatusManager } from '#core/kind/writer.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { RetentionRule } from '#core/run/history.ts';
@@ -21,7 +21,7 @@ function keeperOf(
 ): RetentionExplanation['keeper'] {
   if (retention === undefined || settings.retention[retention.id] !== 'manage')
     return { who: 'other', name: rules.otherWriter, since: 'configuration' };
-  const manager = statusManager(owner);
+  const manager = otherStatusManager(owner);
   if (manager !== undefined) return { who: 'other', name: manager, since: 'record' };
   return isSelected(owner) ? { who: 'tick' } : { who: 'nobody' };
 }

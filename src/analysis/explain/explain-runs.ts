@@ -41,7 +41,7 @@ function compareMade(a: ManualRun, b: ManualRun): number {
 }
 
 /** Returns the manual runs and the names of all unfinished runs. */
-export function openRuns(runs: readonly Run[]): Pick<Explanation, 'byHand' | 'active'> {
+export function manualAndActiveRuns(runs: readonly Run[]): Pick<Explanation, 'byHand' | 'active'> {
   return {
     byHand: runs.filter(isManualRun).map(manualRun).sort(compareMade),
     active: runs
@@ -58,7 +58,7 @@ export function withManualRuns(
   observed: Observed,
 ): Explanation {
   const more = readManualRuns(kind, schedule, observed);
-  return more.length === 0 ? explanation : { ...explanation, ...openRuns([...runs, ...more]) };
+  return more.length === 0 ? explanation : { ...explanation, ...manualAndActiveRuns([...runs, ...more]) };
 }
 
 export function withRuns(slots: readonly ForecastSlot[], runs: readonly Run[]): readonly PastSlot[] {

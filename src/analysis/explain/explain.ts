@@ -1,7 +1,7 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { triggersOf } from '#core/forecast/entries.ts';
-import { forecast, lookBack } from '#core/forecast/forecast.ts';
+import { forecast, pastSlots } from '#core/forecast/forecast.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Schedule } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -14,7 +14,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { withAbsences } from './explain-absence.ts';
 import { dueSlots } from './explain-due.ts';
-import { lastRun, lastSuccess, openRuns, withRuns } from './explain-runs.ts';
+import { lastRun, lastSuccess, manualAndActiveRuns, withRuns } from './explain-runs.ts';
 import type { Explanation, RulesExplanation, TimingExplanation, ZoneOrigin } from './explanation.ts';
 
 const SLOTS = 5;
@@ -99,7 +99,7 @@ export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSecon
     lastRun: lastRun(runs),
     lastSuccess: lastSuccess(schedule.recordedSuccess, runs),
     failures: schedule.recordedFailures,
-    ...openRuns(runs),
+    ...manualAndActiveRuns(runs),
     owed,
     verdict,
     removed: [...replaced(entry), ...entry.removed.map(({ object }) => object.metadata.name)],
@@ -107,7 +107,7 @@ export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSecon
     previous: triggersOf(entry).flatMap((trigger) =>
       trigger.range
         ? []
-        : withAbsences(withRuns(lookBack(trigger, now, SLOTS), runs), { schedule, runs, owed }),
+        : withAbsences(withRuns(pastSlots(trigger, now, SLOTS), runs), { schedule, runs, owed }),
     ),
     next: forecast(triggersOf(entry), now, { count: SLOTS }),
     mayDiffer: verdict.code === 'observed' ? schedule.foretell(decision, now) : [],

@@ -6,12 +6,12 @@ import type { FieldPath } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
 import type {
-  Absence,
   DueExplanation,
   EventSummary,
   Explanation,
   LastRun,
   ManualRun,
+  MissingRunReason,
   PastSlot,
   RetentionExplanation,
   RulesExplanation,
@@ -74,7 +74,7 @@ export interface PastSlotDocument extends ForecastSlotDocument {
   readonly runs?: readonly RunSummary[];
   /** Set if the slot has no runs. */
   readonly absence?: {
-    readonly code: Absence['code'];
+    readonly code: MissingRunReason['code'];
     readonly fate?: SlotOutcome['code'];
     readonly by?: string;
     readonly reason?: string;
@@ -153,7 +153,7 @@ function toDue(owed: DueExplanation | undefined): ExplanationDocument['owed'] {
   };
 }
 
-function toAbsence(absence: Absence): PastSlotDocument['absence'] {
+function toAbsence(absence: MissingRunReason): PastSlotDocument['absence'] {
   if (absence.code !== 'owed' || absence.by === undefined) return absence as PastSlotDocument['absence'];
   return { ...absence, by: formatInstant(absence.by) };
 }

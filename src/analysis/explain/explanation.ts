@@ -91,14 +91,14 @@ export interface PastSlot extends ForecastSlot {
   /** The slot's existing runs, sorted by name. */
   readonly runs: readonly RunSummary[];
   /** Set if the slot has no runs. */
-  readonly absence?: Absence;
+  readonly absence?: MissingRunReason;
 }
 
 /**
  * Why a past slot has no run. `owed`: it is still due. `told`: an event explains it. `gap`: unexplained,
  * although an older slot has a run. `unknown`: it is older than all existing runs.
  */
-export type Absence =
+export type MissingRunReason =
   | { readonly code: 'owed'; readonly fate: SlotOutcome['code']; readonly by?: Instant }
   | { readonly code: 'told'; readonly reason: string; readonly note: string }
   | { readonly code: 'beforeCreation' | 'gap' | 'unknown' };

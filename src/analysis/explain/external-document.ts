@@ -1,11 +1,9 @@
 import { forecast } from '#core/forecast/forecast.ts';
-import type { ForecastSlotDocument } from '#core/forecast/forecast-document.ts';
-import { toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
+import { type ForecastSlotDocument, toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatOrNull } from '#core/time/instant.ts';
+import { formatOrNull, type Instant } from '#core/time/instant.ts';
 /** The explanation of a forecast-only schedule. */
-export interface ExternalDocument {
+export interface ForecastOnlyDocument {
   readonly forecastOnly: true;
   readonly operator: string;
   readonly suspended: boolean;
@@ -23,7 +21,7 @@ export interface ExternalDocument {
 
 export const EXPLAINED_SLOTS = { count: 5 };
 
-export function toExternalDocument(external: ForecastEntry, now: Instant): ExternalDocument {
+export function toForecastOnlyDocument(external: ForecastEntry, now: Instant): ForecastOnlyDocument {
   return {
     forecastOnly: true,
     operator: external.kind.operator,

@@ -1,5 +1,5 @@
-import type { Cause } from '#core/decide/pod-cause.ts';
-import { findStuckRun, longestSuccess, startOfRun } from '#core/decide/stuck-run.ts';
+import type { PodCause } from '#core/decide/pod-cause.ts';
+import { findStuckRun, longestSuccessSeconds, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -8,9 +8,8 @@ import type { Run } from '#core/run/phase.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { explainRun, inspectRun } from './causes.ts';
-import type { Diagnosis, HealthContext } from './health.ts';
-import { isUnhealthyReason } from './health.ts';
-import type { Outcomes, Track } from './track.ts';
+import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
+import type { RunOutcomes, RunSeries } from './track.ts';
 
 const HOUR = 3600;
 /** A younger run is not inspected, because most pods start within this time. */
@@ -33,8 +32,8 @@ function isJob({ object }: Run): boolean {
 }
 
 /** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
-function usualSeconds(track: Track, { lastSuccess, active }: Outcomes): number | undefined {
-  const measured = longestSuccess(track.runs) ?? track.recordedSeconds;
+function usualSeconds(track: RunSeries, { lastSuccess, active }: RunOutcomes): number | undefined {
+  const measured = longestSuccessSeconds(track.runs) ?? track.recordedSeconds;
   // If the active run's slot passed during the last successful run, runs outlast the interval, so it is no estimate.
   if (measured !== undefined || lastSuccess === undefined || (active[0]?.slot ?? Infinity) <= lastSuccess)
     return measured;
@@ -43,7 +42,11 @@ function usualSeconds(track: Track, { lastSuccess, active }: Outcomes): number |
   return interval >= SPARSE_SECONDS ? lastSuccess - slot : interval;
 }
 
-function tooLong(track: Track, outcomes: Outcomes, { now, evidence }: HealthContext): Diagnosis | undefined {
+function tooLong(
+  track: RunSeries,
+  outcomes: RunOutcomes,
+  { now, evidence }: HealthContext,
+): Diagnosis | undefined {
   const usual = usualSeconds(track, outcomes);
   const isWorking = (run: Run): boolean =>
     run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
@@ -74,7 +77,7 @@ function withoutPods({ object }: Run, name: string, started: Instant, now: Insta
     : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
 }
 
-function byOwnStatus(name: string, track: Track, run: Run, now: Instant): Diagnosis | undefined {
+function byOwnStatus(name: string, track: RunSeries, run: Run, now: Instant): Diagnosis | undefined {
   const cause = (run.obstructed || (run.phase === 'pending' && !run.parked)) && track.messageOf(run);
   if (!cause) return undefined;
   const since = startOfRun(run) ?? now;
@@ -88,7 +91,7 @@ function byOwnStatus(name: string, track: Track, run: Run, now: Instant): Diagno
 }
 
 /** Inspects the pods of an active run, unless its Job reports them as ready. */
-function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+function notProgressing(track: RunSeries, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
   const { object } = run;
   const started = startOfRun(run) ?? now;
   const isReady = isJob(run) && countOf(object, 'ready') >= Math.max(1, countOf(object, 'active'));
@@ -102,7 +105,7 @@ function notProgressing(track: Track, run: Run, { now, evidence }: HealthContext
   return isJob(run) ? withoutPods(run, name, started, now) : byOwnStatus(name, track, run, now);
 }
 
-function byCause(name: string, cause: Cause, started: Instant, now: Instant): Diagnosis {
+function byCause(name: string, cause: PodCause, started: Instant, now: Instant): Diagnosis {
   const { state, since = started, text, logs } = cause;
   const isStuck = now - since >= TIMEOUT_SECONDS[state];
   if (state === 'hung')
@@ -119,7 +122,7 @@ function byCause(name: string, cause: Cause, started: Instant, now: Instant): Di
   return { reason: 'RunNotReady', message, cause: text, logs };
 }
 
-function judgeRuns(track: Track, outcomes: Outcomes, context: HealthContext): Diagnosis | undefined {
+function judgeRuns(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Diagnosis | undefined {
   if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
   const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
   return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
@@ -127,8 +130,8 @@ function judgeRuns(track: Track, outcomes: Outcomes, context: HealthContext): Di
 
 /** Returns a stuck diagnosis, or an unknown one if an active run may not be progressing. */
 export function judgeActiveRuns(
-  track: Track,
-  outcomes: Outcomes,
+  track: RunSeries,
+  outcomes: RunOutcomes,
   context: HealthContext,
 ): Diagnosis | undefined {
   const current = judgeRuns(track, outcomes, context);

@@ -7,8 +7,15 @@ import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import { entryHealth } from './entry-health.ts';
 import { externalHealth } from './external-health.ts';
-import type { Diagnosis, Evidence, HealthContext, RunFacts, ScheduleHealth } from './health.ts';
-import { HEALTH_STATES, STATE_BY_REASON } from './health.ts';
+import {
+  type Diagnosis,
+  type Evidence,
+  HEALTH_STATES,
+  type HealthContext,
+  type RunFacts,
+  type ScheduleHealth,
+  STATE_BY_REASON,
+} from './health.ts';
 
 export interface HealthInput
   extends EntryList,

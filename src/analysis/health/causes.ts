@@ -1,9 +1,9 @@
-import type { Cause } from '#core/decide/pod-cause.ts';
 import {
   eventText,
   eventTime,
   excerpt,
   jobCause,
+  type PodCause,
   reasonText,
   warningsAbout,
 } from '#core/decide/pod-cause.ts';
@@ -14,9 +14,9 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Diagnosis, Evidence } from './health.ts';
-import type { Track } from './track.ts';
+import type { RunSeries } from './track.ts';
 
-export type Explained = Pick<Diagnosis, 'cause' | 'logs'>;
+export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs'>;
 
 /** Event reasons that are never a cause. Healthy CronJobs can have the first three, and Minutehand emits RunStuck. */
 const IGNORED_REASONS: readonly unknown[] = [
@@ -44,10 +44,10 @@ function namespaceOf({ metadata }: KubeObject): string {
 
 /** Finds a run's pods and diagnoses them. `pods` is undefined if the kind has none or they could not be read. */
 export function inspectRun(
-  track: Track,
+  track: RunSeries,
   run: Run,
   evidence: Evidence,
-): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: Cause | undefined } {
+): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: PodCause | undefined } {
   const selector = track.podsOf(run);
   if (selector === undefined) return {};
   const namespace = namespaceOf(run.object);
@@ -65,7 +65,7 @@ export function inspectRun(
 }
 
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
-export function explainRun(track: Track, run: Run, evidence: Evidence): Explained {
+export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
   const { cause } = inspectRun(track, run, evidence);
   const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
   const text = own || cause ? (cause?.text ?? '') : (latestWarning(run.object, evidence) ?? '');

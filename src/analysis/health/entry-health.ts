@@ -8,15 +8,19 @@ import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
-import type { Timing } from '#core/slot/timing.ts';
-import { unbound } from '#core/slot/timing.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { later, latestOf } from '#core/time/instant.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
+import { type Instant, later, latestOf } from '#core/time/instant.ts';
 import { latestWarning, statusMessage } from './causes.ts';
-import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
-import { futureAnchor, SUSPENDED, withProblem } from './health.ts';
-import { factsOf, judge } from './judge.ts';
-import type { Track } from './track.ts';
+import {
+  type Diagnosis,
+  futureAnchor,
+  type HealthContext,
+  type RunFacts,
+  SUSPENDED,
+  withProblem,
+} from './health.ts';
+import { diagnoseSeries, runFactsOf } from './judge.ts';
+import type { RunSeries } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
 
@@ -43,7 +47,7 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
     : dueWindowOfEntry(entry, timing).next(covered);
 }
 
-function absenceOf({ kind, schedule, runs }: Entry): Track['absence'] {
+function absenceOf({ kind, schedule, runs }: Entry): RunSeries['absence'] {
   // This kind is suspended by an annotation, whose removal leaves no trace, so the slots may have been skipped on
   // purpose.
   if (kind.suspension.field === undefined) return 'warning';
@@ -62,10 +66,10 @@ function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | und
   return runs.length > 0 || omitted[0] === undefined ? undefined : excerpt(omitted[0].what);
 }
 
-function trackOf(entry: Entry): Track {
+function trackOf(entry: Entry): RunSeries {
   const { kind, schedule, decision, runs } = entry;
   const timing = timingOf(decision);
-  const slots = timing && unbound(timing);
+  const slots = timing && withoutLowerBound(timing);
   const { object, recordedSuccess, recordedFailures } = schedule;
   return {
     object,
@@ -94,12 +98,12 @@ function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const { schedule, decision } = entry;
   const track = trackOf(entry);
   const timing = timingOf(decision);
-  if (schedule.suspended || timing === undefined) return { ...factsOf(track, context), ...SUSPENDED };
+  if (schedule.suspended || timing === undefined) return { ...runFactsOf(track, context), ...SUSPENDED };
   // Another scheduler may pin the same base slot with a different jitter.
   const plausible = 'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Infinity;
   if (schedule.anchor > (schedule.anchorFrom === 'status' ? context.now : plausible) + context.tolerance)
-    return { ...factsOf(track, context), ...futureAnchor(schedule.anchor) };
-  return judge(track, context);
+    return { ...runFactsOf(track, context), ...futureAnchor(schedule.anchor) };
+  return diagnoseSeries(track, context);
 }
 
 /** Earlier successes do not make a schedule healthy if a setting is ignored or its next run cannot succeed. */

@@ -1,26 +1,26 @@
 import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
+import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
-import type { Run } from '#core/run/phase.ts';
-import { isFinished } from '#core/run/phase.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
 import { entryHealth } from './entry-health.ts';
-import { type Triggers, trackOf } from './external-track.ts';
-import type { Diagnosis, HealthContext, RunFacts } from './health.ts';
+import { forecastOnlySeries, type TriggerGroup } from './external-track.ts';
 import {
+  type Diagnosis,
   futureAnchor,
   HEALTH_STATES,
+  type HealthContext,
   isUnhealthyReason,
   NO_OUTCOME,
+  type RunFacts,
   STATE_BY_REASON,
   SUCCEEDED,
   SUSPENDED,
   withProblem,
 } from './health.ts';
-import { factsOf, judge } from './judge.ts';
-import type { Track } from './track.ts';
+import { diagnoseSeries, runFactsOf } from './judge.ts';
+import type { RunSeries } from './track.ts';
 
 type Health = Diagnosis & RunFacts;
 type Listed = ReturnType<RunSource['read']> | undefined;
@@ -48,18 +48,18 @@ function notRecorded({ operator }: ForecastKind): Diagnosis {
  * Whether the run belongs to this trigger. If triggers share a run type, the one with the latest preceding slot
  * owns it.
  */
-function isStartedBy({ slot }: Run, [own]: Triggers, { triggers }: ForecastEntry): boolean {
+function isStartedBy({ slot }: Run, [own]: TriggerGroup, { triggers }: ForecastEntry): boolean {
   const rivals = own.progress ? [] : triggers.filter((other) => other !== own && other.runs === own.runs);
   return !slot || rivals.every((other) => (previousSlot(other, slot) ?? 0) <= (previousSlot(own, slot) ?? 0));
 }
 
-function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: HealthContext): Health {
+function judgeTriggers(entry: ForecastEntry, triggers: TriggerGroup, context: HealthContext): Health {
   const [{ progress, runs: source, range }] = triggers;
   const listed = source?.read(entry.schedule.object, context.referents);
   const read =
     listed?.state === 'read' ? listed.runs.filter((run) => isStartedBy(run, triggers, entry)) : undefined;
-  const track = trackOf(entry, triggers, read, context);
-  const counted = factsOf(track, context);
+  const track = forecastOnlySeries(entry, triggers, read, context);
+  const counted = runFactsOf(track, context);
   const facts =
     read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
   // A schedule that its operator stopped after a failure is failing, not suspended.
@@ -68,7 +68,7 @@ function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: Health
   if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
   const anchor = progress?.anchor ?? context.now;
   if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };
-  const health = { ...judge(track, context), ...facts };
+  const health = { ...diagnoseSeries(track, context), ...facts };
   const isVague = ['Succeeded', 'NoOutcome', 'NoRecentSuccess'].includes(health.reason);
   const gap = read && isVague ? findGap(entry, track, context) : undefined;
   return {
@@ -80,7 +80,7 @@ function judgeTriggers(entry: ForecastEntry, triggers: Triggers, context: Health
 /** Finds targets that the last slot skipped although none of its runs failed. */
 function findGap(
   { schedule }: ForecastEntry,
-  { runs, handled }: Track,
+  { runs, handled }: RunSeries,
   context: HealthContext,
 ): Diagnosis | undefined {
   if (handled === undefined || handled < (createdAt(schedule.object) ?? 0)) return undefined;
@@ -119,7 +119,7 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
   const created = createdAt(entry.schedule.object);
   const groups = [...Map.groupBy(entry.triggers, (trigger) => trigger.progress ?? trigger).values()];
   const all = groups.map((group) => {
-    const triggers = group as unknown as Triggers;
+    const triggers = group as unknown as TriggerGroup;
     const health = judgeTriggers(entry, triggers, context);
     const message = groups.length > 1 ? `${triggers[0].name}: ${health.message}` : health.message;
     // Rank a series that has never been due last, so that a new weekly check does not mask a healthy nightly backup.
@@ -139,7 +139,11 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
 function withDelegate(own: Health, cronJob: Health): Health {
   const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
   if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended')
-    return { ...own, ...withProblem(own, cronJob.reason === 'RunNotReady' ? cronJob : undefined), ...facts };
+    return {
+      ...own,
+      ...withProblem(own, cronJob.reason === 'RunNotReady' ? cronJob : undefined),
+      ...facts,
+    };
   return {
     ...own,
     ...cronJob,

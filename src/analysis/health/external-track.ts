@@ -1,21 +1,18 @@
 import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
+import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import type { RunRecord } from '#core/kind/forecast-kind.ts';
-import type { Run } from '#core/run/phase.ts';
-import { isFinished } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { instant, latestOf } from '#core/time/instant.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
+import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import type { HealthContext } from './health.ts';
-import { isOvertaken, type Track } from './track.ts';
+import { hasLaterSuccess, type RunSeries } from './track.ts';
 
 /** The time between an operator's record of a start and the creation of the run. */
 const CREATION_SECONDS = 300;
 
 /** Triggers that share their runs, such as the expressions of one CronWorkflow. */
-export type Triggers = readonly [CompiledTrigger, ...CompiledTrigger[]];
+export type TriggerGroup = readonly [CompiledTrigger, ...CompiledTrigger[]];
 
 /** An operator without run objects shows its active run in the schedule's status. */
 function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord | undefined): readonly Run[] {
@@ -38,14 +35,14 @@ function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord |
 function missedSlot(
   { schedule, delegate }: ForecastEntry,
   { progress, runs: source }: CompiledTrigger,
-  { runs, next }: Pick<Track, 'runs' | 'next'>,
+  { runs, next }: Pick<RunSeries, 'runs' | 'next'>,
   now: Instant,
 ): Instant | undefined {
   if (
     delegate ||
     schedule.conditional ||
     schedule.suspended ||
-    !runs.every((run) => isFinished(run) || isOvertaken(run, runs))
+    !runs.every((run) => isFinished(run) || hasLaterSuccess(run, runs))
   )
     return undefined;
   // Runs that the operator did not start, such as imported ones, do not show that it works.
@@ -62,12 +59,12 @@ function missedSlot(
  * Builds the run history of a forecast-only schedule.
  * @param read the run objects, if the kind has any and they could be read
  */
-export function trackOf(
+export function forecastOnlySeries(
   entry: ForecastEntry,
-  triggers: Triggers,
+  triggers: TriggerGroup,
   read: readonly Run[] | undefined,
   context: HealthContext,
-): Track {
+): RunSeries {
   const { schedule } = entry;
   const [{ progress, runs: source, compiled }] = triggers;
   const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
@@ -109,7 +106,7 @@ export function trackOf(
 }
 
 /** The last slot whose Job, in the CronJob that the operator generated, has ended. */
-function lastEndedSlot({ delegate }: ForecastEntry, previous: Track['previous']): Instant | undefined {
+function lastEndedSlot({ delegate }: ForecastEntry, previous: RunSeries['previous']): Instant | undefined {
   if (delegate?.schedule.anchorFrom !== 'status') return undefined;
   const { anchor } = delegate.schedule;
   return delegate.runs.every(isFinished) ? anchor : previous(instant(anchor - 1));

@@ -4,8 +4,7 @@ import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 const UNHEALTHY = ['invalid', 'stuck', 'overdue', 'failing'] as const;
 

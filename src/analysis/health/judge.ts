@@ -2,15 +2,20 @@ import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { spanText } from '#core/text/span-text.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant, instant, later, latestOf } from '#core/time/instant.ts';
+import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
 import { judgeActiveRuns } from './active-runs.ts';
-import type { Explained } from './causes.ts';
-import { deletedJobWarning, explainRun, latestWarning } from './causes.ts';
-import type { Diagnosis, HealthContext, RecentRun, RunFacts } from './health.ts';
-import { isUnhealthyReason, NO_OUTCOME, SUCCEEDED, withProblem } from './health.ts';
-import type { Outcomes, SlotSearch, Track } from './track.ts';
-import { byStart, outcomesOf } from './track.ts';
+import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
+import {
+  type Diagnosis,
+  type HealthContext,
+  isUnhealthyReason,
+  NO_OUTCOME,
+  type RecentRun,
+  type RunFacts,
+  SUCCEEDED,
+  withProblem,
+} from './health.ts';
+import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './track.ts';
 
 /** Every time zone differs from UTC by a multiple of this. */
 const ZONE_STEP = 900;
@@ -21,7 +26,7 @@ const RECENT_RUNS = 20;
  * zone, which no object shows. If the last start was off by a possible zone offset, later slots may be late by that
  * offset too.
  */
-function expectedSlots({ next, previous, handled, zone }: Track): SlotSearch {
+function expectedSlots({ next, previous, handled, zone }: RunSeries): SlotSearch {
   if (handled === undefined || zone !== 'UTC') return next;
   const started = instant(handled - (handled % 60));
   const offsets = [previous(started), next(started)]
@@ -37,8 +42,8 @@ function expectedSlots({ next, previous, handled, zone }: Track): SlotSearch {
     );
 }
 
-interface Judged extends Outcomes {
-  readonly track: Track;
+interface Judged extends RunOutcomes {
+  readonly track: RunSeries;
   readonly next: SlotSearch;
   readonly edited: Instant | undefined;
   readonly context: HealthContext;
@@ -59,7 +64,7 @@ function findOverdue({ track, next, edited, context }: Judged): Diagnosis | unde
 }
 
 /** Explains a failure whose run no longer exists. */
-function explainAbsence({ track, active: [run], lastSuccess, context: { evidence } }: Judged): Explained {
+function explainAbsence({ track, active: [run], lastSuccess, context: { evidence } }: Judged): CauseAndLogs {
   const ofRun = run && explainRun(track, run, evidence);
   if (ofRun?.cause !== undefined) return ofRun;
   return {
@@ -143,7 +148,7 @@ function judgeCoverage(judged: Judged): Diagnosis {
     : SUCCEEDED;
 }
 
-function recentRuns({ runs }: Track): readonly RecentRun[] {
+function recentRuns({ runs }: RunSeries): readonly RecentRun[] {
   return runs
     .filter(({ phase }) => phase !== 'inert')
     .sort(byStart)
@@ -156,8 +161,8 @@ function recentRuns({ runs }: Track): readonly RecentRun[] {
     }));
 }
 
-export function factsOf(
-  track: Track,
+export function runFactsOf(
+  track: RunSeries,
   { history }: HealthContext,
   { lastSuccess, consecutiveFailures, activeRun } = outcomesOf(track),
 ): RunFacts {
@@ -165,7 +170,7 @@ export function factsOf(
 }
 
 /** Judges a valid schedule that is not suspended. */
-export function judge(track: Track, context: HealthContext): Diagnosis & RunFacts {
+export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagnosis & RunFacts {
   const outcomes = outcomesOf(track);
   const edited = editedAt(track.object, context.now);
   const judged = { ...outcomes, track, next: expectedSlots(track), edited, context };
@@ -184,7 +189,7 @@ export function judge(track: Track, context: HealthContext): Diagnosis & RunFact
       : outcomes.failures.at(-1)?.failed;
   const last = failed && explainRun(track, failed, context.evidence).cause;
   return {
-    ...factsOf(track, context, outcomes),
+    ...runFactsOf(track, context, outcomes),
     ...diagnosis,
     ...(last && { cause: `an earlier run failed: ${last}` }),
   };

@@ -5,7 +5,7 @@ import { isHandedOver } from '#core/kind/handover.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { type Diagnosis, isUnhealthy, type ScheduleHealth, STATE_BY_REASON } from './health.ts';
 
@@ -43,7 +43,7 @@ function whyLeftOut(
   { kind, schedule: { object } }: Entry,
   { chart, isSelected }: Installation,
 ): string | undefined {
-  const [field, { namespace = '' }] = [fieldOf(kind.id), object.metadata];
+  const [field, { namespace = '' }] = [configKeyOf(kind.id), object.metadata];
   if (!isSelected(object)) return 'the configured namespaces or selector exclude it, so ticks ignore it';
   if (chart?.handover.includes(field) === false)
     return `ticks may not start its runs; add ${field} to the chart's value handover`;

@@ -2,11 +2,9 @@ import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant, formatOrNull } from '#core/time/instant.ts';
+import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import type { HealthDocument, StatusDocument } from '#schemas/status-schema.ts';
-import type { Diagnosis, ScheduleHealth } from './health.ts';
-import { countHealth } from './health.ts';
+import { countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
 
 export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];

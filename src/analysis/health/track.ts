@@ -1,15 +1,13 @@
 import { startOfRun } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { PodSelector, Run } from '#core/run/phase.ts';
-import { isFinished } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { later, latestOf } from '#core/time/instant.ts';
+import { isFinished, type PodSelector, type Run } from '#core/run/phase.ts';
+import { type Instant, later, latestOf } from '#core/time/instant.ts';
 import type { RunFacts } from './health.ts';
 
 export type SlotSearch = (at: Instant) => Instant | undefined;
 
 /** A series of slots and its runs, in the form that health checks use for every kind. */
-export interface Track {
+export interface RunSeries {
   readonly object: KubeObject;
   readonly runs: readonly Run[];
   /** Runs of other schedules that hold the due slot. */
@@ -48,7 +46,7 @@ interface Attempt {
   readonly failed: Run | undefined;
 }
 
-export interface Outcomes extends RunFacts {
+export interface RunOutcomes extends RunFacts {
   readonly consecutiveFailures: number;
   /** The failed attempts since the last success, oldest first. */
   readonly failures: readonly Attempt[];
@@ -73,12 +71,12 @@ export function byStart(a: Run, b: Run): number {
   return (startOfRun(a) ?? 0) - (startOfRun(b) ?? 0);
 }
 
-export function isOvertaken({ slot = Infinity as Instant }: Run, runs: readonly Run[]): boolean {
+export function hasLaterSuccess({ slot = Infinity as Instant }: Run, runs: readonly Run[]): boolean {
   return runs.some((other) => other.phase === 'succeeded' && (other.slot ?? 0) > slot);
 }
 
 /** Combines the runs that still exist with the status, which may lag behind them. */
-export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: Track): Outcomes {
+export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: RunSeries): RunOutcomes {
   const attempts = finishedAttempts(runs);
   const index = attempts.findLastIndex(({ failed }) => !failed);
   const success = attempts[index];
@@ -88,7 +86,7 @@ export function outcomesOf({ runs, recordedSuccess, recordedFailures = 0 }: Trac
   const isStatusStale = success !== undefined && success.slot > (recordedSuccess ?? 0);
   const unfinished = runs.filter((run) => !isFinished(run)).sort(byStart);
   const { active = [], leftovers = [] } = Object.groupBy(unfinished, (run) =>
-    isOvertaken(run, runs) ? 'leftovers' : 'active',
+    hasLaterSuccess(run, runs) ? 'leftovers' : 'active',
   );
   const [oldest] = unfinished;
   return {

@@ -1,13 +1,13 @@
 import { type HealthState, isUnhealthy } from '#analysis/health/health.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { noteOf, type Observation } from './observation.ts';
+import { type HealthObservation, noteOf } from './observation.ts';
 
 /** `unrouted`: the sink's filters no longer match. `unknown`: the kind records no outcomes, so it cannot recover. */
 export const ENDINGS = ['recovered', 'suspended', 'muted', 'deleted', 'unrouted', 'unknown'] as const;
-export type Ending = (typeof ENDINGS)[number];
+export type AlertEndReason = (typeof ENDINGS)[number];
 
-export const PROGRESS = ['new', 'sent', 'closed'] as const;
+export const ALERT_DELIVERY_STATES = ['new', 'sent', 'closed'] as const;
 
 /** A period in which a schedule is unhealthy, tracked separately for each notification sink. */
 export interface Alert {
@@ -18,9 +18,9 @@ export interface Alert {
   readonly reason: string;
   readonly since: Instant;
   /** The sink has received nothing (`new`), the start (`sent`), or also the end (`closed`). */
-  readonly progress: (typeof PROGRESS)[number];
+  readonly progress: (typeof ALERT_DELIVERY_STATES)[number];
   readonly flapping: boolean;
-  readonly ending?: Ending | undefined;
+  readonly ending?: AlertEndReason | undefined;
   /** The time of the ending. Without one, the time since which a flapping schedule is healthy. */
   readonly at?: Instant | undefined;
   /** Describes a `new` alert, in case it ends before the sink receives it. */
@@ -31,8 +31,8 @@ export interface Alert {
 export interface View {
   readonly now: Instant;
   /** By `keyId`, worst first. */
-  readonly observations: ReadonlyMap<string, Observation>;
-  readonly isRouted: (observation: Observation) => boolean;
+  readonly observations: ReadonlyMap<string, HealthObservation>;
+  readonly isRouted: (observation: HealthObservation) => boolean;
   /** Whether the tick would have seen this schedule if it existed. */
   readonly covers: (key: ObjectKey) => boolean;
   /** The space for this sink's alerts in the stored state. */
@@ -54,7 +54,7 @@ export function keyOfId(id: string): ObjectKey {
 }
 
 /** Unknown health and an incomplete read do not end an alert. */
-function endingOf(id: string, { observations, covers, isRouted }: View): Ending | undefined {
+function endingOf(id: string, { observations, covers, isRouted }: View): AlertEndReason | undefined {
   const seen = observations.get(id);
   if (seen === undefined) return covers(keyOfId(id)) ? 'deleted' : undefined;
   if (seen.reason === 'Deleting') return 'deleted';
@@ -65,11 +65,11 @@ function endingOf(id: string, { observations, covers, isRouted }: View): Ending 
   return seen.reason === 'NotRecorded' ? 'unknown' : undefined;
 }
 
-function isFiring(seen: Observation | undefined, { isRouted }: View): seen is Observation {
+function isFiring(seen: HealthObservation | undefined, { isRouted }: View): seen is HealthObservation {
   return seen !== undefined && isUnhealthy(seen.health) && !seen.isMuted && isRouted(seen);
 }
 
-function open(id: string, { health, reason }: Observation, now: Instant): Alert {
+function open(id: string, { health, reason }: HealthObservation, now: Instant): Alert {
   return { id, health, reason, since: now, progress: 'new', flapping: false };
 }
 

@@ -10,7 +10,7 @@ import { groupOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** A schedule's health as notifications use it. */
-export interface Observation {
+export interface HealthObservation {
   readonly key: ObjectKey;
   readonly health: HealthState;
   readonly reason: string;
@@ -47,11 +47,11 @@ const REJECTED = {
 } as const;
 
 /** Indexes the rows by `keyId`. A rejected write makes its schedule unhealthy at once. */
-export function observe(
+export function toHealthObservations(
   rows: readonly ScheduleHealth[],
   rejected: ReadonlyMap<string, string>,
   now: Instant,
-): ReadonlyMap<string, Observation> {
+): ReadonlyMap<string, HealthObservation> {
   return new Map(
     rows.map(({ key, state: health, reason, message, cause, logs, metadata }) => {
       const rejection = health === 'suspended' ? undefined : rejected.get(keyId(key));
@@ -69,7 +69,7 @@ export function observe(
 }
 
 /** Returns a masked and shortened description of the problem, which is safe to store. */
-export function noteOf({ message, cause }: Observation): string {
+export function noteOf({ message, cause }: HealthObservation): string {
   return maskText(cause ?? message, newMask())
     .slice(0, 200)
     .toWellFormed();

@@ -21,7 +21,7 @@ export interface AlertEvent {
   readonly missed: boolean;
 }
 
-export interface Message {
+export interface NotificationMessage {
   readonly events: readonly AlertEvent[];
   /** The number of unhealthy schedules that have no alert, because the state is full. */
   readonly untracked: number;
@@ -49,7 +49,7 @@ export interface SinkPolicy {
 /** A sink's state before and after it accepts the message. */
 export interface Outbox {
   readonly unsent: SinkState;
-  readonly message: Message | undefined;
+  readonly message: NotificationMessage | undefined;
   readonly sent: SinkState;
 }
 

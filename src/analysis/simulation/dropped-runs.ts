@@ -2,23 +2,23 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
-import type { Account } from './ledger.ts';
+import type { SlotOutcomeSummary } from './slot-recorder.ts';
 import type { QueuedRuns } from './tally.ts';
 
 interface Outcome {
   readonly key: ObjectKey;
-  readonly account: Account;
+  readonly account: SlotOutcomeSummary;
   readonly queued: readonly QueuedRuns[];
   readonly droppedByLimit?: number;
 }
 
 /** Whether the schedule both waited for a pool and had slots that expired. */
-export function mayHaveDropped({ queued, account }: Outcome): boolean {
+export function mayHaveLostSlotsToPool({ queued, account }: Outcome): boolean {
   return queued.length > 0 && (account.fates.expired ?? 0) > 0;
 }
 
 /** Adds the number of slots that expired only because of a pool, from a second simulation without limits. */
-export function withDropped<T extends Outcome>(
+export function withLostSlots<T extends Outcome>(
   schedules: readonly T[],
   unlimited: readonly Outcome[],
 ): readonly T[] {
@@ -27,7 +27,7 @@ export function withDropped<T extends Outcome>(
     const { expired = 0, fired = 0 } = one.account.fates;
     const free = byId.get(keyId(one.key));
     const dropped = Math.min(expired - (free?.expired ?? 0), (free?.fired ?? 0) - fired);
-    return mayHaveDropped(one) && dropped > 0 ? { ...one, droppedByLimit: dropped } : one;
+    return mayHaveLostSlotsToPool(one) && dropped > 0 ? { ...one, droppedByLimit: dropped } : one;
   });
 }
 

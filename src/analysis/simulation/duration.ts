@@ -36,7 +36,7 @@ function median(values: readonly number[]): number {
 }
 
 /** Returns the median duration of finished managed Jobs, if there are any. */
-export function durationByParts(ended: readonly number[]): RunDuration | undefined {
+export function medianJobDuration(ended: readonly number[]): RunDuration | undefined {
   return ended.length === 0 ? undefined : { seconds: median(ended), from: 'parts', runs: ended.length };
 }
 

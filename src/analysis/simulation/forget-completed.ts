@@ -2,7 +2,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import type { Schedule, Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
-import type { Course } from './course.ts';
+import type { SimState } from './state.ts';
 
 /** Run names have minute precision, so a slot within a minute can still collide with this run. */
 const MINUTE = 60;
@@ -26,13 +26,13 @@ function isLimited({ history }: Schedule, { phase }: Run): boolean {
  * Drops finished, recorded runs that no decision needs, so that long histories do not slow every tick.
  * Managed Jobs are kept, because their deletion time is reported.
  */
-export function forgetCompleted(
-  { world, input, orders }: Pick<Course, 'world' | 'input' | 'orders'>,
+export function dropCompletedRuns(
+  { cluster: world, input, orders }: Pick<SimState, 'cluster' | 'input' | 'orders'>,
   entry: Entry,
 ): void {
   const { kind, schedule, runs } = entry;
   const spent = runs.filter(
-    (run) => isNoLongerNeeded(entry, run, input.settings) && orders?.plays(run.object) !== true,
+    (run) => isNoLongerNeeded(entry, run, input.settings) && orders?.simulates(run.object) !== true,
   );
   if (spent.length === 0) return;
   const isJudged = schedule.judged(runs);

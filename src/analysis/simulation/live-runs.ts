@@ -3,7 +3,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { RunIndex } from '#core/run/run-index.ts';
 
 /** A mutable set of the runs of one type. */
-export interface LiveRuns {
+export interface MutableRunIndex {
   readonly index: RunIndex;
   readonly find: (id: string) => KubeObject | undefined;
   readonly all: () => Iterable<KubeObject>;
@@ -17,10 +17,10 @@ const NONE: readonly KubeObject[] = [];
  * An incrementally updated equivalent of `indexRuns`.
  * @param keysOf see `ScheduleKind.runKeys`
  */
-export function liveRuns(
+export function newMutableRunIndex(
   keysOf: (run: KubeObject) => readonly string[],
   incomplete: RunIndex['incomplete'],
-): LiveRuns {
+): MutableRunIndex {
   const byId = new Map<string, KubeObject>();
   const byName = new Map<string, KubeObject>();
   const byKey = new Map<string, Map<string, KubeObject>>();

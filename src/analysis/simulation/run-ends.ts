@@ -5,10 +5,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { type Course, type Line, planEnding, wakeWatchers } from './course.ts';
+import { kindsByRun } from './cluster.ts';
 import { durationOf } from './duration.ts';
 import { joinPool } from './pools.ts';
-import { kindsByRun } from './world.ts';
+import { type SimState, type SimulatedSchedule, scheduleRunEnd, wakeWatchers } from './state.ts';
 
 /** Returns the end of a run that is active at the start. If it is already overdue, its duration starts again. */
 function endOfKnown(run: KubeObject, seconds: number, from: Instant): Instant {
@@ -18,10 +18,10 @@ function endOfKnown(run: KubeObject, seconds: number, from: Instant): Instant {
 }
 
 function linesOfRuns(
-  lines: Course['lines'],
+  lines: SimState['schedules'],
   entries: Reconciliation['entries'],
-): ReadonlyMap<KubeObject, Line> {
-  const owners = new Map<KubeObject, Line>();
+): ReadonlyMap<KubeObject, SimulatedSchedule> {
+  const owners = new Map<KubeObject, SimulatedSchedule>();
   for (const [id, entry] of entries) {
     const line = lines.get(id);
     if (line && entry.decision) for (const { object } of entry.runs) owners.set(object, line);
@@ -35,8 +35,8 @@ function isRunning({ phaseOf }: ScheduleKind, run: KubeObject): boolean {
 }
 
 /** Schedules the end of each initially active run. A run with an unknown phase never ends. */
-export function planKnownEnds(sim: Course, entries: Reconciliation['entries']): void {
-  const { input, world, lines, orders } = sim;
+export function scheduleInitialRunEnds(sim: SimState, entries: Reconciliation['entries']): void {
+  const { input, cluster: world, schedules: lines, orders } = sim;
   const owners = linesOfRuns(lines, entries);
   const played = new Set<string>();
   for (const order of input.played?.orders ?? []) {
@@ -55,14 +55,14 @@ export function planKnownEnds(sim: Course, entries: Reconciliation['entries']): 
       const { seconds } = line?.duration ?? durationOf(kind, [], input.durations);
       if (joinPool(sim, { kind, run, line, seconds })) continue;
       const at = endOfKnown(run, Math.max(1, seconds), input.from);
-      planEnding(sim, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
+      scheduleRunEnd(sim, { type, id: keyId(keyOf(run)), uid: run.metadata.uid, at, line });
     }
   }
 }
 
 /** Finishes the runs that end by this tick. Call it before deciding the tick. */
-export function endRuns(sim: Course, tick: Instant): void {
-  const { world, endings, input } = sim;
+export function finishDueRuns(sim: SimState, tick: Instant): void {
+  const { cluster: world, endings, input } = sim;
   const due = (endings.get(tick) ?? []).sort((a, b) => a.at - b.at);
   endings.delete(tick);
   for (const { type, id, uid, at, line } of due) {
@@ -70,6 +70,6 @@ export function endRuns(sim: Course, tick: Instant): void {
     if (run === undefined || run.metadata.uid !== uid) continue;
     const isStopped = run.metadata.deletionTimestamp !== undefined;
     wakeWatchers(sim, world.end(run, type, at, input.end), tick);
-    if (!isStopped) line?.ledger.ended(at, input.end === 'succeeded');
+    if (!isStopped) line?.recorder.ended(at, input.end === 'succeeded');
   }
 }

@@ -1,5 +1,5 @@
 import type { Entry } from '#core/decide/settle.ts';
-import { ifDecided } from '#core/forecast/entries.ts';
+import { asDecidedEntry } from '#core/forecast/entries.ts';
 import type { RetentionForecast, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
@@ -10,20 +10,26 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
-import { minuteGrid, openAgenda } from './agenda.ts';
-import { addTo, type Course, type Line, type SimulationInput, watchKey } from './course.ts';
-import { mayHaveDropped, withDropped } from './dropped-runs.ts';
-import { type Durations, durationByParts, durationOf, type RunDuration } from './duration.ts';
-import { forgetCompleted } from './forget-completed.ts';
-import { type Account, openLedger } from './ledger.ts';
-import type { OrderAccount } from './orders/diary.ts';
-import { openOrders } from './orders/orders.ts';
-import { closePools, startQueued } from './pools.ts';
-import { endRuns, planKnownEnds } from './run-ends.ts';
+import { newSimulatedCluster } from './cluster.ts';
+import { mayHaveLostSlotsToPool, withLostSlots } from './dropped-runs.ts';
+import { type Durations, durationOf, medianJobDuration, type RunDuration } from './duration.ts';
+import { dropCompletedRuns } from './forget-completed.ts';
+import type { OrderSummary } from './orders/order-recorder.ts';
+import { newOrderSimulator } from './orders/orders.ts';
+import { recordRemainingWaits, startQueued } from './pools.ts';
+import { finishDueRuns, scheduleInitialRunEnds } from './run-ends.ts';
+import { newSlotRecorder, type SlotOutcomeSummary } from './slot-recorder.ts';
+import {
+  addToSetMap,
+  type SimState,
+  type SimulatedSchedule,
+  type SimulationInput,
+  watchKey,
+} from './state.ts';
 import type { QueuedRuns } from './tally.ts';
-import { dueSlotsOf, nextTurn } from './wake.ts';
-import { openWorld } from './world.ts';
-import { writeSchedule } from './write-schedule.ts';
+import { dueSlotsOf, nextWakeTime } from './wake.ts';
+import { everyMinuteTicks, newWakeQueue } from './wake-queue.ts';
+import { applyScheduleChanges } from './write-schedule.ts';
 
 export interface ScheduleSimulation {
   readonly type: ResourceType;
@@ -33,7 +39,7 @@ export interface ScheduleSimulation {
   readonly duration?: RunDuration;
   /** Its runs are managed Jobs, which end with their pods. */
   readonly byParts?: true;
-  readonly account: Account;
+  readonly account: SlotOutcomeSummary;
   /** The pools for which its runs waited, longest wait first. */
   readonly queued: readonly QueuedRuns[];
   /** Slots that expired only because runs waited for a pool. */
@@ -50,7 +56,7 @@ export interface Simulation {
   readonly decidedTicks: number;
   readonly schedules: readonly ScheduleSimulation[];
   /** In the order in which they were seen. */
-  readonly orders: readonly OrderAccount[];
+  readonly orders: readonly OrderSummary[];
 }
 
 /** Manages every kind and disables retention, which does not affect slots. */
@@ -60,7 +66,7 @@ function simulatedSettings(settings: Settings, kinds: readonly ScheduleKind[]): 
 }
 
 function decideTick(
-  { input, world }: Pick<Course, 'input' | 'world'>,
+  { input, cluster: world }: Pick<SimState, 'input' | 'cluster'>,
   now: Instant,
   ids?: ReadonlySet<string>,
 ): Reconciliation {
@@ -69,17 +75,17 @@ function decideTick(
   return reconcile(extend === undefined ? seen : { ...seen, extend });
 }
 
-function lookAhead(sim: Course, id: string, entry: Entry, tick: Instant): void {
+function lookAhead(sim: SimState, id: string, entry: Entry, tick: Instant): void {
   const { agenda, waiting, input, tickAt } = sim;
   const type = typeId(entry.kind.run);
   const isWaiting = entry.decision.state !== 'suspended' && dueSlotsOf(entry.decision) !== undefined;
-  if (isWaiting) addTo(waiting, type, id);
+  if (isWaiting) addToSetMap(waiting, type, id);
   else waiting.get(type)?.delete(id);
-  agenda.wake(id, tickAt(nextTurn(entry, input.settings.graceSeconds, tick)));
+  agenda.wake(id, tickAt(nextWakeTime(entry, input.settings.graceSeconds, tick)));
 }
 
-function runTick(sim: Course, tick: Instant, ids?: ReadonlySet<string>): void {
-  const { lines, agenda, tickAt } = sim;
+function runTick(sim: SimState, tick: Instant, ids?: ReadonlySet<string>): void {
+  const { schedules: lines, agenda, tickAt } = sim;
   const reconciliation = decideTick(sim, tick, ids);
   const { schedules, diagnostics } = reconciliation.changeSet;
   // Deferred changes are retried in the next tick, and the diagnostic does not identify their schedule.
@@ -90,11 +96,11 @@ function runTick(sim: Course, tick: Instant, ids?: ReadonlySet<string>): void {
     const line = lines.get(id);
     if (entry?.decision === undefined || line === undefined) continue;
     const { decision } = entry;
-    line.ledger.record(tick, entry, schedule);
+    line.recorder.record(tick, entry, schedule);
     if ('timing' in decision) line.zone = decision.timing?.zone;
-    const wrote = writeSchedule(sim, reconciliation, schedule, tick);
+    const wrote = applyScheduleChanges(sim, reconciliation, schedule, tick);
     const isLeftOver = isShort || decision.state === 'deferred';
-    if (!isLeftOver) forgetCompleted(sim, entry);
+    if (!isLeftOver) dropCompletedRuns(sim, entry);
     if (wrote || isLeftOver) agenda.wake(id, tickAt(instant(tick + 1)));
     else lookAhead(sim, id, entry, tick);
   }
@@ -104,11 +110,11 @@ function initialSchedules(
   { changeSet, entries }: Reconciliation,
   durations: Durations,
   referents: Referents,
-): ReadonlyMap<string, Line> {
+): ReadonlyMap<string, SimulatedSchedule> {
   return new Map(
     changeSet.schedules.map((changes) => {
       const id = keyId(changes.key);
-      const entry = ifDecided(entries.get(id));
+      const entry = asDecidedEntry(entries.get(id));
       const queue = entry?.kind.lifecycle.queue;
       const duration =
         entry &&
@@ -122,7 +128,7 @@ function initialSchedules(
         id,
         {
           changes,
-          ledger: openLedger(),
+          recorder: newSlotRecorder(),
           schedule: entry?.schedule,
           duration,
           queued: new Map(),
@@ -133,14 +139,14 @@ function initialSchedules(
   );
 }
 
-function initialState(input: SimulationInput, beginning: Instant, tickAt: Course['tickAt']): Course {
-  const world = openWorld(input.observed, input.kinds, input.played?.driver.orders);
-  const first = decideTick({ input, world }, beginning);
-  const open: Omit<Course, 'orders'> = {
+function initialState(input: SimulationInput, beginning: Instant, tickAt: SimState['tickAt']): SimState {
+  const world = newSimulatedCluster(input.observed, input.kinds, input.played?.driver.orders);
+  const first = decideTick({ input, cluster: world }, beginning);
+  const open: Omit<SimState, 'orders'> = {
     input,
-    world,
-    agenda: openAgenda(),
-    lines: initialSchedules(first, input.durations, world.referents),
+    cluster: world,
+    agenda: newWakeQueue(),
+    schedules: initialSchedules(first, input.durations, world.referents),
     watchers: new Map(),
     waiting: new Map(),
     endings: new Map(),
@@ -148,15 +154,15 @@ function initialState(input: SimulationInput, beginning: Instant, tickAt: Course
     tickAt,
   };
   const { played } = input;
-  const sim: Course = {
+  const sim: SimState = {
     ...open,
-    orders: played === undefined ? undefined : openOrders(open, played),
+    orders: played === undefined ? undefined : newOrderSimulator(open, played),
   };
   for (const [id, { kind, schedule, decision }] of first.entries) {
     if (decision === undefined) continue;
-    for (const key of schedule.ownKeys) addTo(sim.watchers, watchKey(typeId(kind.run), key), id);
+    for (const key of schedule.ownKeys) addToSetMap(sim.watchers, watchKey(typeId(kind.run), key), id);
   }
-  planKnownEnds(sim, first.entries);
+  scheduleInitialRunEnds(sim, first.entries);
   return sim;
 }
 
@@ -176,15 +182,15 @@ export function simulate(given: SimulationInput): Simulation {
 export function* simulateStepwise(given: SimulationInput): Generator<Instant, Simulation> {
   const { from, until, kinds } = given;
   const input = { ...given, settings: simulatedSettings(given.settings, kinds) };
-  const grid = minuteGrid(input.tickOffsetSeconds);
+  const grid = everyMinuteTicks(input.tickOffsetSeconds);
   const beginning = grid.tickAt(from);
   const sim = initialState(input, beginning, grid.tickAt);
   const { orders } = sim;
   let decidedTicks = 0;
   for (let tick = beginning; tick < until; tick = grid.after(tick)) {
-    endRuns(sim, tick);
+    finishDueRuns(sim, tick);
     startQueued(sim, tick);
-    orders?.endParts(tick);
+    orders?.finishPods(tick);
     const ids = sim.agenda.take(tick);
     const isFirst = tick === beginning;
     if (isFirst || ids.size > 0) runTick(sim, tick, isFirst ? undefined : ids);
@@ -194,34 +200,44 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
     decidedTicks += 1;
     yield tick;
   }
-  closePools(sim);
+  recordRemainingWaits(sim);
   const accounts = orders?.close(until) ?? [];
   const bySchedule = Map.groupBy(accounts, ({ schedule }) => schedule && keyId(schedule));
-  const schedules = [...sim.lines].map(([id, line]) =>
+  const schedules = [...sim.schedules].map(([id, line]) =>
     withRetention(concluded(line, bySchedule.get(id) ?? [], until), line, input),
   );
-  const unlimited = schedules.some(mayHaveDropped)
+  const unlimited = schedules.some(mayHaveLostSlotsToPool)
     ? simulate({ ...given, ignoresPools: true }).schedules
     : [];
-  return { from, until, decidedTicks, schedules: withDropped(schedules, unlimited), orders: accounts };
+  return {
+    from,
+    until,
+    decidedTicks,
+    schedules: withLostSlots(schedules, unlimited),
+    orders: accounts,
+  };
 }
 
 /** Replaces the assumed duration with the measured one for managed Jobs. */
 function measured(
-  line: Line,
-  orders: readonly OrderAccount[],
+  line: SimulatedSchedule,
+  orders: readonly OrderSummary[],
 ): Pick<ScheduleSimulation, 'duration' | 'byParts'> {
   const byParts = orders.length > 0;
   const took = orders.flatMap(({ made, endedAt }) =>
     made === undefined || endedAt === undefined ? [] : [endedAt - made],
   );
   const recorded = line.duration?.from === 'history' ? line.duration : undefined;
-  const duration = byParts ? (durationByParts(took) ?? recorded) : line.duration;
+  const duration = byParts ? (medianJobDuration(took) ?? recorded) : line.duration;
   return { ...(duration === undefined ? {} : { duration }), ...(byParts ? { byParts } : {}) };
 }
 
-function concluded(line: Line, orders: readonly OrderAccount[], until: Instant): ScheduleSimulation {
-  const { changes, ledger, zone } = line;
+function concluded(
+  line: SimulatedSchedule,
+  orders: readonly OrderSummary[],
+  until: Instant,
+): ScheduleSimulation {
+  const { changes, recorder: ledger, zone } = line;
   const { type, key, verdict } = changes;
   const isIdle = line.duration === undefined || verdict.code === 'invalid' || verdict.code === 'deleting';
   return {
@@ -237,7 +253,7 @@ function concluded(line: Line, orders: readonly OrderAccount[], until: Instant):
 
 function withRetention(
   result: ScheduleSimulation,
-  { schedule }: Line,
+  { schedule }: SimulatedSchedule,
   { end, until }: SimulationInput,
 ): ScheduleSimulation {
   if (schedule?.forecastRetention === undefined) return result;

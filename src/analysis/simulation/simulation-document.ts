@@ -7,7 +7,7 @@ import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { RunDuration } from './duration.ts';
 import { type JobsDocument, toJobsDocument } from './orders/order-document.ts';
 import type { ScheduleSimulation, Simulation } from './simulate.ts';
-import type { HeldTime, MissedSlots, Moments, OutcomeCode } from './tally.ts';
+import type { HeldTime, MissedSlots, OutcomeCode, TimeSeriesSummary } from './tally.ts';
 import { simulationTotals } from './totals.ts';
 
 interface GapDocument {
@@ -94,11 +94,11 @@ export interface SimulationDocument {
   readonly jobs?: JobsDocument;
 }
 
-function gapDocument({ from, until }: NonNullable<Moments['longestGap']>): GapDocument {
+function gapDocument({ from, until }: NonNullable<TimeSeriesSummary['longestGap']>): GapDocument {
   return { seconds: until - from, from: formatInstant(from), until: formatInstant(until) };
 }
 
-function momentsDocument({ count, first, last, longestGap }: Moments): MomentsDocument {
+function momentsDocument({ count, first, last, longestGap }: TimeSeriesSummary): MomentsDocument {
   return {
     count,
     ...(first === undefined ? {} : { first: formatInstant(first) }),

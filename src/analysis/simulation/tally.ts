@@ -1,5 +1,5 @@
 import type { VerdictCode } from '#core/model/verdict.ts';
-import type { Pool } from '#core/run/lifecycle.ts';
+import type { ConcurrencyPool } from '#core/run/lifecycle.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** A slot's last verdict, or `superseded` by a later slot, or `ran` before the simulation. */
@@ -36,28 +36,28 @@ export interface HeldTime {
 
 /** The time that a schedule's runs waited for one pool. */
 export interface QueuedRuns {
-  readonly pool: Pool;
+  readonly pool: ConcurrencyPool;
   readonly runs: number;
   readonly longestSeconds: number;
 }
 
 /** An interval without a start or without a success. */
-export interface Gap {
+export interface TimeGap {
   readonly from: Instant;
   readonly until: Instant;
 }
 
 /** Summarizes a series of times, including the longest gap. */
-export interface Moments {
+export interface TimeSeriesSummary {
   readonly count: number;
   readonly first?: Instant;
   readonly last?: Instant;
-  readonly longestGap?: Gap;
+  readonly longestGap?: TimeGap;
 }
 
-export const NO_MOMENTS: Moments = { count: 0 };
+export const EMPTY_TIME_SERIES: TimeSeriesSummary = { count: 0 };
 
-export function withMoment(moments: Moments, at: Instant): Moments {
+export function addToTimeSeries(moments: TimeSeriesSummary, at: Instant): TimeSeriesSummary {
   const { count, first = at, last, longestGap } = moments;
   const gap = last === undefined ? undefined : { from: last, until: at };
   const longest =

@@ -1,5 +1,5 @@
-import type { Account } from './ledger.ts';
 import type { ScheduleSimulation } from './simulate.ts';
+import type { SlotOutcomeSummary } from './slot-recorder.ts';
 import type { HeldTime, OutcomeCode } from './tally.ts';
 
 export interface SimulationTotals {
@@ -23,7 +23,7 @@ function addHeld(a: HeldTime | undefined, b: HeldTime): HeldTime {
   return { slots: (a?.slots ?? 0) + b.slots, seconds: (a?.seconds ?? 0) + b.seconds };
 }
 
-function sum(accounts: readonly Account[], of: (account: Account) => number): number {
+function sum(accounts: readonly SlotOutcomeSummary[], of: (account: SlotOutcomeSummary) => number): number {
   return accounts.reduce((total, account) => total + of(account), 0);
 }
 

@@ -1,7 +1,7 @@
 import type { Entry } from '#core/decide/settle.ts';
 import type { Decision } from '#core/kind/kind.ts';
 import { isFinished } from '#core/run/phase.ts';
-import { type DueSlots, type LatenessRule, wantedUntil } from '#core/slot/decide-slot.ts';
+import { type DueSlots, type LatenessRule, slotDeadline } from '#core/slot/decide-slot.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 
 export function dueSlotsOf(decision: Decision): DueSlots | undefined {
@@ -34,13 +34,13 @@ function nextOf(decision: Decision): Instant | undefined {
 /** Returns the times at which due slots expire. */
 function expiries(owed: DueSlots, rule: LatenessRule): readonly (Instant | undefined)[] {
   return [owed.slot, owed.oldest, owed.expired?.next].map((slot) => {
-    const until = slot === undefined ? undefined : wantedUntil(slot, rule);
+    const until = slot === undefined ? undefined : slotDeadline(slot, rule);
     return until === undefined ? undefined : instant(until + 1);
   });
 }
 
 /** Returns the next time at which an idle schedule's decision can change by itself: a slot, a deadline or a TTL. */
-export function nextTurn(
+export function nextWakeTime(
   { kind, schedule, decision, runs }: Entry,
   graceSeconds: number,
   now: Instant,

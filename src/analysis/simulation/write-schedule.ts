@@ -6,22 +6,22 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { type Course, wakeWatchers } from './course.ts';
-import { launch } from './pools.ts';
+import { launchRun } from './pools.ts';
+import { type SimState, wakeWatchers } from './state.ts';
 
 const DELETED: DeleteOutcome = { state: 'deleted' };
 
-function start(sim: Course, owner: string, change: CreateChange, tick: Instant): KubeObject {
-  const { world, tickAt } = sim;
-  const line = sim.lines.get(owner);
+function start(sim: SimState, owner: string, change: CreateChange, tick: Instant): KubeObject {
+  const { cluster: world, tickAt } = sim;
+  const line = sim.schedules.get(owner);
   const created = world.create(change, tick);
-  if (sim.orders?.plays(created) === true) {
+  if (sim.orders?.simulates(created) === true) {
     sim.orders.add({ object: created, type: change.type }, line, tickAt(instant(tick + 1)));
     return created;
   }
   const kind = sim.input.kinds.find(({ run }) => typeId(run) === typeId(change.type));
   if (kind !== undefined)
-    launch(sim, { kind, run: created, line, seconds: line?.duration?.seconds ?? 0 }, tick);
+    launchRun(sim, { kind, run: created, line, seconds: line?.duration?.seconds ?? 0 }, tick);
   return created;
 }
 
@@ -29,13 +29,13 @@ function start(sim: Course, owner: string, change: CreateChange, tick: Instant):
  * Applies a schedule's changes, assuming that every write succeeds.
  * @returns whether there were any changes
  */
-export function writeSchedule(
-  sim: Course,
+export function applyScheduleChanges(
+  sim: SimState,
   reconciliation: Reconciliation,
   schedule: ScheduleChanges,
   tick: Instant,
 ): boolean {
-  const { world } = sim;
+  const { cluster: world } = sim;
   const owner = keyId(schedule.key);
   const next = sim.tickAt(instant(tick + 1));
   const made: KubeObject[] = [];

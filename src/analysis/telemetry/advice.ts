@@ -3,7 +3,7 @@ import { keyId } from '#core/object/key.ts';
 import type { TickOutcome } from './tick-record.ts';
 
 /** Drops diagnostics that the log would repeat every minute: those about absent kinds and observed schedules. */
-export function withoutAdvice(
+export function withoutRepetitiveDiagnostics(
   diagnostics: readonly Diagnostic[],
   { changeSet }: TickOutcome,
 ): readonly Diagnostic[] {

@@ -1,5 +1,4 @@
-import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
-import { isError } from '#core/model/diagnostic.ts';
+import { type Diagnostic, type DiagnosticCode, isError } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { TickOutcome } from './tick-record.ts';
 

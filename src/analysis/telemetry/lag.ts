@@ -1,7 +1,7 @@
 import { type Instant, instant } from '#core/time/instant.ts';
 
 /** A range of minutes, identified by their start times. */
-export interface Minutes {
+export interface MinuteRange {
   readonly first: Instant;
   readonly last: Instant;
 }
@@ -13,7 +13,7 @@ export interface Lag {
   /** The number of minutes without a completed tick. */
   readonly missedMinutes: number;
   /** Set if `missedMinutes` is above 0. */
-  readonly missed?: Minutes;
+  readonly missed?: MinuteRange;
   /** Above 0 if the clock is earlier than `lastCompleted`. */
   readonly secondsBack: number;
 }

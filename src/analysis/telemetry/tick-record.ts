@@ -7,11 +7,11 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Lag } from './lag.ts';
 
-export const PHASES = ['read', 'decide', 'apply'] as const;
-export type Phase = (typeof PHASES)[number];
+export const TICK_PHASES = ['read', 'decide', 'apply'] as const;
+export type TickPhase = (typeof TICK_PHASES)[number];
 
 /** The duration of each phase of a tick, in milliseconds. */
-export type Durations = Readonly<Record<Phase | 'total', number>>;
+export type TickDurations = Readonly<Record<TickPhase | 'total', number>>;
 
 /** A tick's change set and the results of applying it. */
 export interface TickOutcome {
@@ -40,7 +40,7 @@ export interface TickRecord {
   readonly now?: Instant;
   /** Unset if the tick failed before applying. */
   readonly outcome?: TickOutcome;
-  readonly durations: Durations;
+  readonly durations: TickDurations;
   /** Set for a cluster store. */
   readonly requests?: Requests;
   /** Set if health metrics are enabled. */
@@ -53,6 +53,6 @@ export interface TickRecord {
 }
 
 /** Whether the tick ran to completion, even if some reads or writes failed. */
-export function isCompleted({ exitCode, outcome }: TickRecord): boolean {
+export function isTickCompleted({ exitCode, outcome }: TickRecord): boolean {
   return outcome?.isWhole === true && (exitCode === 0 || exitCode === 3);
 }

@@ -2,7 +2,7 @@ import type { AppliedChange } from '#core/change/applied.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
-import { isSpent } from '#core/read-plan/completed-orders.ts';
+import { isCompletedOrder } from '#core/read-plan/completed-orders.ts';
 import { countedState } from '#core/reconcile/orders.ts';
 import type { TickOutcome } from './tick-record.ts';
 
@@ -51,7 +51,7 @@ export function verdictTable(verdicts: ReturnType<typeof finalVerdicts>): Table<
 }
 
 /** Counts the expired slots by kind. */
-export function expiredSlots(verdicts: ReturnType<typeof finalVerdicts>): ReadonlyMap<string, number> {
+export function countExpiredSlots(verdicts: ReturnType<typeof finalVerdicts>): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { kind, verdict } of verdicts) {
     const slots = (verdict.code === 'expired' ? 1 : 0) + (verdict.expired?.count ?? 0);
@@ -79,7 +79,7 @@ export function orderTable({
   const after = new Map(report.works.map(({ work, state }) => [keyId(work.key), state]));
   const table = new Map<string, Map<OrderState, number>>();
   for (const [id, planned] of works) {
-    if (isSpent(planned)) continue;
+    if (isCompletedOrder(planned)) continue;
     const { work } = planned;
     add(table, work.source.object.kind, countedState(work, after.get(id) ?? work.state));
   }

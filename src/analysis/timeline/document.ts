@@ -5,9 +5,9 @@ import type { RunPhase } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { formatLocal, type Zone } from '#core/time/zone.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
-import type { SlotBand, SlotCount, SlotMark } from './pieces.ts';
+import type { SlotBand, SlotCount, SlotMark } from './marks.ts';
 import type { SlotCode } from './slots.ts';
-import type { MinuteStarts, Peak } from './starts.ts';
+import type { MinuteStarts, StartPeak } from './starts.ts';
 import type { Timeline, TimelineRow } from './timeline.ts';
 
 export interface TimelineSlotDocument {
@@ -147,7 +147,7 @@ function toStarts({ most, at, total }: MinuteStarts, minute: number): StartsDocu
   return { minute: minuteText(minute), most, at: formatInstant(at), total };
 }
 
-function toPeak(peak: Peak): TimelineDocument['starts']['peaks'][number] {
+function toPeak(peak: StartPeak): TimelineDocument['starts']['peaks'][number] {
   const schedules = peak.schedules.map(({ kind, namespace, name }) => ({ kind, namespace, name }));
   return { ...toStarts(peak, peak.minute), schedules };
 }

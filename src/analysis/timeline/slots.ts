@@ -1,4 +1,4 @@
-import { type DueInput, reportedDueWindow, slotOutcome } from '#analysis/explain/explain-due.ts';
+import { type DueSlotsInput, reportedDueWindow, slotOutcome } from '#analysis/explain/explain-due.ts';
 import type { EventSummary, SlotOutcome } from '#analysis/explain/explanation.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
@@ -8,7 +8,7 @@ import { compareText } from '#core/object/key.ts';
 import { readTimeValue } from '#core/object/time-field.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { enumerateSlots } from '#core/slot/search.ts';
-import { type Timing, unbound } from '#core/slot/timing.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { SlotEventFinder } from './slot-events.ts';
 
@@ -45,7 +45,7 @@ export interface SlotSource<E extends AnyEntry = Entry> {
   readonly verdict: Verdict;
   readonly now: Instant;
   readonly graceSeconds: number;
-  readonly tell: ReturnType<SlotEventFinder>;
+  readonly eventOfSlot: ReturnType<SlotEventFinder>;
 }
 
 /** The worst first. */
@@ -79,7 +79,7 @@ function creationOf({ schedule }: AnyEntry): number {
   return created.state === 'read' ? created.at : Number.NEGATIVE_INFINITY;
 }
 
-function dueInput({ entry, timing, verdict, now, graceSeconds }: SlotSource): DueInput {
+function dueInput({ entry, timing, verdict, now, graceSeconds }: SlotSource): DueSlotsInput {
   const { schedule, runs, proved, kind } = entry;
   const rules = {
     deadlineSeconds: schedule.deadlineSeconds,
@@ -92,7 +92,7 @@ function dueInput({ entry, timing, verdict, now, graceSeconds }: SlotSource): Du
 function dueSlot(
   slot: Instant,
   latest: Instant,
-  input: DueInput,
+  input: DueSlotsInput,
   own: readonly Run[] | undefined,
 ): TimelineSlot {
   const { code, by, runs } = slotOutcome(slot, latest, input);
@@ -100,7 +100,7 @@ function dueSlot(
   return { slot, code, ...(by === undefined ? {} : { by }), ...(runs === undefined ? {} : { runs }) };
 }
 
-function settledSlot(slot: Instant, { tell }: SlotSource): TimelineSlot {
+function settledSlot(slot: Instant, { eventOfSlot: tell }: SlotSource): TimelineSlot {
   const event = tell(slot);
   if (event === undefined) return { slot, code: 'settled' };
   const { reason, note } = event;
@@ -117,7 +117,7 @@ function pastSlots(source: SlotSource, { from, end }: TimelineWindow): readonly 
   const latest = dueWindow.latest(now);
   const oldest = latest === undefined ? Number.POSITIVE_INFINITY : (dueWindow.first ?? latest);
   const ran = runsBySlot(entry, { from, end: instant(last + 1) });
-  const whole = unbound(timing);
+  const whole = withoutLowerBound(timing);
   const named = first > last ? [] : enumerateSlots(whole, instant(first - 1), last, Number.POSITIVE_INFINITY);
   // A pinned slot is due even if the expression does not match it.
   const odd = latest !== undefined && latest >= from && latest <= last ? [latest] : [];
@@ -135,7 +135,7 @@ function futureSlotCode({ entry, verdict }: SlotSource<AnyEntry>): SlotCode {
 }
 
 /** Returns the window's slots in order. Past slots have outcomes if the kind has runs and a decision. */
-export function slotsIn(
+export function slotsInWindow(
   source: SlotSource<AnyEntry>,
   { from, end }: TimelineWindow,
 ): readonly TimelineSlot[] {
@@ -153,7 +153,7 @@ export function slotsIn(
 }
 
 /** Whether a run starts, or may have started, at this slot. */
-export function isStart({ code }: Pick<TimelineSlot, 'code'>): boolean {
+export function startsRun({ code }: Pick<TimelineSlot, 'code'>): boolean {
   switch (code) {
     case 'ran':
     case 'fired':

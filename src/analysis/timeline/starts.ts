@@ -3,7 +3,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { secondOfDay } from './days.ts';
-import { isStart, type TimelineSlot, type TimelineWindow } from './slots.ts';
+import { startsRun, type TimelineSlot, type TimelineWindow } from './slots.ts';
 
 /** The starts in one minute of the local day. */
 export interface MinuteStarts {
@@ -16,19 +16,19 @@ export interface MinuteStarts {
 }
 
 /** A minute in which several runs start. */
-export interface Peak extends MinuteStarts {
+export interface StartPeak extends MinuteStarts {
   /** Minutes since local midnight. */
   readonly minute: number;
   readonly schedules: readonly ObjectKey[];
 }
 
-export interface Starts {
+export interface StartHistogram {
   /** 1,440 entries, undefined for minutes without starts. */
   readonly minutes: readonly (MinuteStarts | undefined)[];
   readonly most: number;
   readonly total: number;
   /** The busiest minutes, in descending order. */
-  readonly peaks: readonly Peak[];
+  readonly peaks: readonly StartPeak[];
   /** Slots that are not counted because only their range is known. */
   readonly unplaced: number;
 }
@@ -44,17 +44,17 @@ const SHOWN = 5;
 /** Counts starts per minute without storing the slots. */
 export interface StartCounter {
   readonly add: (slots: readonly TimelineSlot[]) => void;
-  readonly result: (sources: readonly StartSource[]) => Starts;
+  readonly result: (sources: readonly StartSource[]) => StartHistogram;
 }
 
-export function countStarts({ from, end }: TimelineWindow, zone: Zone): StartCounter {
+export function newStartCounter({ from, end }: TimelineWindow, zone: Zone): StartCounter {
   const first = Math.floor(from / 60);
   const counts = new Uint32Array(Math.max(0, Math.ceil(end / 60) - first));
   let unplaced = 0;
   return {
     add(slots) {
       for (const slot of slots) {
-        if (!isStart(slot)) continue;
+        if (!startsRun(slot)) continue;
         if (slot.until !== undefined) unplaced += 1;
         else {
           const index = Math.floor(slot.slot / 60) - first;
@@ -94,7 +94,7 @@ function minutesOf(counts: Uint32Array, first: number, zone: Zone): readonly (Mi
 function peaksOf(
   minutes: readonly (MinuteStarts | undefined)[],
   sources: readonly StartSource[],
-): readonly Peak[] {
+): readonly StartPeak[] {
   return minutes
     .flatMap((found, minute) => (found === undefined || found.most < 2 ? [] : [{ ...found, minute }]))
     .sort((a, b) => b.most - a.most || b.total - a.total || a.minute - b.minute)
@@ -105,7 +105,7 @@ function peaksOf(
 function startingIn(from: Instant, sources: readonly StartSource[]): readonly ObjectKey[] {
   const window = { from, end: instant(from + 60) };
   return sources
-    .filter((source) => source.within(window).some((slot) => isStart(slot) && slot.until === undefined))
+    .filter((source) => source.within(window).some((slot) => startsRun(slot) && slot.until === undefined))
     .map(({ key }) => key)
     .sort(compareKeys);
 }

@@ -1,8 +1,8 @@
 import { assessSchedule } from '#analysis/health/assess.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { type AnyEntry, type EntryList, ifDecided, triggersOf } from '#core/forecast/entries.ts';
-import { whyNone } from '#core/forecast/forecast.ts';
+import { type AnyEntry, asDecidedEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import { emptyForecastReason } from '#core/forecast/forecast.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -14,11 +14,10 @@ import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { type CalendarDay, daysOf } from './days.ts';
-import { NEAR, type Piece, piecesByDay } from './pieces.ts';
+import { BAND_GAP_SECONDS, marksByDay, type TimelineMark } from './marks.ts';
 import { type SlotEventFinder, slotEventFinder } from './slot-events.ts';
-import { slotsIn, type TimelineSlot, type TimelineWindow } from './slots.ts';
-import type { StartSource } from './starts.ts';
-import { countStarts, type Starts } from './starts.ts';
+import { slotsInWindow, type TimelineSlot, type TimelineWindow } from './slots.ts';
+import { newStartCounter, type StartHistogram, type StartSource } from './starts.ts';
 
 export interface TimelineRow {
   readonly type: ResourceType;
@@ -34,7 +33,7 @@ export interface TimelineRow {
   readonly observed: boolean;
   readonly count: number;
   /** The marks and bands of each day. */
-  readonly days: readonly (readonly Piece[])[];
+  readonly days: readonly (readonly TimelineMark[])[];
   /** Descriptions of clock changes that skip, repeat or move slots. */
   readonly notes: readonly string[];
   /** The reason, if the window has no slots. */
@@ -46,7 +45,7 @@ export interface Timeline extends TimelineWindow {
   readonly zone: Zone;
   readonly days: readonly CalendarDay[];
   readonly rows: readonly TimelineRow[];
-  readonly starts: Starts;
+  readonly starts: StartHistogram;
 }
 
 export interface TimelineRequest extends TimelineWindow {
@@ -64,7 +63,7 @@ type TimelineInput = EntryList & {
 const DAY = 86_400;
 /** Above this limit, each schedule gets one band per day. */
 const MAX_MARKS = 40_000;
-const NO_MARKS: readonly Piece[] = [];
+const NO_MARKS: readonly TimelineMark[] = [];
 
 interface Read {
   readonly schedule: ScheduleChanges;
@@ -88,8 +87,8 @@ function read(
   const timing = triggersOf(entry)[0]?.compiled;
   const within = (part: TimelineWindow): readonly TimelineSlot[] => {
     if (entry === undefined || timing === undefined) return [];
-    return slotsIn(
-      { entry, timing, verdict, now, graceSeconds, tell: findEvents(entry.schedule.object) },
+    return slotsInWindow(
+      { entry, timing, verdict, now, graceSeconds, eventOfSlot: findEvents(entry.schedule.object) },
       part,
     );
   };
@@ -138,16 +137,16 @@ function rowOf(
       : entry?.schedule.triggers.map(({ written }) => written).join('; '),
     zone: timing?.zone,
     suspended: entry?.schedule.suspended ?? false,
-    suspendedSlots: ifDecided(entry)?.kind.rules.suspendedSlots ?? 'none',
+    suspendedSlots: asDecidedEntry(entry)?.kind.rules.suspendedSlots ?? 'none',
     observed: verdict.code === 'observed',
     count: slots.length,
     days:
       timing === undefined
         ? calendar.days.map(() => NO_MARKS)
-        : piecesByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
+        : marksByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
     notes: notes.all,
   };
-  return slots.length > 0 ? row : { ...row, why: whyNone(schedule, timing) };
+  return slots.length > 0 ? row : { ...row, why: emptyForecastReason(schedule, timing) };
 }
 
 function markCount(rows: readonly TimelineRow[]): number {
@@ -156,7 +155,7 @@ function markCount(rows: readonly TimelineRow[]): number {
 
 export function timelineOf(input: TimelineInput, { from, end, zone }: TimelineRequest): Timeline {
   const calendar: Calendar = { now: input.changeSet.now, from, end, zone, days: daysOf(zone, from, end) };
-  const counter = countStarts({ from, end }, zone);
+  const counter = newStartCounter({ from, end }, zone);
   const findEvents = slotEventFinder(input.observed ?? new Map());
   const sources: StartSource[] = [];
   const build = (distance: number): readonly TimelineRow[] =>
@@ -167,7 +166,7 @@ export function timelineOf(input: TimelineInput, { from, end, zone }: TimelineRe
     const found = read(schedule, input, calendar, findEvents);
     counter.add(found.slots);
     sources.push(found.source);
-    return rowOf(found, calendar, NEAR);
+    return rowOf(found, calendar, BAND_GAP_SECONDS);
   });
   return {
     ...calendar,

@@ -27,7 +27,7 @@ function kindsOf({ spec }: KubeObject): readonly string[] {
 }
 
 /** Reports a BackupClass that is missing from the manifests or has no strategy for the application. */
-export function absentClass(
+export function backupClassFindings(
   { applicationRef, backupClassName: name }: { applicationRef: TypedReference; backupClassName: string },
   referents: Referents,
 ): readonly Finding[] {
@@ -65,7 +65,7 @@ export function classProblem(
     spec.applicationRef,
   );
   if (resolved.state === 'matched') return mistypedParameters(resolved, referents)[0]?.[1];
-  const finding = absentClass(spec, referents).find(({ severity }) => severity === 'warning');
+  const finding = backupClassFindings(spec, referents).find(({ severity }) => severity === 'warning');
   return finding?.path.includes('backupClassName')
     ? `BackupClass ${spec.backupClassName} was not found`
     : finding?.what;

@@ -73,7 +73,7 @@ const LOSS_SENTENCES: readonly (readonly [ArtifactState, before: string, after: 
 ];
 
 /** The loss of this artifact that a container's message reports, if any. */
-export function lossIn(message: string, uri: string | undefined): ArtifactState | undefined {
+export function artifactLossInMessage(message: string, uri: string | undefined): ArtifactState | undefined {
   if (!uri || !message.includes(uri)) return undefined;
   return LOSS_SENTENCES.find(([, before, after]) =>
     ` ${message}`

@@ -9,6 +9,6 @@ const CLEANUP_VELERO = `${BACKUPS_GROUP}/cleanup-velero`;
 export const RESTORE_FINALIZERS: readonly string[] = [CLEANUP];
 export const BACKUP_FINALIZERS: readonly string[] = [CLEANUP, CLEANUP_VELERO];
 
-export function carriedFinalizers(object: KubeObject, known: readonly string[]): readonly string[] {
+export function matchingFinalizers(object: KubeObject, known: readonly string[]): readonly string[] {
   return (object.metadata.finalizers ?? []).filter((finalizer) => known.includes(finalizer));
 }

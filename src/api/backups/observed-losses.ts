@@ -3,7 +3,7 @@ import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { laterObservation, lossIn, type Observation } from './artifact-state.ts';
+import { artifactLossInMessage, laterObservation, type Observation } from './artifact-state.ts';
 import { backupNameOf } from './open-restores.ts';
 import { orderPhase } from './order-phase.ts';
 import { RESTORE_JOB } from './resources.ts';
@@ -15,7 +15,7 @@ export function observationIn(
   at: Instant | undefined,
   { uri }: RestorePoint,
 ): Observation | undefined {
-  const state = lossIn(message ?? '', uri);
+  const state = artifactLossInMessage(message ?? '', uri);
   return state && at !== undefined ? { state, at } : undefined;
 }
 

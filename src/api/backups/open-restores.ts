@@ -1,4 +1,4 @@
-import type { Referents, Referred } from '#core/model/referents.ts';
+import type { ReferentList, Referents } from '#core/model/referents.ts';
 import {
   LAST_APPLIED_ANNOTATION,
   MANUAL_ANNOTATION,
@@ -9,7 +9,7 @@ import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import type { Blocker } from '#core/run/plan.ts';
+import type { BlockedTarget } from '#core/run/plan.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { CONFIRM_ANNOTATION, IMPORTED_ANNOTATION } from './annotations.ts';
 import { isJobBackup } from './backup-status.ts';
@@ -21,7 +21,7 @@ import { targetOf } from './restore-job.ts';
 /** The condition reasons of a RestoreJob that waits for confirmation. */
 export const ALREADY_REQUESTED = 'RestoreAlreadyRequested';
 export const PREDATES_BACKUP = 'RestorePredatesBackup';
-export const IN_DOUBT = 'RestoreInDoubt';
+export const RESTORE_IN_DOUBT = 'RestoreInDoubt';
 
 export function isConfirmed({ metadata: { uid, annotations } }: KubeObject): boolean {
   return uid !== undefined && annotations?.[CONFIRM_ANNOTATION] === uid;
@@ -35,7 +35,7 @@ export function isOpenOrder(order: KubeObject): boolean {
   return !['succeeded', 'failed'].includes(orderPhase(order));
 }
 
-export function openOrdersIn(referents: Referents, type: ResourceType, namespace: string): Referred {
+export function openOrdersIn(referents: Referents, type: ResourceType, namespace: string): ReferentList {
   const listed = referents.unfinished(type, namespace);
   return listed.state === 'read' ? { ...listed, objects: listed.objects.filter(isOpenOrder) } : listed;
 }
@@ -64,7 +64,7 @@ export function predatesImport(restore: KubeObject, backup: KubeObject | undefin
  */
 export function isHeldRepeat(restore: KubeObject, backup: KubeObject | undefined): boolean {
   const reason = conditionOf(restore.status, 'Ready')?.reason;
-  if (isConfirmed(restore) || reason === IN_DOUBT) return false;
+  if (isConfirmed(restore) || reason === RESTORE_IN_DOUBT) return false;
   return reason === ALREADY_REQUESTED || reason === PREDATES_BACKUP || predatesImport(restore, backup);
 }
 
@@ -90,7 +90,7 @@ export function restoreBlocker(
   referents: Referents,
   namespace: string,
   application: Application,
-): Blocker | undefined {
+): BlockedTarget | undefined {
   const open = openOrdersIn(referents, RESTORE_JOB, namespace);
   if (open.state === 'unreadable')
     return { code: 'unreadable', target: '', what: `restorejobs: ${open.reason}` };

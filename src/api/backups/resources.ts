@@ -37,4 +37,4 @@ export const TEMPLATE_FIELDS = {
   verify: 'verifyTemplate',
   check: 'checkTemplate',
 } as const;
-export type Mode = keyof typeof TEMPLATE_FIELDS;
+export type StrategyMode = keyof typeof TEMPLATE_FIELDS;

@@ -1,17 +1,16 @@
 import type { Trigger } from '#core/kind/forecast-kind.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import { words } from '#core/slot/blanks.ts';
-import type { Dialect } from '#core/slot/dialect.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
+import { splitWords } from '#core/slot/blanks.ts';
+import { DIALECTS, type Dialect } from '#core/slot/dialect.ts';
 import {
   DAYS,
   type FieldSpec,
   fieldBits,
   HOURS,
+  INVALID_FIELD,
   MINUTES_HIGH,
   MINUTES_LOW,
   MONTHS,
-  REFUSED,
   valueAt,
   WEEKDAYS_TO_7,
 } from '#core/slot/field.ts';
@@ -43,7 +42,7 @@ function withoutPrefix(expression: string): Translation {
 function parseSeconds(field: string): readonly number[] {
   return [MINUTES_LOW, MINUTES_HIGH].flatMap((spec) => {
     const bits = fieldBits(field, 0, field.length, spec);
-    const all = bits === REFUSED ? [] : [...Array(spec.width).keys()];
+    const all = bits === INVALID_FIELD ? [] : [...Array(spec.width).keys()];
     return all.filter((bit) => (bits >> bit) & 1).map((bit) => spec.base + bit);
   });
 }
@@ -51,7 +50,7 @@ function parseSeconds(field: string): readonly number[] {
 /** `Parse` of robfig/cron v1: seconds come first, and the weekday is optional. */
 function secondsFirst(written: string): Translation {
   if (hasZonePrefix(written) || written.startsWith('@')) return withoutPrefix(written);
-  const [first = '', ...rest] = words(written);
+  const [first = '', ...rest] = splitWords(written);
   const seconds = parseSeconds(first);
   const layout = 'the fields are second, minute, hour, day of month, month and, optionally, day of week';
   const example = 'use six fields, such as `0 0 3 * * *`';
@@ -81,7 +80,7 @@ function unwrap(element: string, spec: FieldSpec): string | undefined {
 
 /** `ParseStandard` of netresearch/go-cron. */
 function netresearch(written: string): Translation {
-  const all = words(written);
+  const all = splitWords(written);
   const prefix = all.slice(0, hasZonePrefix(written) ? 1 : 0);
   const common = { expression: written, dialect: NETRESEARCH, shiftsGap: true };
   if (all.length - prefix.length !== FIELDS.length) return common;

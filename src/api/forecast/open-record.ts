@@ -12,11 +12,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { latestOf } from '#core/time/instant.ts';
+import { type Instant, latestOf } from '#core/time/instant.ts';
 import { TRANSLATORS } from './dialects.ts';
-import { openRunSource, podSelector } from './open-runs.ts';
-import { anyHolds, type Field, fieldsAt, matchMessage, readPath, timeAt } from './paths.ts';
+import { newRunSource, podSelector } from './open-runs.ts';
+import { type FieldAtPath, fieldsAt, matchesAnyTest, matchMessage, readPath, timeAt } from './paths.ts';
 import type { ForecastRecord, RecordSettings, RunSettings } from './record.ts';
 
 type OpenRecord = ForecastRecord & { readonly sources: readonly (readonly [RunSettings, RunSource])[] };
@@ -47,7 +46,7 @@ function readProgress(object: KubeObject, status: NonNullable<Expression['status
 }
 
 /** Converts a value of the wrong type to text, so that the cron parser reports it. */
-function asText({ value }: Field): string {
+function asText({ value }: FieldAtPath): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
@@ -62,7 +61,7 @@ function readTriggers(
   const [, runs] =
     record.sources.find(
       ([{ expression: name, when }]) =>
-        (name ?? expression.name) === expression.name && (when === undefined || anyHolds(object, when)),
+        (name ?? expression.name) === expression.name && (when === undefined || matchesAnyTest(object, when)),
     ) ?? [];
   const { uid, creationTimestamp } = object.metadata;
   return fieldsAt(object, expression.cron).map((field) => {
@@ -106,8 +105,8 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
   const schedule: ForecastSchedule = {
     object,
     triggers,
-    suspended: anyHolds(object, record.suspend),
-    stopped: !anyHolds(
+    suspended: matchesAnyTest(object, record.suspend),
+    stopped: !matchesAnyTest(
       object,
       record.suspend?.filter(({ path }) => !path.startsWith('status.')),
     ),
@@ -144,7 +143,7 @@ export function forecastKindsOf(
     .filter(({ enabled }) => enabled !== false)
     .map((record) => ({
       ...record,
-      sources: (record.runs ?? []).map((one) => [one, openRunSource(record, one)] as const),
+      sources: (record.runs ?? []).map((one) => [one, newRunSource(record, one)] as const),
     }))
     .map((record) => ({
       id: `${record.plural}.${record.group}`,

@@ -2,10 +2,9 @@ import type { RunSource } from '#core/kind/forecast-kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import type { PodSelector, Run } from '#core/run/phase.ts';
-import { JOB_NAME_LABEL } from '#core/run/phase.ts';
+import { JOB_NAME_LABEL, type PodSelector, type Run } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
-import { anyHolds, fieldsAt, matchMessage, readPath, textAt, timeAt } from './paths.ts';
+import { fieldsAt, matchesAnyTest, matchMessage, readPath, textAt, timeAt } from './paths.ts';
 import type { FieldTest, ForecastRecord, PodSettings, RunSettings } from './record.ts';
 
 const MAX_LABEL_VALUE = 63;
@@ -45,13 +44,13 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
   const outcome = failure ? 'failed' : end ? 'succeeded' : unfinished;
   return {
     object,
-    phase: anyHolds(object, settings.ignored) ? 'inert' : outcome,
+    phase: matchesAnyTest(object, settings.ignored) ? 'inert' : outcome,
     phaseText: '',
     terminating: object.metadata.deletionTimestamp !== undefined,
     manual: false,
     startedAt,
     message: text && [readPath(object, settings.target), text].filter(Boolean).join(': '),
-    warning: settings.warnings?.filter((test) => anyHolds(object, [test])).map(testText)[0],
+    warning: settings.warnings?.filter((test) => matchesAnyTest(object, [test])).map(testText)[0],
     ...(startedAt && { slot: startedAt }),
     ...(finishedAt && { finishedAt }),
   };
@@ -77,7 +76,7 @@ function compactor(settings: RunSettings): RunSource['compact'] {
   ].flat();
   return (object) => {
     const { managedFields: _fields, annotations: _annotations, ...metadata } = object.metadata;
-    const paths = anyHolds(object, succeeded) ? always : [...always, ...message];
+    const paths = matchesAnyTest(object, succeeded) ? always : [...always, ...message];
     const pick = (part: 'spec' | 'status'): JsonObject =>
       Object.fromEntries(
         Object.entries(isObject(object[part]) ? object[part] : {}).filter(([field]) =>
@@ -95,7 +94,7 @@ function compactor(settings: RunSettings): RunSource['compact'] {
   };
 }
 
-export function openRunSource(record: ForecastRecord, settings: RunSettings): RunSource {
+export function newRunSource(record: ForecastRecord, settings: RunSettings): RunSource {
   const { group = record.group, version = record.version, kind, plural, schedule: links } = settings;
   const type = resourceType(group, version, kind, plural);
   const namesOf = (run: KubeObject): readonly unknown[] =>

@@ -6,7 +6,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { FieldTest } from './record.ts';
 
-export interface Field {
+export interface FieldAtPath {
   readonly path: FieldPath;
   readonly value: Json;
 }
@@ -15,9 +15,9 @@ export interface Field {
  * Finds the fields at a dotted path, in which `[]` walks a list or a map. The key of a label may contain dots.
  * Null and the empty string count as unset.
  */
-export function fieldsAt(object: KubeObject, dotted: string | undefined): readonly Field[] {
+export function fieldsAt(object: KubeObject, dotted: string | undefined): readonly FieldAtPath[] {
   if (dotted === undefined) return [];
-  const descend = (fields: readonly Field[], step: string): readonly Field[] =>
+  const descend = (fields: readonly FieldAtPath[], step: string): readonly FieldAtPath[] =>
     fields.flatMap(({ path, value: parent }) => {
       const all = Array.isArray(parent) ? [...parent.keys()] : Object.keys(isObject(parent) ? parent : {});
       return (step === '[]' ? all : [step]).flatMap((key) => {
@@ -54,7 +54,7 @@ function firstMatch(object: KubeObject, tests: readonly FieldTest[] = []): Json 
     .at(0)?.value;
 }
 
-export function anyHolds(object: KubeObject, tests: readonly FieldTest[] | undefined): boolean {
+export function matchesAnyTest(object: KubeObject, tests: readonly FieldTest[] | undefined): boolean {
   return firstMatch(object, tests) !== undefined;
 }
 

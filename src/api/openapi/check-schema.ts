@@ -1,21 +1,71 @@
-import { type Field, isList, isObject, type ObjectField, pathOf, report, valueAt } from '#api/field.ts';
-import { type Fault, type Issue, issueFinding, pathText, wrongType } from '#api/issue.ts';
+import { type FieldCursor, isList, isObject, type ObjectField, pathOf, report, valueAt } from '#api/field.ts';
+import { type FieldProblem, type Issue, issueFinding, pathText, wrongType } from '#api/issue.ts';
 import { quantityProblem } from '#api/quantity.ts';
-import { booleanFault, integerFault } from '#api/read-scalar.ts';
+import { booleanProblem, integerProblem } from '#api/read-scalar.ts';
 import type { Finding } from '#core/kind/kind.ts';
-import type { Json } from '#core/object/object.ts';
-import { adviseOnField, type Level } from './field-advice.ts';
+import type { FieldPath, Json } from '#core/object/object.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
 import { MAY_BE_OMITTED, POD_RULES } from './pod-rules.ts';
 import { required } from './rule.ts';
-import { KUBERNETES_VERSION, STRUCTS } from './types.ts';
+import { elementType, KUBERNETES_VERSION, STRUCTS, type Struct } from './types.ts';
 
-const SCALARS: Readonly<Record<string, (value: Json) => Fault | undefined>> = {
+/** One of the structs on the path from the root of a manifest to a field. */
+interface Level {
+  readonly struct: Struct;
+  readonly path: FieldPath;
+}
+
+interface Candidate {
+  readonly struct: Struct;
+  readonly text: string;
+  /** Levels that the field would move up or down. */
+  readonly distance: number;
+}
+
+const MAX_DISTANCE = 6;
+
+function descendants(parent: Candidate): readonly Candidate[] {
+  if (parent.distance > MAX_DISTANCE) return [];
+  const below = Object.entries(parent.struct).flatMap(([name, type]) => {
+    const struct = STRUCTS[elementType(type)];
+    if (struct === undefined) return [];
+    const text = `${parent.text}.${name}${type.startsWith('[]') ? '[*]' : ''}`;
+    return descendants({ struct, text, distance: parent.distance + 1 });
+  });
+  return [parent, ...below];
+}
+
+/** The closest place where the schema has a field of this name. */
+function findHome(name: string, levels: readonly Level[]): string | undefined {
+  const homes = levels
+    .flatMap(({ struct, path }, index) =>
+      descendants({ struct, text: pathText(path), distance: levels.length - 1 - index }),
+    )
+    .filter(({ struct }) => Object.hasOwn(struct, name));
+  const [closest] = homes.sort((a, b) => a.distance - b.distance);
+  return closest && `${closest.text}.${name}`.replace(/^\./, '');
+}
+
+/** Says how to fix an unknown field in the last of `levels`: correct its spelling, or move it. */
+function adviseOnField(name: string, levels: readonly Level[]): string | undefined {
+  const siblings = Object.keys(levels.at(-1)?.struct ?? {});
+  // A single typo, or `name` for `claimName`, is more likely than a field at the wrong level.
+  const likely =
+    nearestName(name, siblings, name.length) ??
+    (name === 'name' ? siblings.find((one) => /^(?:claim|secret)Name$/.test(one)) : undefined);
+  const home = likely === undefined ? findHome(name, levels) : undefined;
+  if (home !== undefined) return `move it to ${home}`;
+  const nearest = likely ?? nearestName(name, siblings);
+  return nearest && `did you mean ${nearest}?`;
+}
+
+const SCALARS: Readonly<Record<string, (value: Json) => FieldProblem | undefined>> = {
   any: () => undefined,
   string: (value) => (typeof value === 'string' ? undefined : wrongType(value, 'a string')),
-  boolean: booleanFault,
-  int32: (value) => integerFault(value, 32),
-  int64: (value) => integerFault(value, 64),
-  IntOrString: (value) => (typeof value === 'string' ? undefined : integerFault(value, 32)),
+  boolean: booleanProblem,
+  int32: (value) => integerProblem(value, 32),
+  int64: (value) => integerProblem(value, 64),
+  IntOrString: (value) => (typeof value === 'string' ? undefined : integerProblem(value, 32)),
   Quantity: (value) => {
     const detail = quantityProblem(value);
     return detail === undefined ? undefined : { kind: 'invalid', value, detail };
@@ -27,7 +77,7 @@ interface Walk {
   readonly unknown: Finding[];
 }
 
-function child(up: Field, key: string | number): Field {
+function child(up: FieldCursor, key: string | number): FieldCursor {
   return { up, key, check: up.check };
 }
 
@@ -60,16 +110,19 @@ function checkStruct(field: ObjectField, type: string, walk: Walk): void {
   for (const rule of POD_RULES[type] ?? []) rule(field);
 }
 
-function checkList(field: Field, value: Json, type: string, walk: Walk): void {
+function checkList(field: FieldCursor, value: Json, type: string, walk: Walk): void {
   if (!isList(value)) {
-    report(field, [], { ...wrongType(value, 'a list'), fix: 'start each item with "- ", or write [a, b]' });
+    report(field, [], {
+      ...wrongType(value, 'a list'),
+      fix: 'start each item with "- ", or write [a, b]',
+    });
     return;
   }
   const empty = type in STRUCTS ? {} : null;
   for (const [index, item] of value.entries()) checkValue(child(field, index), item ?? empty, type, walk);
 }
 
-function checkValue(field: Field, value: Json, type: string, walk: Walk): void {
+function checkValue(field: FieldCursor, value: Json, type: string, walk: Walk): void {
   if (value === null) return;
   const scalar = SCALARS[type];
   if (scalar !== undefined) {

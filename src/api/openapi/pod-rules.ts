@@ -11,7 +11,7 @@ import {
   choice,
   forbidden,
   format,
-  inside,
+  forNested,
   isSet,
   notEmpty,
   pattern,
@@ -111,7 +111,7 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     when(
       ({ dnsPolicy }) => dnsPolicy === 'None',
       required('dnsConfig'),
-      inside('dnsConfig', required('nameservers')),
+      forNested('dnsConfig', required('nameservers')),
     ),
     notEmpty('preemptionPolicy'),
     choice('preemptionPolicy', 'PreemptLowerPriority', 'Never'),
@@ -126,13 +126,13 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     format('nodeName', dnsSubdomainProblem),
     format('hostname', dnsLabelProblem),
     format('subdomain', dnsLabelProblem),
-    inside(
+    forNested(
       'initContainers',
       when(({ restartPolicy }) => restartPolicy !== 'Always', ...SIDECAR_ONLY),
     ),
   ],
   PodOS: [choice('name', 'linux', 'windows')],
-  PodDNSConfig: [format('nameservers', ipProblem), inside('options', required('name'))],
+  PodDNSConfig: [format('nameservers', ipProblem), forNested('options', required('name'))],
   HostAlias: [format('ip', ipProblem), format('hostnames', dnsSubdomainProblem)],
 
   Container: [
@@ -140,8 +140,8 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     notEmpty('restartPolicy'),
     choice('restartPolicy', 'Always', 'Never', 'OnFailure'),
     uniqueNames('ports'),
-    inside('livenessProbe', range('successThreshold', 0, 1)),
-    inside('startupProbe', range('successThreshold', 0, 1)),
+    forNested('livenessProbe', range('successThreshold', 0, 1)),
+    forNested('startupProbe', range('successThreshold', 0, 1)),
   ],
   ContainerPort: [
     range('containerPort', 1, 65_535),
@@ -150,8 +150,8 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     choice('protocol', 'SCTP', 'TCP', 'UDP'),
   ],
   ResourceRequirements: [
-    inside('limits', checkResourceNames),
-    inside('requests', checkResourceNames),
+    forNested('limits', checkResourceNames),
+    forNested('requests', checkResourceNames),
     checkExtendedLimits,
   ],
   Probe: [
@@ -167,7 +167,7 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
 
   EnvVarSource: [
     union('EnvVarSource', 'exactly one'),
-    inside(
+    forNested(
       'fieldRef',
       pattern('fieldPath', ENV_FIELD_PATH, 'the downward API does not offer this field as a variable'),
     ),
@@ -230,7 +230,7 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     choice('volumeMode', 'Block', 'Filesystem'),
     required('resources'),
   ],
-  VolumeResourceRequirements: [required('requests'), inside('requests', required('storage'))],
+  VolumeResourceRequirements: [required('requests'), forNested('requests', required('storage'))],
 
   PodSecurityContext: [
     ...IDS,
@@ -271,7 +271,7 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     ...REQUIREMENT,
     choice('operator', 'In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'),
   ],
-  LabelSelector: [inside('matchLabels', checkLabels)],
+  LabelSelector: [forNested('matchLabels', checkLabels)],
   LabelSelectorRequirement: [...REQUIREMENT, choice('operator', 'In', 'NotIn', 'Exists', 'DoesNotExist')],
   PreferredSchedulingTerm: [range('weight', 1, 100)],
   WeightedPodAffinityTerm: [range('weight', 1, 100)],

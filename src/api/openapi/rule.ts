@@ -80,7 +80,7 @@ export function when(applies: (value: JsonObject) => boolean, ...rules: readonly
 }
 
 /** Applies rules to the object under a key, or to each object of the list there. */
-export function inside(key: string, ...rules: readonly Rule[]): Rule {
+export function forNested(key: string, ...rules: readonly Rule[]): Rule {
   return (field) => {
     const holder = { up: field, key, check: field.check };
     for (const [[, index], value] of valuesOf(field, key)) {

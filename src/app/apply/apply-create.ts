@@ -2,8 +2,8 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { asUnrecorded, mayLoseRuns } from '#core/kind/unrecorded.ts';
-import { isOurs } from '#core/kind/writer.ts';
+import { asUnrecorded, nativeControllerMayPrune } from '#core/kind/unrecorded.ts';
+import { isMinutehandStatusEntry } from '#core/kind/writer.ts';
 import { type CreateChange, preconditionOf } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
@@ -24,7 +24,7 @@ function handedOverEntry({ store, reconciliation, schedule }: Progress): Entry |
 
 /** After a hand-back, the admission policy lets a tick record its run only if Minutehand is a manager of the status. */
 function needsClaim({ rules }: ScheduleKind, { metadata }: KubeObject): boolean {
-  return rules.handover?.activeField !== undefined && !metadata.managedFields?.some(isOurs);
+  return rules.handover?.activeField !== undefined && !metadata.managedFields?.some(isMinutehandStatusEntry);
 }
 
 /**
@@ -37,7 +37,7 @@ export async function confirmHandover(progress: Progress): Promise<'proceed' | '
   const entry = handedOverEntry(progress);
   if (entry === undefined) return 'proceed';
   const { kind } = entry;
-  if (!mayLoseRuns(entry) && !needsClaim(kind, entry.schedule.object)) return 'proceed';
+  if (!nativeControllerMayPrune(entry) && !needsClaim(kind, entry.schedule.object)) return 'proceed';
   for (let attempt = 0; attempt < MAX_CLAIM_ATTEMPTS; attempt += 1) {
     const read = await store.get(kind.resource, schedule.key);
     if (read.state !== 'found') break;
@@ -74,7 +74,9 @@ export async function applyCreates(
 async function applyCreate(progress: Progress, change: CreateChange): Promise<CreateOutcome> {
   const entry = handedOverEntry(progress);
   const object =
-    entry !== undefined && mayLoseRuns(entry) ? asUnrecorded(change.object, entry) : change.object;
+    entry !== undefined && nativeControllerMayPrune(entry)
+      ? asUnrecorded(change.object, entry)
+      : change.object;
   const result = await createOnce(progress, change, {
     object,
     isWanted: (existing) => isWanted(existing, progress, change),

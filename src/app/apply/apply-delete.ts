@@ -2,7 +2,7 @@ import type { DeleteChange, Precondition } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import type { WriteResult } from '#store/port.ts';
-import { failWrite, type Progress, recordChange, report } from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, reportWriteProblem } from './apply-progress.ts';
 
 /** After a conflict, rereads the object once, and retries if it has the same UID and should still be deleted. */
 export async function applyDelete(progress: Progress, change: DeleteChange): Promise<DeleteOutcome> {
@@ -67,7 +67,7 @@ async function deleteChanged(progress: Progress, change: DeleteChange): Promise<
     case 'over': {
       const message = 'not deleted because it changed during the tick';
       recordChange(progress, change, 'unnecessary', message);
-      report(progress, change, 'ChangedMeanwhile', { message });
+      reportWriteProblem(progress, change, 'ChangedMeanwhile', { message });
       return { state: 'changed', message };
     }
     case 'blocked': {

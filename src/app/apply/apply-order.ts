@@ -2,21 +2,21 @@ import type { AppliedOrder } from '#core/change/applied.ts';
 import type { OrderChanges } from '#core/change/change-set.ts';
 import { eventChange } from '#core/change/event.ts';
 import type { OrderEnd, OrderPlan, OrderStep, PartStep } from '#core/kind/driver.ts';
-import type {
-  EventChange,
-  OrderApply,
-  OrderChange,
-  OrderCreate,
-  OrderDelete,
-  OrderRelease,
-  Precondition,
+import {
+  type EventChange,
+  type OrderApply,
+  type OrderChange,
+  type OrderCreate,
+  type OrderDelete,
+  type OrderRelease,
+  type Precondition,
+  preconditionOf,
 } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { WriteFailure } from '#store/port.ts';
 import { applyEvent } from './apply-event.ts';
-import { applyBatch, batchAt, type Parts, releaseOrDelete } from './apply-parts.ts';
+import { applyPodBatch, type PodWrites, podBatchAt, removeFinalizersOrDelete } from './apply-pods.ts';
 import { failWrite, type Progress, recordChange, recordWrite } from './apply-progress.ts';
 import { createOnce } from './create-once.ts';
 import { writeStatus } from './write-status.ts';
@@ -31,7 +31,7 @@ interface OrderProgress {
   written: JsonObject;
   /** The object that the latest create returned or found. */
   made: KubeObject | undefined;
-  readonly parts: Parts;
+  readonly parts: PodWrites;
   /** Set if a rejected write ends the order early. It is recorded in place of the remaining writes. */
   end: OrderEnd | undefined;
 }
@@ -70,7 +70,7 @@ async function applySteps(order: OrderProgress, { changes }: OrderChanges): Prom
     const change = changes[index];
     if (change === undefined) break;
     const reason = halted ?? progress.stopReason();
-    const batch = reason === undefined ? batchAt(work.steps, index) : [];
+    const batch = reason === undefined ? podBatchAt(work.steps, index) : [];
     if (reason !== undefined) recordChange(progress, change, 'skipped', reason);
     else if (!(await applyNext(order, change, { batch, step: work.steps[index] }))) halted = haltOf(order);
     index += Math.max(1, batch.length);
@@ -86,7 +86,7 @@ interface Next {
 
 /** @returns whether to continue */
 async function applyNext(order: OrderProgress, change: OrderChange, { step, batch }: Next): Promise<boolean> {
-  if (batch.length > 0) return applyBatch(order.progress, batch, order.parts);
+  if (batch.length > 0) return applyPodBatch(order.progress, batch, order.parts);
   if (change.verb !== 'event') return applyStep(order, change, step);
   await emitEvent(order, change);
   return true;
@@ -105,8 +105,8 @@ async function emitEvent({ progress, parts }: OrderProgress, change: EventChange
 /** Emits one event, for the first pod that could not be created. */
 async function emitCreateFailure({ progress, work, parts }: OrderProgress): Promise<void> {
   const [first] = parts.missing;
-  const { tellsEvents, changeSet } = progress.reconciliation;
-  if (first === undefined || !tellsEvents || progress.stopReason() !== undefined) return;
+  const { emitsEvents, changeSet } = progress.reconciliation;
+  if (first === undefined || !emitsEvents || progress.stopReason() !== undefined) return;
   await applyEvent(
     progress,
     eventChange(work.source.object, first.step.failed(first.message), changeSet.now),
@@ -230,7 +230,7 @@ async function applyEnd(
   change: OrderRelease | OrderDelete,
   precondition: Precondition,
 ): Promise<boolean> {
-  const result = await releaseOrDelete(progress.store, change, precondition);
+  const result = await removeFinalizersOrDelete(progress.store, change, precondition);
   return recordWrite(progress, change, result) === undefined;
 }
 
@@ -275,8 +275,8 @@ async function endOrder(order: OrderProgress, changes: OrderChanges, end: OrderE
   const stopped = progress.stopReason();
   if (stopped !== undefined) recordChange(progress, change, 'skipped', stopped);
   else if (await applyOwnStatus(order, change)) {
-    const { tellsEvents, changeSet } = progress.reconciliation;
-    if (tellsEvents) await applyEvent(progress, eventChange(object, end.event, changeSet.now));
+    const { emitsEvents, changeSet } = progress.reconciliation;
+    if (emitsEvents) await applyEvent(progress, eventChange(object, end.event, changeSet.now));
     return true;
   }
   return false;

@@ -38,7 +38,7 @@ export function recordChange(
   progress.applied.push({ change, state, ...(message === undefined ? {} : { message }) });
 }
 
-export function report(
+export function reportWriteProblem(
   progress: Progress<unknown>,
   change: Change | OrderChange,
   code: DiagnosticCode & ('WriteFailed' | 'NameTaken' | 'ChangedMeanwhile'),
@@ -62,7 +62,7 @@ export function failWrite(
   const { kind, message } = failure;
   if (kind === 'lost') progress.halt.reason ??= message;
   recordChange(progress, change, 'failed', message);
-  report(progress, change, kind === 'conflict' ? 'ChangedMeanwhile' : 'WriteFailed', failure);
+  reportWriteProblem(progress, change, kind === 'conflict' ? 'ChangedMeanwhile' : 'WriteFailed', failure);
 }
 
 /** Records a write's result, counting a deleted object as success. Returns the error message, if any. */

@@ -1,22 +1,96 @@
 import type { Entry } from '#core/decide/settle.ts';
-import { isComplete } from '#core/decide/still-due.ts';
+import { allRunsExist } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
-import { isHandedOver } from '#core/kind/handover.ts';
-import { withHeldAnchor } from '#core/kind/held-anchor.ts';
-import type { SettledSlot } from '#core/kind/kind.ts';
+import { fallbackAnnotations, withAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
+import { isHandedOver, writableFields } from '#core/kind/handover.ts';
+import type { ScheduleKind, SettledSlot } from '#core/kind/kind.ts';
+import type { KindRules } from '#core/kind/kind-rules.ts';
 import { type ApplyChange, preconditionOf } from '#core/model/change.ts';
-import { isObject } from '#core/object/canonical.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import { baseCutoff } from '#core/slot/due-window.ts';
-import type { WriteFailure, WriteResult } from '#store/port.ts';
+import type { Store, WriteFailure, WriteResult } from '#store/port.ts';
 import { failWrite, type Progress, recordChange } from './apply-progress.ts';
-import { holdAnchor } from './hold-anchor.ts';
-import { hasHiddenRun, releaseRuns, releasesOf } from './release-runs.ts';
-import { writeSharedStatus } from './shared-status.ts';
+import { hasRunWithoutOwner, releaseRuns, runsToRelease } from './release-runs.ts';
 import { writeStatus } from './write-status.ts';
 
-export const HANDED_BACK = 'the schedule was handed back during the tick';
+const MAX_RETRIES = 3;
+
+/** Merges the change into a newer status. Returns undefined if another writer has recorded a slot. */
+function rebase(
+  kind: ScheduleKind,
+  { before, fields }: ApplyChange,
+  read: KubeObject,
+  fresh: KubeObject,
+): JsonObject | undefined {
+  const status = isObject(fresh.status) ? fresh.status : {};
+  const merged: Record<string, Json> = {};
+  for (const field of writableFields(kind, read)) {
+    const isShared = kind.rules.handover?.sharedFields.includes(field);
+    if (!isShared && !sameValue(status[field], before[field])) return undefined;
+    const value = sameValue(fields[field], before[field]) ? status[field] : fields[field];
+    if (value !== undefined) merged[field] = value;
+  }
+  return merged;
+}
+
+/**
+ * Writes the status of a handed-over schedule. The native controller owns the fields that it wrote last, so the
+ * write is forced. That controller also reacts to the tick's creates and deletes, so conflicts are routine.
+ * The slot is also recorded after a hand-back, unless the controller has already recorded one.
+ */
+async function writeSharedStatus(
+  store: Store,
+  kind: ScheduleKind,
+  change: ApplyChange,
+  read: KubeObject,
+): Promise<WriteResult | 'handedBack'> {
+  let result = await writeStatus(store, { ...change, read, force: true });
+  for (let retry = 0; retry < MAX_RETRIES && !result.ok && result.failure.kind === 'conflict'; retry += 1) {
+    const fresh = await store.get(change.type, change.key);
+    if (fresh.state !== 'found' || fresh.object.metadata.uid !== read.metadata.uid) break;
+    const fields = rebase(kind, change, read, fresh.object);
+    if (fields === undefined) return isHandedOver(kind, fresh.object) ? result : 'handedBack';
+    const precondition = preconditionOf(fresh.object);
+    result = await writeStatus(store, { ...change, precondition, fields, read: fresh.object, force: true });
+  }
+  return result;
+}
+
+/** The status fields that were sent, and the object that the store returned. */
+interface WrittenStatus extends Pick<ApplyChange, 'type' | 'key'> {
+  readonly fields: JsonObject;
+  readonly object: KubeObject;
+}
+
+/** Where the anchor is stored, or why storing it failed. */
+type AnchorLocation =
+  | { readonly in: 'status' | 'annotation' }
+  | { readonly in: 'nowhere'; readonly failure: WriteFailure };
+
+/** Stores the anchor in an annotation if the installed CRD dropped its status field. Retries once after a conflict. */
+async function holdAnchor(
+  store: Store,
+  { type, key, fields, object }: WrittenStatus,
+  rules: KindRules,
+): Promise<AnchorLocation> {
+  const annotations = fallbackAnnotations(rules, fields, object);
+  if (annotations === undefined) return { in: 'status' };
+  const { uid = '', resourceVersion = '' } = object.metadata;
+  const result = await store.annotate(type, key, { uid, resourceVersion }, annotations);
+  if (result.ok) return { in: 'annotation' };
+  const { failure } = result;
+  const read = failure.kind === 'conflict' ? await store.get(type, key) : undefined;
+  if (read?.state !== 'found' || read.object.metadata.uid !== uid) return { in: 'nowhere', failure };
+  const still = fallbackAnnotations(rules, fields, read.object);
+  if (still === undefined) return { in: 'annotation' };
+  const fresh = { uid, resourceVersion: read.object.metadata.resourceVersion ?? '' };
+  const again = await store.annotate(type, key, fresh, still);
+  return again.ok ? { in: 'annotation' } : { in: 'nowhere', failure: again.failure };
+}
+
+export const HANDED_BACK_MESSAGE = 'the schedule was handed back during the tick';
 
 /**
  * Writes the status if it changed, and then gives new runs the fields that were withheld until their slot was
@@ -28,9 +102,9 @@ export async function applyStatus(
   creates: readonly CreateOutcome[],
 ): Promise<boolean> {
   const entry = decidedEntry(progress.reconciliation, progress.schedule.key);
-  const releases = entry === undefined ? [] : releasesOf(progress, entry, creates);
+  const releases = entry === undefined ? [] : runsToRelease(progress, entry, creates);
   const release = async (): Promise<boolean> => entry === undefined || releaseRuns(progress, entry, releases);
-  const active = hasHiddenRun(releases) ? entry?.kind.rules.handover?.activeField : undefined;
+  const active = hasRunWithoutOwner(releases) ? entry?.kind.rules.handover?.activeField : undefined;
   if (change === undefined || active === undefined || progress.stopReason() !== undefined) {
     const isWritten = change === undefined || (await writeFullStatus(progress, change, creates));
     if (isWritten) await release();
@@ -77,7 +151,7 @@ async function writeFullStatus(
   }
   const result = attempt ?? (await send(progress, change));
   if (result === 'handedBack') {
-    recordChange(progress, change, 'unnecessary', HANDED_BACK);
+    recordChange(progress, change, 'unnecessary', HANDED_BACK_MESSAGE);
     return false;
   }
   if (result.ok) return storeAnchor(progress, change, result.object);
@@ -140,7 +214,7 @@ async function recordAnchor(
   const { resourceVersion = '' } = read.object.metadata;
   const fresh = { uid: precondition.uid, resourceVersion };
   const { kind, schedule } = entry;
-  const fields = schedule.moveAnchor(withHeldAnchor(kind.rules, read.object), moved);
+  const fields = schedule.moveAnchor(withAnnotatedAnchor(kind.rules, read.object), moved);
   const force = isHandedOver(kind, read.object);
   const result = await progress.store.applyStatus(type, key, fresh, fields, undefined, force);
   if (!result.ok) return result.failure;
@@ -153,7 +227,7 @@ function settledSlot(
   { decision, schedule: { anchor, pin }, proved }: Entry,
   creates: readonly CreateOutcome[],
 ): SettledSlot | undefined {
-  if (decision.state !== 'fire' || !isComplete(decision, creates)) return undefined;
+  if (decision.state !== 'fire' || !allRunsExist(decision, creates)) return undefined;
   const { slot, next } = decision.owed;
   return {
     slot,

@@ -1,7 +1,7 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
 import type { OrderChanges, ScheduleChanges } from '#core/change/change-set.ts';
 import { isOnlyRejected, isRejection } from '#core/change/rejections.ts';
-import { stillDue } from '#core/decide/still-due.ts';
+import { slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
 import type { AnnotateChange, Change, DeleteChange } from '#core/model/change.ts';
@@ -12,7 +12,7 @@ import { compareKeys, keyId } from '#core/object/key.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Waitlist } from '#core/reconcile/waitlist.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
 import { applyAnnotate } from './apply-annotate.ts';
 import { applyCreates, confirmHandover } from './apply-create.ts';
@@ -20,9 +20,9 @@ import { applyDelete } from './apply-delete.ts';
 import { applyEvent } from './apply-event.ts';
 import { applyOrder } from './apply-order.ts';
 import { type Progress, type RunProtection, recordChange } from './apply-progress.ts';
-import { applyStatus, HANDED_BACK } from './apply-status.ts';
+import { applyStatus, HANDED_BACK_MESSAGE } from './apply-status.ts';
 import { deleteReplacedRuns } from './replace-runs.ts';
-import { markAdmitted, refundUnused } from './reuse-budget.ts';
+import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
 
 export interface ApplyOptions {
   /** Checked between writes. Writes in flight are completed. */
@@ -88,7 +88,7 @@ export async function applyChangeSet(
   for (const owner of changeSet.retention) {
     const progress = progressOf(owner);
     await applyRemovals(progress);
-    await refundUnused(progress, waitlist);
+    await refundUnusedBudget(progress, waitlist);
     retention.push({ owner, applied: progress.applied });
     reportProgress();
   }
@@ -101,7 +101,7 @@ export async function applyChangeSet(
   };
   const { first = [], claiming = [], cleanup = [] } = Object.groupBy(orders, phaseOf);
   for (const order of [...first, ...claiming]) await applyOne(progressOf(order));
-  await inLanes(cleanup, store.writesAtOnce, (order) =>
+  await mapLimited(cleanup, store.writesAtOnce, (order) =>
     applyOne({ ...progressOf(order), stopReason: cleanupStop }),
   );
   works.sort((a, b) => compareKeys(a.work.key, b.work.key));
@@ -160,7 +160,7 @@ async function applySchedules(
   async function applyBatch(batch: readonly Progress<ScheduleChanges>[], isAdmitted = false): Promise<void> {
     const open = new Map(batch.map((progress) => [progress, applySchedule(progress, progress.schedule)]));
     while (open.size > 0) {
-      await inLanes([...open], store.writesAtOnce, async ([progress, rounds]) => {
+      await mapLimited([...open], store.writesAtOnce, async ([progress, rounds]) => {
         const { done, value: verdict } = await rounds.next().catch((error: unknown) => {
           // Concurrent schedules stop after their current write.
           progress.halt.reason ??= STOPPED;
@@ -168,9 +168,14 @@ async function applySchedules(
         });
         if (!done) return;
         open.delete(progress);
-        await refundUnused(progress, waitlist);
+        await refundUnusedBudget(progress, waitlist);
         const { schedule, applied, diagnostics: found } = progress;
-        results.push({ schedule, verdict, applied: isAdmitted ? applied.map(markAdmitted) : applied, found });
+        results.push({
+          schedule,
+          verdict,
+          applied: isAdmitted ? applied.map(markAdmitted) : applied,
+          found,
+        });
         reportProgress();
       });
     }
@@ -205,7 +210,7 @@ async function applyDeferredDeletes(
   for (const { owner, change } of waitlist?.admitDeletes() ?? []) {
     const progress = progressOf({ ...owner, changes: [change] });
     await applyRemovals(progress);
-    await refundUnused(progress, waitlist);
+    await refundUnusedBudget(progress, waitlist);
     const applied = progress.applied.map(markAdmitted);
     if ('verdict' in owner)
       mergeResult(schedules, { schedule: owner, verdict: owner.verdict, applied }, (one) => one.schedule.uid);
@@ -239,7 +244,7 @@ async function* applySchedule(progress: Progress, schedule: ScheduleChanges): As
   const { reconciliation } = progress;
   if (progress.stopReason() !== undefined) return skip(progress, schedule);
   if ((await confirmHandover(progress)) === 'handedBack')
-    return skip(progress, schedule, 'unnecessary', HANDED_BACK);
+    return skip(progress, schedule, 'unnecessary', HANDED_BACK_MESSAGE);
   const victims = await deleteReplacedRuns(progress, deletesOf(schedule, true));
   const creates = await applyCreates(progress, victims);
   const isUrgent = isShortLived(progress, creates);
@@ -274,7 +279,7 @@ function protectionOf(
 ): RunProtection | undefined {
   if (!recorded) return { why: 'kept until the status is written' };
   const decision = reconciliation.entries.get(keyId(schedule.key))?.decision;
-  const slot = decision === undefined ? undefined : stillDue(decision, creates);
+  const slot = decision === undefined ? undefined : slotStillDue(decision, creates);
   return slot === undefined
     ? undefined
     : { why: 'kept because its slot is not recorded yet and would otherwise run again', slot };

@@ -1,7 +1,7 @@
 import type { CreateChange, OrderCreate } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { failWrite, type Progress, recordChange, report } from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, reportWriteProblem } from './apply-progress.ts';
 
 type Creation =
   | { readonly state: 'created' | 'found'; readonly object: KubeObject }
@@ -49,6 +49,6 @@ export async function createOnce(
   }
   const message = `${key.name} already exists and ${takenText}`;
   recordChange(progress, change, 'failed', message);
-  report(progress, change, 'NameTaken', { message });
+  reportWriteProblem(progress, change, 'NameTaken', { message });
   return { state: 'taken', object: read.object, message };
 }

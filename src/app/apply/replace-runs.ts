@@ -1,7 +1,7 @@
 import type { DeleteChange } from '#core/model/change.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import { applyDelete, recheckDelete } from './apply-delete.ts';
-import { failWrite, type Progress, recordChange, report } from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, reportWriteProblem } from './apply-progress.ts';
 
 /** A run to be replaced, and the workload that executes it. */
 interface ReplacedRun {
@@ -94,7 +94,7 @@ async function recheckRun(
       return skipBoth(progress, replaced, { state: 'gone' }, 'already being deleted');
     case 'over': {
       const message = 'not deleted because it changed during the tick';
-      report(progress, run, 'ChangedMeanwhile', { message });
+      reportWriteProblem(progress, run, 'ChangedMeanwhile', { message });
       return skipBoth(progress, replaced, { state: 'changed', message }, message);
     }
     case 'blocked': {

@@ -12,7 +12,7 @@ async function hadNoEffect(store: Store, { verb, type, key }: CreateChange | Del
 }
 
 /** Returns the budget of skipped and rejected writes to the waitlist. */
-export async function refundUnused(
+export async function refundUnusedBudget(
   { store, schedule, applied, stopReason, cleanupStop }: Progress,
   waitlist: Waitlist | undefined,
 ): Promise<void> {

@@ -78,7 +78,10 @@ const guard = strict({ name: z.enum(GUARD_NAMES) }, { above: number }).check(
   ),
 );
 const acknowledge = z.array(strict({ name: z.enum(GUARD_NAMES) }, { namespace: string, object: string }));
-const podEnd = z.object({ seconds: number, end: strict({ exitCode: z.int() }, { disrupted: boolean }) });
+const podEnd = z.object({
+  seconds: number,
+  end: strict({ exitCode: z.int() }, { disrupted: boolean }),
+});
 const places = z.array(z.object({ first: number, last: number }));
 const names = z.union(
   [strings, strict({ all: z.literal(true) }, { kind: string })],

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { ORIGINS } from '#core/capture/capture.ts';
+import { CAPTURE_ORIGINS } from '#core/capture/capture.ts';
 import { type DiagnosticCode, SEVERITIES } from '#core/model/diagnostic.ts';
 import { DIAGNOSTIC_HELP } from '#core/model/diagnostic-help.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -82,7 +82,7 @@ export const CaptureFile = z.strictObject({
   formatVersion: z.int(),
   program: z.string(),
   now: z.string(),
-  origin: z.enum(ORIGINS),
+  origin: z.enum(CAPTURE_ORIGINS),
   config: data,
   findings: z.strictObject({ input: z.array(diagnostic), store: z.array(diagnostic) }),
   failedReads: z.boolean(),
@@ -92,5 +92,5 @@ export const CaptureFile = z.strictObject({
 });
 
 export type CaptureFile = z.infer<typeof CaptureFile>;
-export type SourceFile = z.infer<typeof Source>;
-export type ListingFile = CaptureFile['lists'][number];
+export type SerializedObject = z.infer<typeof Source>;
+export type SerializedListing = CaptureFile['lists'][number];

@@ -1,20 +1,17 @@
 import { capturedConfig } from '#app/config/captured-config.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { selectionOf } from '#app/load/select.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { load, withSession } from '#app/load/session.ts';
+import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { notice } from '#app/result.ts';
-import { evaluate, readStatus } from '#app/tick/evaluate.ts';
+import { notice, type UseCaseResult } from '#app/result.ts';
+import { evaluate, resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
 import { VERSION } from '#app/version.ts';
 import type { Capture } from '#core/capture/capture.ts';
-import type { RedactedCapture } from '#core/capture/document.ts';
-import { toCaptureDocument } from '#core/capture/document.ts';
+import { type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
-import { toDocument } from '#core/change/document.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
@@ -30,7 +27,10 @@ async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promi
   const { capture, config, store, input } = await openCapture(ports, 'the capture', text);
   const settings = await readSettings(ports, {}, capture.origin, config);
   const tick = await decideTick(store, { ...settings, selection: selectionOf({}, config), now: capture.now });
-  return canonicalJson(toDocument(wholeChangeSet(tick, input))) === canonicalJson(toDocument(expected));
+  return (
+    canonicalJson(toChangeSetDocument(wholeChangeSet(tick, input))) ===
+    canonicalJson(toChangeSetDocument(expected))
+  );
 }
 
 /** Records a tick's input and settings, with secrets masked. */
@@ -40,7 +40,7 @@ export async function capture(
   options: CommonOptions,
   serialize: (document: unknown) => string = canonicalJson,
 ): Promise<CaptureResult> {
-  return withSession(await load(ports, ref, options), async (session) => {
+  return withSession(await loadCall(ports, ref, options), async (session) => {
     const { input, now, origin, kinds, drivers, notices } = session;
     const recorder = recordingStore(session.store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
@@ -74,7 +74,7 @@ export async function capture(
         ),
       );
     return {
-      status: isExact || evaluation.failedReads ? readStatus(evaluation) : 'partial',
+      status: isExact || evaluation.failedReads ? resultStatusOfReads(evaluation) : 'partial',
       diagnostics: evaluation.diagnostics.filter(
         ({ code }) => code === 'ListUnreadable' || code === 'FileUnreadable',
       ),

@@ -9,9 +9,8 @@ import {
   type CapturedObject,
   type CapturedSearch,
 } from '#core/capture/capture.ts';
-import { type PlacesDocument, placesFrom, unreadablePlaces } from '#core/capture/places.ts';
-import type { LiveObject } from '#core/kind/driver.ts';
-import { labelledId, liveId } from '#core/kind/driver.ts';
+import { malformedPlaces, type PlacesDocument, placeLookupFrom } from '#core/capture/places.ts';
+import { type LiveObject, labelledId, liveId } from '#core/kind/driver.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -21,7 +20,7 @@ import { parseInstant } from '#core/time/instant.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { parseData } from '#source/parse-data.ts';
-import { CaptureFile, type ListingFile, type SourceFile } from './capture-schema.ts';
+import { CaptureFile, type SerializedListing, type SerializedObject } from './capture-schema.ts';
 
 export type ReadCapture =
   | { readonly ok: true; readonly capture: Capture; readonly config: Config }
@@ -61,12 +60,12 @@ function readPlaces(
   reader: Reader,
 ): SourcedObject['placeOf'] {
   if (places === undefined) return undefined;
-  for (const pointer of unreadablePlaces(places))
+  for (const pointer of malformedPlaces(places))
     reader.report([...path, 'places', 'fields', pointer], `the position of ${pointer} must be LINE:COLUMN`);
-  return placesFrom(places);
+  return placeLookupFrom(places);
 }
 
-function readSource(file: SourceFile, path: FieldPath, reader: Reader): readonly SourcedObject[] {
+function readSource(file: SerializedObject, path: FieldPath, reader: Reader): readonly SourcedObject[] {
   const object = readKubeObject(file.object, [...path, 'object'], reader);
   const placeOf = readPlaces(file.places, path, reader);
   if (object === undefined) return [];
@@ -100,7 +99,7 @@ function rejectDuplicates<T>(
 
 function rejectWrongKinds(
   objects: readonly SourcedObject[],
-  { group, kind }: Pick<ListingFile, 'group' | 'kind'>,
+  { group, kind }: Pick<SerializedListing, 'group' | 'kind'>,
   path: FieldPath,
   reader: Reader,
 ): void {
@@ -111,7 +110,7 @@ function rejectWrongKinds(
   }
 }
 
-function readListing(file: ListingFile, path: FieldPath, reader: Reader): Listing {
+function readListing(file: SerializedListing, path: FieldPath, reader: Reader): Listing {
   switch (file.state) {
     case 'absent':
       return { state: 'absent' };

@@ -1,10 +1,9 @@
 import type { Config } from '#app/config/config.ts';
-import type { Input } from '#app/load/input.ts';
-import { NO_INPUT } from '#app/load/input.ts';
+import { type Input, NO_INPUT } from '#app/load/input.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
-import { diagnosed } from '#app/result.ts';
+import { diagnosticError } from '#app/result.ts';
 import type { Capture } from '#core/capture/capture.ts';
-import { unreadable } from '#source/files/file-fault.ts';
+import { unreadable } from '#source/files/file-diagnostics.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { replayStore } from '#store/replay-store.ts';
 import { parseCapture } from './parse-capture.ts';
@@ -25,14 +24,14 @@ async function readText(ports: Ports, file: string): Promise<string> {
     return (await ports.readText(file)).replace(/^\uFEFF/, '');
   } catch (error) {
     const { why: _why, ...diagnostic } = unreadable(file, error);
-    throw diagnosed('InvalidInput', [diagnostic]);
+    throw diagnosticError('InvalidInput', [diagnostic]);
   }
 }
 
 /** Opens the capture in `text`, or else the one in `file`. */
 export async function openCapture(ports: Ports, file: string, text?: string): Promise<OpenedCapture> {
   const parsed = parseCapture(ports, file, text ?? (await readText(ports, file)));
-  if (!parsed.ok) throw diagnosed('InvalidInput', parsed.diagnostics);
+  if (!parsed.ok) throw diagnosticError('InvalidInput', parsed.diagnostics);
   const { capture, config } = parsed;
   const input = { ...NO_INPUT, diagnostics: capture.findings.input, failedReads: capture.failedReads };
   return { capture, config, input, store: replayStore(capture, `capture ${file}`) };

@@ -4,13 +4,13 @@ import { zodFindings } from '#api/zod-findings.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import type { TextProblem } from './config-schema.ts';
+import type { SettingProblem } from './config-schema.ts';
 
 export interface ConfigFinding extends Finding {
   readonly atKey: boolean;
 }
 
-function finding(path: FieldPath, { what, fix }: TextProblem, atKey = false): ConfigFinding {
+function finding(path: FieldPath, { what, fix }: SettingProblem, atKey = false): ConfigFinding {
   const text = fix === undefined ? { what } : { what, fix };
   return { code: 'InvalidConfig', severity: 'error', path, ...text, atKey };
 }

@@ -5,10 +5,10 @@ import { quoted } from '#api/shown-value.ts';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { REJECTED_WRITES, SINK_TYPES } from './notifications.ts';
-import { NAMESPACE_FIX, readDuration, readLease, readReminder, readSelector } from './parsers.ts';
+import { NAMESPACE_FIX, readDuration, readLeaseName, readReminder, readSelector } from './parsers.ts';
 import { LOG_FORMATS, urlProblem } from './telemetry.ts';
 
 /** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
@@ -20,24 +20,26 @@ const MAX_SINKS = 20;
 const MAX_WAIT_SECONDS = 3600;
 
 /** A problem with a setting. The message is the setting's name followed by `what`. */
-export interface TextProblem {
+export interface SettingProblem {
   readonly what: string;
   readonly fix?: string;
 }
 
-function problemOf(read: (text: string) => unknown): (text: string) => TextProblem | undefined {
+function problemOf(read: (text: string) => unknown): (text: string) => SettingProblem | undefined {
   return (text) => {
     try {
       read(text);
       return undefined;
     } catch (error) {
-      return { what: ` is ${quoted(text)}, which ${error instanceof Error ? error.message : String(error)}` };
+      return {
+        what: ` is ${quoted(text)}, which ${error instanceof Error ? error.message : String(error)}`,
+      };
     }
   };
 }
 
 /** A string with a custom check. `hints` approximate the check in the JSON Schema. */
-function text(problem: (text: string) => TextProblem | undefined, hints: z.core.GlobalMeta) {
+function text(problem: (text: string) => SettingProblem | undefined, hints: z.core.GlobalMeta) {
   const [example]: readonly unknown[] = Array.isArray(hints.examples) ? hints.examples : [];
   const wanted = typeof example === 'string' ? `a string such as ${quoted(example)}` : undefined;
   return z.string(wanted).check(
@@ -63,14 +65,17 @@ function readWait(least: number): (text: string) => number {
   };
 }
 
-function zoneProblem(name: string): TextProblem | undefined {
+function zoneProblem(name: string): SettingProblem | undefined {
   const problem = zoneNameProblem(name);
   return problem === undefined ? undefined : { ...problem, what: `: ${problem.what}` };
 }
 
-function namespaceProblem(name: string): TextProblem | undefined {
+function namespaceProblem(name: string): SettingProblem | undefined {
   if (dnsLabelProblem(name) === undefined) return undefined;
-  return { what: ` is ${quoted(name)}, which is not a valid namespace`, fix: NAMESPACE_FIX };
+  return {
+    what: ` is ${quoted(name)}, which is not a valid namespace`,
+    fix: NAMESPACE_FIX,
+  };
 }
 
 function namespaces(description: string) {
@@ -165,7 +170,7 @@ function sectionFields() {
 
 /** The error message leaves out the URL, which may be secret. */
 function url(description: string) {
-  const problem = (value: string): TextProblem | undefined => {
+  const problem = (value: string): SettingProblem | undefined => {
     const what = urlProblem(value);
     return what === undefined ? undefined : { what: ` ${what}` };
   };
@@ -178,7 +183,7 @@ function forecastKinds({ kinds, forecastRecords }: Registry) {
   const zone = text(zoneProblem, { description: "Time zone of the operator's controller (default: UTC)" });
   const entry = recordSchema(zone).check(
     z.check(({ value, issues }) => {
-      const report = (params: TextProblem) => issues.push({ code: 'custom', input: value, params });
+      const report = (params: SettingProblem) => issues.push({ code: 'custom', input: value, params });
       const missing = REQUIRED_SETTINGS.filter((name) => value[name] === undefined);
       if (kinds.some(({ resource }) => typeId(resource) === typeId(value)))
         report({ what: ` names ${value.kind}, which is not a forecast-only kind`, fix: 'remove the entry' });
@@ -218,7 +223,7 @@ function matching(pattern: RegExp, description: string, example: string) {
   return text((value) => (pattern.test(value) ? undefined : problem), hints);
 }
 
-function rule<T>(isBroken: (value: T) => boolean, params: TextProblem) {
+function rule<T>(isBroken: (value: T) => boolean, params: SettingProblem) {
   return z.refine<T>((value) => !isBroken(value), { params });
 }
 
@@ -263,13 +268,13 @@ export function configSchema(registry: Registry) {
   const { kinds, drivers } = registry;
   const { defaults, budgets, retries } = sectionFields();
   const modes = [
-    ...kinds.map(({ id, resource }) => [fieldOf(id), modeOf(resource.kind)] as const),
-    ...drivers.map(({ id, orders }) => [fieldOf(id), driverModeOf(orders)] as const),
+    ...kinds.map(({ id, resource }) => [configKeyOf(id), modeOf(resource.kind)] as const),
+    ...drivers.map(({ id, orders }) => [configKeyOf(id), driverModeOf(orders)] as const),
   ];
   const retention = kinds.flatMap((kind) =>
     kind.retention === undefined
       ? []
-      : [[fieldOf(kind.retention.id), retentionOf(kind.run.kind, kind.retention.resource.kind)] as const],
+      : [[configKeyOf(kind.retention.id), retentionOf(kind.run.kind, kind.retention.resource.kind)] as const],
   );
   const deadlines = kinds.flatMap(({ deadlineSection, resource, settings }) =>
     deadlineSection === undefined ? [] : [[deadlineSection, kindSection(resource.kind, settings)] as const],
@@ -289,7 +294,7 @@ export function configSchema(registry: Registry) {
       z.enum(['on', 'off']).check(z.describe('Emit Kubernetes Events on state changes (default: on)')),
     ),
     lease: z.optional(
-      text(problemOf(readLease), {
+      text(problemOf(readLeaseName), {
         description:
           'NAMESPACE/NAME of the Lease used to prevent concurrent ticks and detect missed ones (default: none)',
         pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?/[a-z0-9]([-a-z0-9]*[a-z0-9])?$',

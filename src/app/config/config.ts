@@ -2,26 +2,26 @@ import type * as z from 'zod/mini';
 import type { RecordSettings } from '#api/forecast/record.ts';
 import type { Optional } from '#app/options.ts';
 import type { Registry } from '#app/ports.ts';
-import { keyPlace } from '#app/validate/key-place.ts';
+import { positionOfKey } from '#app/validate/key-place.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';
 import { type ConfigFinding, configFindings } from './config-findings.ts';
 import { configSchema } from './config-schema.ts';
-import type { NotificationSettings, RejectedWrites } from './notifications.ts';
-import { type LeaseName, readLease, readSelector, type Selector } from './parsers.ts';
+import type { NotificationSettings, RejectedWriteMode } from './notifications.ts';
+import { type LabelPredicate, type LeaseName, readLeaseName, readSelector } from './parsers.ts';
 import type { TelemetryOptions } from './telemetry.ts';
 
 /** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
-export type Mode = 'manage' | 'observe' | 'off';
+export type ManagementMode = 'manage' | 'observe' | 'off';
 
 /** The parsed configuration. */
 export interface Config {
   /** By kind or driver ID. */
-  readonly modes: Readonly<Record<string, Mode>>;
+  readonly modes: Readonly<Record<string, ManagementMode>>;
   /** By retention policy ID. */
   readonly retention: Readonly<Record<string, 'manage' | 'observe'>>;
   /** Starting deadlines in seconds, by the ID of a kind that has no deadline field. */
@@ -30,7 +30,7 @@ export interface Config {
   readonly kindDefaults?: Readonly<Record<string, Readonly<Record<string, string>>>> | undefined;
   /** Without duplicates. Undefined means all namespaces. */
   readonly namespaces?: readonly string[] | undefined;
-  readonly selector?: Selector | undefined;
+  readonly selector?: LabelPredicate | undefined;
   /** Prevents concurrent ticks on a cluster. */
   readonly lease?: LeaseName | undefined;
   readonly forecastKinds?: readonly RecordSettings[] | undefined;
@@ -43,7 +43,7 @@ export interface Config {
   readonly maxDeletes?: number | undefined;
   readonly cleanupTimeMs?: number | undefined;
   readonly healthTimeMs?: number | undefined;
-  readonly rejectedWrites?: RejectedWrites | undefined;
+  readonly rejectedWrites?: RejectedWriteMode | undefined;
   readonly notifications?: NotificationSettings | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly requestTimeoutMs?: number | undefined;
@@ -64,9 +64,9 @@ export const NO_CONFIG: Config = { modes: {}, retention: {} };
 type File = z.infer<ReturnType<typeof configSchema>>;
 
 function modesOf(registry: Registry, value: JsonObject): Config['modes'] {
-  const modes: Record<string, Mode> = {};
+  const modes: Record<string, ManagementMode> = {};
   for (const { id } of [...registry.kinds, ...registry.drivers]) {
-    const mode = value[fieldOf(id)];
+    const mode = value[configKeyOf(id)];
     if (mode === 'manage' || mode === 'observe' || mode === 'off') modes[id] = mode;
   }
   return modes;
@@ -76,7 +76,7 @@ function retentionOf(registry: Registry, value: JsonObject): Config['retention']
   const modes: Record<string, 'manage' | 'observe'> = {};
   for (const { retention } of registry.kinds) {
     if (retention === undefined) continue;
-    const section = value[fieldOf(retention.id)];
+    const section = value[configKeyOf(retention.id)];
     const mode = isObject(section) ? section['retention'] : undefined;
     if (mode === 'manage' || mode === 'observe') modes[retention.id] = mode;
   }
@@ -109,9 +109,9 @@ function idleRetention(registry: Registry, { modes, retention }: Config): readon
   return registry.kinds.flatMap((kind): ConfigFinding[] => {
     const id = kind.retention?.id;
     if (id === undefined || retention[id] !== 'manage' || modes[kind.id] !== 'off') return [];
-    const path = [fieldOf(id), 'retention'];
-    const what = `${path.join('.')} is "manage", but ${fieldOf(kind.id)} is off`;
-    const fix = `remove it, or set ${fieldOf(kind.id)}: observe`;
+    const path = [configKeyOf(id), 'retention'];
+    const what = `${path.join('.')} is "manage", but ${configKeyOf(kind.id)} is off`;
+    const fix = `remove it, or set ${configKeyOf(kind.id)}: observe`;
     return [{ code: 'InvalidConfig', severity: 'error', path, what, fix, atKey: false }];
   });
 }
@@ -140,7 +140,7 @@ function configOf(
     selector: selector === undefined ? undefined : readSelector(selector),
     events: file.events,
     forecastKinds: file.forecastKinds,
-    lease: lease === undefined ? undefined : readLease(lease),
+    lease: lease === undefined ? undefined : readLeaseName(lease),
     timeZone: defaults.timeZone,
     graceSeconds: secondsOf(defaults.grace),
     dst: defaults.dst,
@@ -189,7 +189,7 @@ export function readConfigData(
   const read = readData(registry, value);
   if (!isFindings(read)) return { ok: true, config: read, diagnostics: [] };
   const located = read.map(({ atKey, ...finding }): Diagnostic => {
-    const place = atKey ? keyPlace(placeOf, finding.path) : placeOf(finding.path);
+    const place = atKey ? positionOfKey(placeOf, finding.path) : placeOf(finding.path);
     return { ...finding, place };
   });
   return { ok: false, diagnostics: located.sort(compareDiagnostics) };

@@ -19,4 +19,4 @@ export interface NotificationSettings {
 }
 
 export const REJECTED_WRITES = ['fail', 'report'] as const;
-export type RejectedWrites = (typeof REJECTED_WRITES)[number];
+export type RejectedWriteMode = (typeof REJECTED_WRITES)[number];

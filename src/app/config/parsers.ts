@@ -5,7 +5,7 @@ import { parseDuration } from '#core/time/duration.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 
 /** Tests an object's labels against a label selector. */
-export type Selector = (labels: Readonly<Record<string, string>>) => boolean;
+export type LabelPredicate = (labels: Readonly<Record<string, string>>) => boolean;
 
 /** Ten years. */
 const MAX_SECONDS = 315_360_000;
@@ -32,7 +32,7 @@ export function readDuration(text: string): number {
 }
 
 /** Parses a duration that may include days and weeks, such as `2w` or `1d12h`, into seconds. */
-export function readSpan(text: string): number {
+export function readLongDuration(text: string): number {
   const [, weeks = '0', days = '0', rest = ''] = /^(?:(\d{1,5})w)?(?:(\d{1,5})d)?(.*)$/.exec(text) ?? [];
   const isCalendar = /^\d{1,5}[wd]/.test(text);
   if (isCalendar && rest === '') return withinTenYears(Number(weeks) * 7 * DAY + Number(days) * DAY);
@@ -44,7 +44,7 @@ export function readSpan(text: string): number {
 
 /** The window of `diff` is limited because every firing in it is compared. */
 export function readWindow(text: string): number {
-  const seconds = readSpan(text);
+  const seconds = readLongDuration(text);
   if (seconds > MAX_WINDOW_SECONDS) throw new Error('is too long: the maximum is 92d');
   return seconds;
 }
@@ -66,7 +66,7 @@ export function readCount(text: string): number {
   return readNumber(text, 0);
 }
 
-export function readPositive(text: string): number {
+export function readPositiveInteger(text: string): number {
   return readNumber(text, 1);
 }
 
@@ -92,7 +92,7 @@ export interface LeaseName {
 const MAX_LEASE_NAME = 60;
 
 /** The namespace is required, because competing ticks may have different default namespaces. */
-export function readLease(text: string): LeaseName {
+export function readLeaseName(text: string): LeaseName {
   const [namespace = '', name = '', ...more] = text.split('/');
   const isNamed = [namespace, name].every((part) => dnsLabelProblem(part) === undefined);
   if (more.length > 0 || !isNamed || name.length > MAX_LEASE_NAME) {
@@ -102,7 +102,7 @@ export function readLease(text: string): LeaseName {
   return { namespace, name };
 }
 
-export function readSelector(text: string): Selector {
+export function readSelector(text: string): LabelPredicate {
   const parsed = parseLabelSelector(text);
   if ('problem' in parsed)
     throw new Error(
@@ -137,5 +137,5 @@ export function readText(text: string): string {
 
 /** Parses the interval of reminders into seconds. `never` is infinite. */
 export function readReminder(text: string): number {
-  return text === 'never' ? Number.POSITIVE_INFINITY : readSpan(text);
+  return text === 'never' ? Number.POSITIVE_INFINITY : readLongDuration(text);
 }

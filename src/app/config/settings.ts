@@ -1,16 +1,14 @@
 import { forecastKindsOf } from '#api/forecast/open-record.ts';
-import type { CommonOptions } from '#app/options.ts';
-import { checkNumbers } from '#app/options.ts';
+import { type CommonOptions, checkNumbers } from '#app/options.ts';
 import type { Ports, Registry } from '#app/ports.ts';
-import { diagnosed, MinutehandError } from '#app/result.ts';
+import { diagnosticError, MinutehandError } from '#app/result.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { unreadable } from '#source/files/file-fault.ts';
-import type { ReadConfig } from './config.ts';
-import { type Config, type Mode, NO_CONFIG, parseConfig } from './config.ts';
+import { unreadable } from '#source/files/file-diagnostics.ts';
+import { type Config, type ManagementMode, NO_CONFIG, parseConfig, type ReadConfig } from './config.ts';
 
 /** One minute between ticks, plus time for the process to start. */
 const GRACE = 90;
@@ -44,7 +42,7 @@ export interface TickSettings {
  * extra RBAC permissions and act only if configured to.
  */
 function modesIn({ modes }: Config, origin: Origin, registry: Registry): Config['modes'] {
-  const set: Record<string, Mode> = {};
+  const set: Record<string, ManagementMode> = {};
   if (origin === 'state') for (const { id } of registry.kinds) set[id] = 'manage';
   for (const { id, unset } of registry.drivers) set[id] = origin === 'cluster' ? unset : 'manage';
   return { ...set, ...modes };
@@ -74,7 +72,7 @@ export async function readSettings(
 ): Promise<TickSettings> {
   checkNumbers(options);
   const read = await readConfig(ports, options.config, fallback);
-  if (!read.ok) throw diagnosed('InvalidConfig', read.diagnostics);
+  if (!read.ok) throw diagnosticError('InvalidConfig', read.diagnostics);
   const { config, diagnostics: configWarnings } = read;
   const dst = options.dst ?? config.dst;
   const maxCreates = options.maxCreates ?? config.maxCreates;

@@ -4,7 +4,7 @@ import type { CoverageReport } from '#analysis/coverage/coverage.ts';
 import { toCoverageDocument } from '#analysis/coverage/coverage-document.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
-import { type GapMeter, gapMeter } from '#analysis/coverage/longest-gap.ts';
+import { type GapMeter, longestGapFinder } from '#analysis/coverage/longest-gap.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
@@ -13,7 +13,7 @@ import { buildErrors, distinctDiagnostics, renderRepositories, toSource } from '
 import { isSelected } from '#app/load/select.ts';
 import {
   type Loaded,
-  load,
+  loadCall,
   resolveNow,
   type Session,
   type StoreRef,
@@ -21,7 +21,7 @@ import {
 } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { schedulesOnly } from '#app/query/find-schedule.ts';
+import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate } from '#app/tick/evaluate.ts';
@@ -37,7 +37,13 @@ import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { CoverageDocument } from '#schemas/coverage-schema.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
-import { collectedKinds, dataListErrors, fromCollected, observeManifests, observeStore } from './objects.ts';
+import {
+  fromCollected,
+  kindsNeededForCoverage,
+  listCoverageObjects,
+  observeManifests,
+  unreadableDataErrors,
+} from './objects.ts';
 
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
 
@@ -97,7 +103,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   const kinds = [...ports.kinds, ...forecasts];
   // Read all schedules: -n and -l select volumes and databases, whose backups may have other labels or namespaces.
   const evaluation = await evaluate(session, {
-    ...schedulesOnly(session),
+    ...scheduleOnlyTickOptions(session),
     reading: 'health',
     forecasts,
     selection: {},
@@ -105,7 +111,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   const { tick, changeSet } = evaluation;
   const observed = rendered
     ? observeManifests(rendered.objects, kinds)
-    : await observeStore(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+    : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
   const coverage = assessCoverage(
     {
       kinds,
@@ -129,7 +135,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   return toResult({ ...coverage, now, isLive, complete }, [
     ...inputProblems,
     ...unreadLists,
-    ...dataListErrors(observed),
+    ...unreadableDataErrors(observed),
     ...annotationWarnings(observed, session),
   ]);
 }
@@ -141,16 +147,20 @@ async function assessRepository(
   options: CommonOptions,
 ): Promise<CoverageResult> {
   const settings = await readSettings(ports, options, 'manifests');
-  const collect = collectedKinds([...ports.kinds, ...settings.forecastKinds]);
+  const collect = kindsNeededForCoverage([...ports.kinds, ...settings.forecastKinds]);
   const [repository] = await renderRepositories(ports, source, { ...settings, collect }, options);
   const { targets = [], unreached = [], isOpenEnded = false } = repository ?? {};
   const now: Instant = resolveNow(ports, options);
-  const gapOf = gapMeter(now);
+  const gapOf = longestGapFinder(now);
   const results: (readonly [string, CoverageResult])[] = [];
   for (const target of targets) {
     const store = { kind: 'directory', manifests: toSource(target, [], true) } as const;
-    const loaded = await load(ports, store, { ...options, now: new Date(now * 1000) });
-    const rendered = { objects: target.collected().map(fromCollected), unresolved: target.unresolved, gapOf };
+    const loaded = await loadCall(ports, store, { ...options, now: new Date(now * 1000) });
+    const rendered = {
+      objects: target.collected().map(fromCollected),
+      unresolved: target.unresolved,
+      gapOf,
+    };
     results.push([target.name, await withSession(loaded, (session) => assessSession(session, rendered))]);
   }
   const joined = <T>(pick: (result: CoverageResult) => readonly T[]): T[] =>
@@ -195,7 +205,7 @@ export async function coverage(
   if (store.kind === 'directory' && store.manifests.kind === 'repository')
     return assessRepository(ports, store.manifests, options);
   const inputOptions = { ...options, keepsTexts: true };
-  return withInstalledConfig(await load(ports, store, inputOptions), (loaded: Loaded) =>
+  return withInstalledConfig(await loadCall(ports, store, inputOptions), (loaded: Loaded) =>
     withSession(loaded, assessSession),
   );
 }

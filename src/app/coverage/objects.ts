@@ -1,7 +1,7 @@
 import { CRON_JOB } from '#analysis/coverage/annotations.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
-import { observeTypes } from '#app/tick/staged-read.ts';
+import { listTypes } from '#app/tick/staged-read.ts';
 import { DATA_TYPES } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -22,7 +22,7 @@ function coverageTypes(kinds: readonly BaseKind[]): readonly ResourceType[] {
 }
 
 /** The kinds that rendering a repository must keep (its `collect` option) for coverage to be assessed. */
-export function collectedKinds(kinds: readonly BaseKind[]): readonly string[] {
+export function kindsNeededForCoverage(kinds: readonly BaseKind[]): readonly string[] {
   return [...new Set(coverageTypes(kinds).map(({ kind }) => kind))];
 }
 
@@ -65,14 +65,14 @@ function compactPod({ apiVersion, kind, metadata, spec, status }: KubeObject): K
 }
 
 /** Lists the coverage types that are not in `known`. A kind's extra types are listed only if it has schedules. */
-export async function observeStore(
+export async function listCoverageObjects(
   store: Store,
   kinds: readonly BaseKind[],
   known: Observed,
   more: readonly ResourceType[] = [],
 ): Promise<Observed> {
   const add = async (observed: Observed, types: readonly ResourceType[]): Promise<Observed> => {
-    const lists = await observeTypes(
+    const lists = await listTypes(
       store,
       types.filter((type) => !observed.has(typeId(type))),
       ({ kind }) => ({ optional: true, records: 'none', ...(kind === 'Pod' && { compact: compactPod }) }),
@@ -88,7 +88,7 @@ export async function observeStore(
   );
 }
 
-export function dataListErrors(observed: Observed): readonly Diagnostic[] {
+export function unreadableDataErrors(observed: Observed): readonly Diagnostic[] {
   const fix = 'bind the ClusterRoles minutehand-read and minutehand-coverage from policies/rbac';
   return DATA_TYPES.flatMap((type): readonly Diagnostic[] => {
     const listing = listingOf(observed, type);

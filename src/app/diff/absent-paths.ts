@@ -1,8 +1,6 @@
-import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { isError } from '#core/model/diagnostic.ts';
-import { notThere } from '#source/files/file-fault.ts';
-import type { SideInput } from './side.ts';
-import { revisionOf, type SideSource } from './side.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { missingPathDiagnostic } from '#source/files/file-diagnostics.ts';
+import { revisionOf, type SideInput, type SideSource } from './side.ts';
 
 const ROLES = {
   base: { name: 'base', change: 'adds' },
@@ -10,7 +8,7 @@ const ROLES = {
 } as const;
 type Role = (typeof ROLES)[keyof typeof ROLES];
 
-export function pathsOf(source: SideSource): readonly string[] {
+export function pathsOfSide(source: SideSource): readonly string[] {
   switch (source.kind) {
     case 'cluster':
     case 'rendered':
@@ -36,12 +34,14 @@ function absentPathDiagnostic(
   other: SideInput,
 ): Diagnostic {
   const where = whereOf(side.source);
-  if (other.input.absent.includes(path)) return notThere(path, 'check the path: neither side has it');
+  if (other.input.absent.includes(path))
+    return missingPathDiagnostic(path, 'check the path: neither side has it');
   // Against a cluster, a mistyped path would look as if all manifests were deleted.
-  if (other.source.kind === 'cluster') return notThere(path, `check the path: ${where} does not have it`);
+  if (other.source.kind === 'cluster')
+    return missingPathDiagnostic(path, `check the path: ${where} does not have it`);
   const what = `${path} is not in the ${name} (${where})`;
   const known = { code: 'PathAbsent', severity: 'warning' } as const;
-  return pathsOf(other.source).includes(path)
+  return pathsOfSide(other.source).includes(path)
     ? { ...known, what: `${what}: the change ${change} it` }
     : { ...known, what, fix: `check the path, unless the change ${change} it` };
 }

@@ -37,7 +37,7 @@ function isInScope({ object }: SourcedObject, { selection, ports }: DiffRequest)
 }
 
 /** The selected objects that the head adds or changes. */
-export function touchedBy(
+export function addedOrChangedObjects(
   base: ComparedSide,
   head: ComparedSide,
   request: DiffRequest,

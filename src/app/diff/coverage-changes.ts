@@ -1,22 +1,27 @@
 import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
 import type { Coverage, CoverageRow } from '#analysis/coverage/coverage.ts';
-import type { Installed } from '#analysis/coverage/declared.ts';
-import { gapMeter } from '#analysis/coverage/longest-gap.ts';
+import type { ManifestSet } from '#analysis/coverage/declared.ts';
+import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
 import { type BrokenSchedule, brokenSchedules } from '#analysis/coverage/prerequisites.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import { dataListErrors, fromCollected, observeManifests, observeStore } from '#app/coverage/objects.ts';
+import {
+  fromCollected,
+  listCoverageObjects,
+  observeManifests,
+  unreadableDataErrors,
+} from '#app/coverage/objects.ts';
 import { EMPTY_TARGET } from '#app/load/repository.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/load/session.ts';
-import { diagnosed } from '#app/result.ts';
+import { diagnosticError } from '#app/result.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import { whyKept } from '#source/repository/deployment.ts';
+import { whyNotPruned } from '#source/repository/deployment.ts';
 import type { Collected, Target } from '#source/repository/targets.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
 import { idOf } from './live-state.ts';
@@ -70,7 +75,7 @@ function chartsLeftBehind(before: Target, after: Target): readonly UnresolvedInp
   const kept = [...before.owners.values()]
     .filter((one) => !present.has(keyId(one.key)))
     // The chart's objects are unknown, so pass the release as both the object and its parent.
-    .filter((one) => whyKept({ ...one, parent: one }, after.owners)?.reason === 'not-pruned');
+    .filter((one) => whyNotPruned({ ...one, parent: one }, after.owners)?.reason === 'not-pruned');
   const ids = new Set(kept.map(({ key }) => keyId(key)));
   return before.unresolved.filter(({ object }) => object && ids.has(keyId(object)));
 }
@@ -92,7 +97,10 @@ function repositoryRows(
 ): Rows {
   const [old, fresh] = [before.collected(), after.collected()];
   const reasonOf = (key: ObjectKey): string | undefined => sides.undeployed?.(keyId(key))?.reason;
-  const installed: Installed = { objects: old.map(fromCollected), unresolved: before.unresolved };
+  const installed: ManifestSet = {
+    objects: old.map(fromCollected),
+    unresolved: before.unresolved,
+  };
   const base = rowsOf(sides.base, installed.objects, { unresolved: before.unresolved });
   const objects = [...fresh, ...leftBehind(base.rows, old, fresh, reasonOf)].map(fromCollected);
   const unresolved = [...after.unresolved, ...chartsLeftBehind(before, after)];
@@ -110,7 +118,7 @@ function repositoryRows(
 }
 
 function fileRows(sides: Sides, { read }: DiffRequest, rowsOf: RowReader): Rows {
-  const contentOf = ({ input: { texts = [], objects } }: SideInput): Installed => ({
+  const contentOf = ({ input: { texts = [], objects } }: SideInput): ManifestSet => ({
     objects,
     unresolved: unevaluatedIn({ texts, objects }, knownTypes(read)),
   });
@@ -134,9 +142,9 @@ async function clusterRows(
 ): Promise<Rows> {
   const kinds = scheduleKinds(read);
   const store = await connectCluster(ports, cluster, options, read.config);
-  const observed = await observeStore(store, kinds, new Map()).finally(() => store.close());
-  const errors = dataListErrors(observed);
-  if (errors.length > 0) throw diagnosed('Unavailable', errors);
+  const observed = await listCoverageObjects(store, kinds, new Map()).finally(() => store.close());
+  const errors = unreadableDataErrors(observed);
+  if (errors.length > 0) throw diagnosticError('Unavailable', errors);
   const live = sourcesOf(observed);
   const isGarbageCollected = (id: string): boolean =>
     sides.base.reconciliation.entries.has(id) && !sides.head.reconciliation.entries.has(id);
@@ -155,7 +163,7 @@ async function clusterRows(
   }
   // Secrets, operators and storage are not read from the cluster, so both sides get those of the head.
   const dependencies = declared.filter((one) => !sides.head.reconciliation.entries.has(idOf(one)));
-  const withDependencies = (objects: readonly SourcedObject[]): Installed => ({
+  const withDependencies = (objects: readonly SourcedObject[]): ManifestSet => ({
     objects: [...new Map([...dependencies, ...objects].map((one) => [idOf(one), one])).values()],
     unresolved,
   });
@@ -169,13 +177,13 @@ async function clusterRows(
 }
 
 /** Finds the data that a change leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
-export async function changedCoverage(
+export async function findCoverageChanges(
   all: readonly Sides[],
   request: DiffRequest,
 ): Promise<readonly CoverageChange[]> {
   const { read, now, selection, options } = request;
   const kinds = scheduleKinds(read);
-  const gapOf = gapMeter(now);
+  const gapOf = longestGapFinder(now);
   const rowsOf: RowReader = ({ reconciliation: { entries, changeSet } }, objects, more) =>
     assessCoverage(
       {

@@ -1,24 +1,76 @@
-import type { Assumed } from '#analysis/diff/assume-settled.ts';
-import { assumeSettled } from '#analysis/diff/assume-settled.ts';
+import { type AssumedState, assumeLatestSlotsRan } from '#analysis/diff/assume-settled.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import type { Input } from '#app/load/input.ts';
+import { isSelected, type Selection } from '#app/load/select.ts';
 import { connectCluster } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
-import { diagnosed } from '#app/result.ts';
+import { diagnosticError } from '#app/result.ts';
 import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
-import { observeTypes } from '#app/tick/staged-read.ts';
-import type { Tick } from '#app/tick/tick.ts';
-import { decideTick, unreachableDiagnostics } from '#app/tick/tick.ts';
+import { listTypes } from '#app/tick/staged-read.ts';
+import { decideTick, type Tick, unreachableDiagnostics, wholeChangeSet } from '#app/tick/tick.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
+import type { BaseKind } from '#core/kind/kind.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
-import type { Listing, Observed } from '#core/model/observed.ts';
-import { listingOf, typeId } from '#core/model/observed.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { SourcedObject } from '#core/object/object.ts';
+import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import { isOfType } from '#core/object/resource.ts';
 import { unreadLists } from '#core/reconcile/unread-lists.ts';
-import { comparedSide } from './compared-side.ts';
-import { idOf, keysOf, liveObjects, overlayLive, withAssumed } from './live-state.ts';
+import {
+  idOf,
+  indexLiveObjects,
+  keysOfMalformedObjects,
+  overlayLive,
+  sourcedObjectIds,
+  withAssumedStatus,
+} from './live-state.ts';
 import type { DiffRequest } from './request.ts';
-import type { SideInput } from './side.ts';
+import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
+
+/** A missing referent is only a warning, because it may be defined elsewhere. */
+function absentReferents({ reconciliation }: Tick): readonly Diagnostic[] {
+  return decidedEntries(reconciliation).flatMap(({ schedule }) =>
+    schedule.absent().map((finding) => ({ ...finding, object: keyOf(schedule.object) })),
+  );
+}
+
+function buildComparedSide(
+  { side, other }: { readonly side: SideInput; readonly other: SideInput },
+  tick: Tick,
+  sources: readonly SourcedObject[],
+  { selection, read }: DiffRequest,
+): ComparedSide {
+  const { source, input } = side;
+
+  return {
+    name: sideName(source),
+    reconciliation: tick.reconciliation,
+    sources,
+    unusable: keysOfMalformedObjects(input),
+    unseen: unseenKeys(sources, scheduleKinds(read), tick, selection),
+    complete: isSideComplete(side, other),
+    diagnostics: stripRevisionFromMessages(
+      [...wholeChangeSet(tick, input).diagnostics, ...absentReferents(tick)],
+      source,
+    ),
+  };
+}
+
+/** The declared schedules that were not evaluated because their list was unreadable. */
+function unseenKeys(
+  sources: readonly SourcedObject[],
+  kinds: readonly BaseKind[],
+  { observed }: Tick,
+  selection: Selection,
+): readonly ObjectKey[] {
+  const unread = kinds
+    .map(({ resource }) => resource)
+    .filter((type) => listingOf(observed, type).state === 'unreadable');
+  return sources
+    .filter(({ object }) => unread.some((type) => isOfType(object, type)) && isSelected(object, selection))
+    .map(({ object }) => keyOf(object));
+}
 
 /** Reads the objects in the cluster or capture that supplies the statuses, if there is one. */
 async function readLive({
@@ -29,16 +81,16 @@ async function readLive({
   captured,
 }: DiffRequest): Promise<Observed | undefined> {
   const { config, kinds, drivers } = read;
-  if (statuses?.kind !== 'cluster') return captured && observeTypes(captured.store, typesOf(kinds, drivers));
+  if (statuses?.kind !== 'cluster') return captured && listTypes(captured.store, typesOf(kinds, drivers));
   const store = await connectCluster(ports, statuses, options, config);
   try {
-    const observed = await observeTypes(store, typesOf(kinds, drivers));
+    const observed = await listTypes(store, typesOf(kinds, drivers));
     if ([...observed.values()].some(({ state }) => state !== 'unreadable')) {
       const optional = await observeForecastKinds(store, read.forecastKinds, observed);
       // A kind that is not installed yet is compared from its manifests.
       return new Map([...observed, ...[...optional].filter(([, { state }]) => state !== 'absent')]);
     }
-    throw diagnosed('Unavailable', [...store.diagnostics(), ...unreadLists(observed, kinds, drivers)]);
+    throw diagnosticError('Unavailable', [...store.diagnostics(), ...unreadLists(observed, kinds, drivers)]);
   } finally {
     await store.close();
   }
@@ -101,13 +153,13 @@ async function overManifests(
   base: SideInput,
   head: SideInput,
   request: DiffRequest,
-  assumed: ReadonlyMap<string, Assumed> = new Map(),
+  assumed: ReadonlyMap<string, AssumedState> = new Map(),
 ): Promise<DecidedSides> {
   const sideOf = async (side: SideInput): Promise<[ComparedSide, Tick]> => {
     const { input } = side;
-    const decided = await decide(withAssumed(input.objects, assumed), input, undefined, request);
+    const decided = await decide(withAssumedStatus(input.objects, assumed), input, undefined, request);
     const sides = { side, other: side === base ? head : base };
-    return [comparedSide(sides, decided, input.objects, request), decided];
+    return [buildComparedSide(sides, decided, input.objects, request), decided];
   };
   const [old, before] = await sideOf(base);
   const [fresh, after] = await sideOf(head);
@@ -121,7 +173,7 @@ async function withoutStatuses(
   request: DiffRequest,
 ): Promise<DecidedSides> {
   const tick = await decide(base.input.objects, base.input, undefined, request);
-  return overManifests(base, head, request, assumeSettled(tick.reconciliation, request.read.settings));
+  return overManifests(base, head, request, assumeLatestSlotsRan(tick.reconciliation, request.read.settings));
 }
 
 /** Decides both sides on top of live objects. Undeclared objects are the same on both. */
@@ -131,11 +183,11 @@ async function overLive(
   observed: Observed,
   request: DiffRequest,
 ): Promise<DecidedSides> {
-  const live = liveObjects(observed);
+  const live = indexLiveObjects(observed);
   const kinds = scheduleKinds(request.read);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
   const isSchedule = ({ object }: SourcedObject): boolean => schedules.has(typeId(keyOf(object)));
-  const [inBase, inHead] = [keysOf(base.input.objects), keysOf(head.input.objects)];
+  const [inBase, inHead] = [sourcedObjectIds(base.input.objects), sourcedObjectIds(head.input.objects)];
   const isCluster = base.source.kind === 'cluster';
   const mode = isCluster ? 'applied' : 'declared';
   const isGone = (source: SourcedObject): boolean =>
@@ -157,8 +209,8 @@ async function overLive(
   const old = isCluster ? merged.base.filter(isCompared) : base.input.objects;
   const fresh = isCluster ? merged.head.filter(isCompared) : head.input.objects;
   return [
-    comparedSide({ side: base, other: head }, before, old, request),
-    comparedSide({ side: head, other: base }, after, fresh, request),
+    buildComparedSide({ side: base, other: head }, before, old, request),
+    buildComparedSide({ side: head, other: base }, after, fresh, request),
     [before, after],
   ];
 }
@@ -170,7 +222,7 @@ function isUnreadable({ kinds, observed }: Tick): boolean {
 }
 
 /** Decides a tick for each side. Throws if no schedule of a side can be read. */
-export async function decideSides(
+export async function decideTickForEachSide(
   base: SideInput,
   head: SideInput,
   request: DiffRequest,
@@ -182,6 +234,6 @@ export async function decideSides(
     : overLive(base, head, live, request));
   const unreadable = sides[2].find(isUnreadable);
   if (unreadable === undefined) return sides;
-  if (request.state !== undefined) throw diagnosed('InvalidOptions', unreadable.diagnostics);
-  throw diagnosed('Unavailable', unreachableDiagnostics(unreadable));
+  if (request.state !== undefined) throw diagnosticError('InvalidOptions', unreadable.diagnostics);
+  throw diagnosticError('Unavailable', unreachableDiagnostics(unreadable));
 }

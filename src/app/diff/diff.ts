@@ -1,42 +1,35 @@
-import { compare } from '#analysis/diff/compare.ts';
+import { compareSides } from '#analysis/diff/compare.ts';
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import { toDiffDocument } from '#analysis/diff/diff-document.ts';
 import { trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
-import type { Input } from '#app/load/input.ts';
-import { NO_INPUT, readInput } from '#app/load/input.ts';
+import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import { distinctDiagnostics } from '#app/load/repository.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { MinutehandError } from '#app/result.ts';
+import { MinutehandError, type UseCaseResult } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { withObsoleteAsErrors } from '#app/validate/obsolete-version.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { compareDiagnostics, isError } from '#core/model/diagnostic.ts';
+import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { EVENT, isOfType } from '#core/object/resource.ts';
+import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
-import type { PlainSide } from '#source/unevaluated.ts';
-import { unevaluatedInputs } from '#source/unevaluated.ts';
-import { pathsOf, withAbsentPaths } from './absent-paths.ts';
-import { touchedBy } from './changed-objects.ts';
-import { changedCoverage } from './coverage-changes.ts';
-import { decideSides } from './decide-sides.ts';
-import { placed } from './live-state.ts';
+import { changedUnevaluatedInputs, type PlainManifests } from '#source/unevaluated.ts';
+import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
+import { addedOrChangedObjects } from './changed-objects.ts';
+import { findCoverageChanges } from './coverage-changes.ts';
+import { decideTickForEachSide } from './decide-sides.ts';
+import { withDefaultNamespaces } from './live-state.ts';
 import { guardNotices, nothingComparedNotices } from './notices.ts';
 import { repositorySides } from './repository-sides.ts';
-import type { DiffOptions, DiffRequest } from './request.ts';
-import { loadDiffRequest } from './request.ts';
+import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
 import { sameMeaning } from './same-meaning.ts';
-import type { SideInput, SideSource } from './side.ts';
-import { hasFailedReads, revisionOf } from './side.ts';
+import { hasFailedReads, revisionOf, type SideInput, type SideSource } from './side.ts';
 import { withRuleViolations, withValidation } from './validate-changes.ts';
 
 export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
@@ -78,7 +71,7 @@ export async function diff(
   const ticks = targets.flatMap((one) => one.ticks);
   const base = { source: baseSource, objects: targets.flatMap(({ inputs }) => inputs[0].input.objects) };
   const head = { source: headSource, objects: targets.flatMap(({ inputs }) => inputs[1].input.objects) };
-  const compared = compare({
+  const compared = compareSides({
     targets,
     hidesVersionBumps: repository !== undefined,
     kinds: scheduleKinds(read),
@@ -90,7 +83,7 @@ export async function diff(
       repository?.unresolved ??
       targets.flatMap(({ inputs }) => changedUnresolved(...inputs, knownTypes(read))),
   });
-  const comparison = { ...compared, coverage: await changedCoverage(targets, request) };
+  const comparison = { ...compared, coverage: await findCoverageChanges(targets, request) };
   const problems = targets.map((one) => readProblems(comparison, one.inputs, one.ticks, one.policyErrors));
   const diagnostics = distinctDiagnostics(problems.flatMap((one) => one.diagnostics));
   const failedReads = problems.some((one) => one.failedReads);
@@ -116,8 +109,8 @@ async function decideTarget(
   request: DiffRequest,
 ): Promise<DecidedTarget> {
   const inputs = await readSides(baseSource, headSource, request);
-  const [decidedBase, decidedHead, ticks] = await decideSides(...inputs, request);
-  const touched = touchedBy(decidedBase, decidedHead, request);
+  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, request);
+  const touched = addedOrChangedObjects(decidedBase, decidedHead, request);
   const checked = await withValidation([decidedBase, decidedHead], ticks, touched, request);
   const [base, head, policyErrors] = await withRuleViolations(...checked, touched, request);
   return { base, head, inputs, ticks, policyErrors };
@@ -138,11 +131,11 @@ async function readSides(
       checksOtherKinds: true,
     });
     const diagnostics = withObsoleteAsErrors(input.diagnostics);
-    return { source, input: placed({ ...input, diagnostics }, knownTypes(read)) };
+    return { source, input: withDefaultNamespaces({ ...input, diagnostics }, knownTypes(read)) };
   };
   // The change may have deleted a path that the base revision has.
   const samePaths =
-    revisionOf(baseSource) !== undefined && sameValue(pathsOf(baseSource), pathsOf(headSource));
+    revisionOf(baseSource) !== undefined && sameValue(pathsOfSide(baseSource), pathsOfSide(headSource));
   const [base, head] = withAbsentPaths(
     await readSide(baseSource, false),
     await readSide(headSource, samePaths),
@@ -179,8 +172,8 @@ function changedUnresolved(
   head: SideInput,
   types: readonly ResourceType[],
 ): Diff['unresolved'] {
-  const plain = ({ input: { texts = [], objects } }: SideInput): PlainSide => ({ texts, objects });
-  const [before, after] = unevaluatedInputs(plain(base), plain(head), types);
+  const plain = ({ input: { texts = [], objects } }: SideInput): PlainManifests => ({ texts, objects });
+  const [before, after] = changedUnevaluatedInputs(plain(base), plain(head), types);
   return unresolvedChanges(base.source.kind === 'cluster' ? undefined : before, after);
 }
 

@@ -1,6 +1,6 @@
-import type { Assumed } from '#analysis/diff/assume-settled.ts';
-import { applyOnto, withLiveState } from '#analysis/diff/live-state.ts';
-import { meansTheSame } from '#api/meaning.ts';
+import type { AssumedState } from '#analysis/diff/assume-settled.ts';
+import { simulateApply, withLiveState } from '#analysis/diff/live-state.ts';
+import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import type { Input } from '#app/load/input.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -8,7 +8,7 @@ import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
 /** Defaults the namespace of namespaced objects, and removes it from cluster-scoped ones. */
-export function placed(input: Input, types: readonly ResourceType[]): Input {
+export function withDefaultNamespaces(input: Input, types: readonly ResourceType[]): Input {
   const byId = new Map(types.map((type) => [typeId(type), type]));
   const place = (source: SourcedObject): SourcedObject => {
     const { object } = source;
@@ -26,7 +26,7 @@ export function idOf({ object }: SourcedObject): string {
 }
 
 /** Indexes the objects of a cluster or capture by `keyId`. */
-export function liveObjects(observed: Observed): ReadonlyMap<string, SourcedObject> {
+export function indexLiveObjects(observed: Observed): ReadonlyMap<string, SourcedObject> {
   const found = new Map<string, SourcedObject>();
   for (const listing of observed.values())
     if (listing.state === 'read') for (const source of listing.objects) found.set(idOf(source), source);
@@ -50,7 +50,7 @@ function mergeWithLive({ mode, live }: OverlayRequest, source: SourcedObject): S
   const object =
     mode === 'declared'
       ? withLiveState(source.object, known.object)
-      : applyOnto(known.object, source.object, meansTheSame);
+      : simulateApply(known.object, source.object, equalsIgnoringDefaults);
   return { ...source, object };
 }
 
@@ -63,9 +63,9 @@ export function overlayLive(request: OverlayRequest): readonly SourcedObject[] {
 }
 
 /** Adds the assumed status and creation time to manifests. */
-export function withAssumed(
+export function withAssumedStatus(
   sources: readonly SourcedObject[],
-  assumed: ReadonlyMap<string, Assumed>,
+  assumed: ReadonlyMap<string, AssumedState>,
 ): readonly SourcedObject[] {
   return sources.map((source) => {
     const found = assumed.get(idOf(source));
@@ -79,10 +79,10 @@ export function withAssumed(
   });
 }
 
-export function keysOf(sources: readonly SourcedObject[]): ReadonlySet<string> {
+export function sourcedObjectIds(sources: readonly SourcedObject[]): ReadonlySet<string> {
   return new Set(sources.map(idOf));
 }
 
-export function unusableKeys({ unusable }: Input): readonly ObjectKey[] {
+export function keysOfMalformedObjects({ unusable }: Input): readonly ObjectKey[] {
   return unusable.map(({ key }) => ({ ...key, namespace: key.namespace || 'default' }));
 }

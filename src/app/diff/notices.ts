@@ -1,10 +1,7 @@
-import type { Diff, GuardName } from '#analysis/diff/diff.ts';
-import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import { type Diff, GUARD_NAMES, type GuardName } from '#analysis/diff/diff.ts';
 import type { Acknowledgement } from '#analysis/diff/guard.ts';
-import type { Selection } from '#app/load/select.ts';
-import { emptySelectionNotices, leftOutText } from '#app/load/select.ts';
-import type { Notice } from '#app/result.ts';
-import { notice } from '#app/result.ts';
+import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
+import { type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { DiffOptions } from './request.ts';
@@ -18,7 +15,7 @@ export function nothingComparedNotices(selection: Selection, ticks: readonly Tic
   if (schedules.length > 0 || selection.namespaces !== undefined)
     return emptySelectionNotices(selection, schedules, leftOut);
   const which = selection.selector === undefined ? '' : ' with these labels';
-  return [notice(`neither side has a schedule${which}${leftOutText(leftOut)}`)];
+  return [notice(`neither side has a schedule${which}${unselectedCountText(leftOut)}`)];
 }
 
 export function isGuardName(text: string): text is GuardName {

@@ -1,25 +1,25 @@
 import { byEvidence, type UnresolvedChange, unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
 import type { RenderedSource, RepositorySource } from '#app/load/manifest-source.ts';
 import {
-  asOneTarget,
   buildErrors,
   EMPTY_TARGET,
+  mergeTargets,
   renderRepositories,
   toSource,
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
-import { whyKept, whyPostponed } from '#source/repository/deployment.ts';
+import { whyNotAppliedOnMerge, whyNotPruned } from '#source/repository/deployment.ts';
 import type { Repository } from '#source/repository/repository.ts';
-import type { Target, Traced } from '#source/repository/targets.ts';
+import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
 import type { DiffRequest } from './request.ts';
-import { nameOf, type SideSource } from './side.ts';
+import { type SideSource, sideName } from './side.ts';
 import {
   changedReferents,
-  garbageCollectedNamespaces,
-  missingDependencies,
-  type Pair,
+  missingFluxDependencies,
+  prunedNamespaceErrors,
+  type TargetPair,
 } from './side-effects.ts';
 
 export interface TargetSides {
@@ -28,13 +28,13 @@ export interface TargetSides {
   /** Set if there are several targets, or one was selected. */
   readonly target?: string;
   /** The rendered base and head. A cluster base is empty. */
-  readonly targets?: Pair;
+  readonly targets?: TargetPair;
   /** Why the change to the schedule with this ID is not applied on merge. */
   readonly undeployed?: (id: string) => Undeployed | undefined;
 }
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
-function pairTargets(base: readonly Target[], head: readonly Target[]): readonly Pair[] {
+function pairTargets(base: readonly Target[], head: readonly Target[]): readonly TargetPair[] {
   const [old, fresh] = [new Map(base.map((one) => [one.name, one])), new Set(head.map(({ name }) => name))];
   const gone = new Set(base.filter(({ name }) => !fresh.has(name)));
   const ids = ({ objects }: Target): string =>
@@ -42,7 +42,7 @@ function pairTargets(base: readonly Target[], head: readonly Target[]): readonly
       .map(({ lineage }) => lineage[0])
       .sort()
       .join();
-  const pairs = head.map((after): Pair => {
+  const pairs = head.map((after): TargetPair => {
     const isMoved = (one: Target): boolean =>
       !one.name.includes('@') &&
       !head.some(({ name }) => name.includes('@')) &&
@@ -51,7 +51,10 @@ function pairTargets(base: readonly Target[], head: readonly Target[]): readonly
     gone.delete(before);
     return [before, after];
   });
-  return [...pairs, ...[...gone].map((before): Pair => [before, { ...EMPTY_TARGET, name: before.name }])];
+  return [
+    ...pairs,
+    ...[...gone].map((before): TargetPair => [before, { ...EMPTY_TARGET, name: before.name }]),
+  ];
 }
 
 /** Adds the target of the cluster that runs Argo CD, because the Applications for remote clusters are stored there. */
@@ -70,8 +73,12 @@ function unresolvedIds(targets: readonly Target[]): ReadonlySet<string> {
 /** Drops the objects that the other side could not render, so that they do not appear as added or removed. */
 function comparable(target: Target, other: Target, others: readonly Target[]): Target {
   const [own, open] = [unresolvedIds([target]), unresolvedIds(withArgoCluster(other, others))];
-  const isHidden = ({ lineage }: Traced): boolean => lineage.some((id) => open.has(id) && !own.has(id));
-  const visible = <T extends Traced>(all: readonly T[], theirs: () => readonly Traced[]): readonly T[] => {
+  const isHidden = ({ lineage }: HasOwnerChain): boolean =>
+    lineage.some((id) => open.has(id) && !own.has(id));
+  const visible = <T extends HasOwnerChain>(
+    all: readonly T[],
+    theirs: () => readonly HasOwnerChain[],
+  ): readonly T[] => {
     if (open.size === 0 || !all.some(isHidden)) return all;
     const present = new Set(theirs().map(({ lineage }) => lineage[0]));
     return all.filter((one) => present.has(one.lineage[0]) || !isHidden(one));
@@ -93,28 +100,28 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
 
 /** Adds the schedules to the head that stay in the cluster although they left Git, and the objects that they need. */
 function asDeployed(
-  [base, head]: Pair,
+  [base, head]: TargetPair,
   heads: readonly Target[],
 ): Pick<TargetSides, 'undeployed'> & { readonly head: Target } {
   const owners = ownersOf(head, heads);
   const byId = ({ objects }: Target) => new Map(objects.map((one) => [one.lineage[0], one]));
   const [old, fresh] = [byId(base), byId(head)];
-  const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyKept(one.rendered, owners));
+  const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyNotPruned(one.rendered, owners));
   const parents = new Set(left.filter((one) => one.isSchedule).map((one) => one.rendered.parent));
   return {
     head: {
       ...head,
       diagnostics: [
         ...head.diagnostics,
-        ...garbageCollectedNamespaces([base, head]),
-        ...missingDependencies([base, head]),
+        ...prunedNamespaceErrors([base, head]),
+        ...missingFluxDependencies([base, head]),
       ],
       objects: [...head.objects, ...left.filter((one) => parents.has(one.rendered.parent))],
     },
     undeployed: (id) => {
       const object = (fresh.get(id) ?? old.get(id))?.rendered;
-      const kept = object && !fresh.has(id) ? whyKept(object, owners) : undefined;
-      return kept ?? (object && whyPostponed(object, base.owners, owners));
+      const kept = object && !fresh.has(id) ? whyNotPruned(object, owners) : undefined;
+      return kept ?? (object && whyNotAppliedOnMerge(object, base.owners, owners));
     },
   };
 }
@@ -153,12 +160,12 @@ export async function repositorySides(
   const [before, after] = [rendered.at(-2), rendered.at(-1)];
   const sourceOf = (target: Target, side: SideSource): RenderedSource =>
     toSource(
-      { ...target, name: nameOf(side) },
+      { ...target, name: sideName(side) },
       buildErrors(target.unresolved),
       before !== undefined || target.unresolved.length === 0,
     );
   if (before === undefined || after === undefined) {
-    const target = asOneTarget(after?.targets ?? []);
+    const target = mergeTargets(after?.targets ?? []);
     const unresolved = unresolvedChanges(undefined, [
       ...target.unresolved,
       ...(after?.isOpenEnded ? after.unreached : []),
@@ -168,9 +175,9 @@ export async function repositorySides(
   // Run history comes from a single cluster, so with it all targets are merged into one.
   const isOne = statuses !== undefined || before.targets.length + after.targets.length === 0;
   const targetsOf = ({ targets }: Repository): readonly Target[] =>
-    isOne ? [asOneTarget(targets)] : targets;
+    isOne ? [mergeTargets(targets)] : targets;
   const pairs = pairTargets(targetsOf(before), targetsOf(after)).map(
-    ([a, b]): Pair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
+    ([a, b]): TargetPair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
   );
   const label = ({ name }: Target): { target?: string } =>
     pairs.length > 1 || head.target ? { target: name } : {};
@@ -178,7 +185,7 @@ export async function repositorySides(
     objects.length + diagnostics.length + buildErrors(unresolved).length > 0 || collected().length > 0;
   // An overlay can refer to the objects of another one.
   const unresolvedRenders = after.targets.flatMap(({ unresolved }) => unresolved);
-  const unresolvedIn = ([a, b]: Pair): readonly UnresolvedChange[] => {
+  const unresolvedIn = ([a, b]: TargetPair): readonly UnresolvedChange[] => {
     const referentsIn = ({ objects }: Target) =>
       unresolvedRenders.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], unresolvedRenders);

@@ -1,14 +1,10 @@
 import type { Guard } from '#analysis/diff/diff.ts';
 import type { Acknowledgement } from '#analysis/diff/guard.ts';
-import type { OpenedCapture } from '#app/capture/read-capture.ts';
-import { openCapture } from '#app/capture/read-capture.ts';
-import type { TickSettings } from '#app/config/settings.ts';
-import { readSettings } from '#app/config/settings.ts';
-import { collectedKinds } from '#app/coverage/objects.ts';
-import type { Selection } from '#app/load/select.ts';
-import { selectionOf } from '#app/load/select.ts';
-import type { DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
-import { resolveNow } from '#app/load/session.ts';
+import { type OpenedCapture, openCapture } from '#app/capture/read-capture.ts';
+import { readSettings, type TickSettings } from '#app/config/settings.ts';
+import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
+import { type Selection, selectionOf } from '#app/load/select.ts';
+import { type DirectoryStoreRef, resolveNow, type StoreRef } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';
@@ -67,7 +63,7 @@ export async function loadDiffRequest(
     read: {
       ...read,
       collect: [
-        ...collectedKinds(scheduleKinds(read)),
+        ...kindsNeededForCoverage(scheduleKinds(read)),
         ...scheduleKinds(read).flatMap(({ backups }) => backups?.needs?.kinds ?? []),
         ...SECRET_KINDS,
         'GitRepository',

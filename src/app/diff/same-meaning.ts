@@ -1,4 +1,4 @@
-import type { SameMeaning } from '#analysis/diff/declared-fields.ts';
+import type { ValueEquivalence } from '#analysis/diff/declared-fields.ts';
 import { compareQuantity, parseQuantity } from '#api/quantity.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';
@@ -15,7 +15,7 @@ function both<T>(before: unknown, after: unknown, read: (text: string) => T | un
 }
 
 /** Whether two spellings mean the same quantity, duration or time. */
-export const sameMeaning: SameMeaning = (keys, before, after) => {
+export const sameMeaning: ValueEquivalence = (keys, before, after) => {
   const field = keys.at(-1) ?? '';
   if (keys.some((key) => AMOUNTS.includes(key))) {
     const [one, other] = [parseQuantity(before), parseQuantity(after)];

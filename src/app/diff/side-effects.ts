@@ -6,12 +6,12 @@ import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
-import { lineage } from '#source/repository/delivery.ts';
-import { dependenciesOf, whyKept } from '#source/repository/deployment.ts';
+import { dependenciesOf, whyNotPruned } from '#source/repository/deployment.ts';
 import { mentionsCron } from '#source/repository/documents.ts';
+import { ownerChainIds } from '#source/repository/rendered-object.ts';
 import type { Collected, Target } from '#source/repository/targets.ts';
 
-export type Pair = readonly [base: Target, head: Target];
+export type TargetPair = readonly [base: Target, head: Target];
 
 /** An input that is unresolved for one of these reasons can hold Flux objects. */
 const HIDING_REASONS = ['resource-set', 'other-repository', 'plugin', 'build-failed', 'unknown-variable'];
@@ -21,7 +21,7 @@ function sourcesIn({ collected }: Target): readonly Collected[] {
 }
 
 /** Pruning a Namespace deletes everything in it, whatever Git still declares. */
-export function garbageCollectedNamespaces([base, head]: Pair): readonly Diagnostic[] {
+export function prunedNamespaceErrors([base, head]: TargetPair): readonly Diagnostic[] {
   const isNamespace = ({ key }: Collected): boolean => key.kind === 'Namespace';
   const staying = [...head.objects.map(({ rendered }) => rendered), ...head.collected()];
   const declared = new Set(
@@ -46,7 +46,7 @@ export function garbageCollectedNamespaces([base, head]: Pair): readonly Diagnos
 }
 
 /** Flux stops applying an object whose source or `dependsOn` names one that does not exist. */
-export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
+export function missingFluxDependencies([base, head]: TargetPair): readonly Diagnostic[] {
   const open = new Set(head.unresolved.map(({ id }) => id));
   const declared = [...head.owners.values(), ...sourcesIn(head)].map(({ key }) => key);
   const present = new Set(declared.map(keyId));
@@ -57,7 +57,10 @@ export function missingDependencies([base, head]: Pair): readonly Diagnostic[] {
       .filter(isLost)
       .map(
         (one) =>
-          [keyId(one.key), !lineage(one).some((id) => open.has(id)) && !whyKept(one, head.owners)] as const,
+          [
+            keyId(one.key),
+            !ownerChainIds(one).some((id) => open.has(id)) && !whyNotPruned(one, head.owners),
+          ] as const,
       ),
   ]);
   // A name that the base used without declaring it is created outside of the repository.

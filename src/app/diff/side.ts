@@ -2,8 +2,7 @@ import { problemsNotIn } from '#analysis/diff/lookup.ts';
 import type { Input } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef } from '#app/load/session.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { isError } from '#core/model/diagnostic.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 
 /** One side of a comparison. Only the base can be a cluster. */
 export type SideSource = ManifestSource | ClusterStoreRef;
@@ -13,7 +12,7 @@ export function revisionOf(side: SideSource): string | undefined {
   return 'revision' in side ? side.revision : undefined;
 }
 
-export function nameOf(side: SideSource): string {
+export function sideName(side: SideSource): string {
   switch (side.kind) {
     case 'cluster':
       return 'the cluster';
@@ -38,7 +37,7 @@ export interface SideInput {
 }
 
 /** Strips the revision from messages, so that the same error compares equal on both sides. */
-export function withoutRevision(
+export function stripRevisionFromMessages(
   diagnostics: readonly Diagnostic[],
   source: SideSource,
 ): readonly Diagnostic[] {
@@ -50,7 +49,7 @@ export function withoutRevision(
 }
 
 function errorsOf({ input, source }: SideInput): readonly Diagnostic[] {
-  return withoutRevision(input.diagnostics, source).filter(isError);
+  return stripRevisionFromMessages(input.diagnostics, source).filter(isError);
 }
 
 function hasOwnErrors(side: SideInput, other: SideInput): boolean {
@@ -58,7 +57,7 @@ function hasOwnErrors(side: SideInput, other: SideInput): boolean {
 }
 
 /** Whether an object missing from this side is really absent. It may not be if only this side has a read error. */
-export function isComplete(side: SideInput, other: SideInput): boolean {
+export function isSideComplete(side: SideInput, other: SideInput): boolean {
   return side.input.complete || (side.source.kind !== 'rendered' && !hasOwnErrors(side, other));
 }
 

@@ -1,12 +1,11 @@
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import type { Tick } from '#app/tick/tick.ts';
-import { checkContext } from '#app/validate/check-context.ts';
-import { checkChange, checkObject } from '#app/validate/check-object.ts';
+import { buildCheckContext } from '#app/validate/check-context.ts';
+import { checkObject, checkUpdate } from '#app/validate/check-object.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { diagnosticsByObject } from '#core/model/diagnostic.ts';
+import { type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ChangedObject } from './changed-objects.ts';
@@ -40,7 +39,7 @@ function enabledDrivers({ read, ports }: Pick<DiffRequest, 'read' | 'ports'>): r
 function updateErrors(touched: readonly ChangedObject[], request: DiffRequest): readonly Diagnostic[] {
   const drivers = enabledDrivers(request);
   return touched.flatMap(({ source, old }) =>
-    old === undefined ? [] : checkChange(old, source, { drivers }),
+    old === undefined ? [] : checkUpdate(old, source, { drivers }),
   );
 }
 
@@ -51,7 +50,7 @@ async function validateSide(
   { ports, read, now, options }: DiffRequest,
 ): Promise<ComparedSide> {
   if (checked.length === 0) return side;
-  const context = await checkContext({
+  const context = await buildCheckContext({
     settings,
     kinds,
     drivers: enabledDrivers({ read, ports }),

@@ -41,7 +41,7 @@ function secretTemplates(strategy: Json): readonly string[] {
 }
 
 /** Returns a problem as text, and undefined for a Plan of another driver. */
-export function destinationOf(
+export function backupDestinationOfPlan(
   { metadata: { name: plan, namespace = '' }, spec = {} }: KubeObject,
   referents: Referents,
   templates: RenderTemplate,
@@ -99,7 +99,7 @@ export async function readDestination(
     env,
   }: { readonly source?: string | undefined; readonly env: Readonly<Record<string, string | undefined>> },
 ): Promise<StoredFiles> {
-  const { readStorage } = await import('#source/backup-storage.ts');
+  const { readBackupStorage: readStorage } = await import('#source/backup-storage.ts');
   const host = { cwd: session.ports.cwd, env };
   if (source !== undefined)
     return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), {}, host);

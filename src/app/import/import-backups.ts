@@ -3,7 +3,7 @@ import { isOpenOrder } from '#api/backups/open-restores.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { isSelected } from '#app/load/select.ts';
-import { load, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { loadCall, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -15,7 +15,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatOrNull } from '#core/time/instant.ts';
 import type { WriteResult } from '#store/port.ts';
-import { type Destination, destinationOf, readDestination } from './destinations.ts';
+import { backupDestinationOfPlan, type Destination, readDestination } from './destinations.ts';
 import { type StoredBackup, storedBackups } from './stored-backups.ts';
 
 export type ImportOptions = WriteOptions &
@@ -204,7 +204,7 @@ async function findDestinations(session: Session): Promise<readonly PlanDestinat
     .find(({ orders }) => orders.includes(BACKUP))
     ?.loadTemplates?.();
   return plans.flatMap((plan) => {
-    const found = templates && destinationOf(plan, referents, templates.render);
+    const found = templates && backupDestinationOfPlan(plan, referents, templates.render);
     const selected = session.options.selector === undefined || isSelected(plan, session.selection);
     if (typeof found !== 'string') return found ? { ...found, selected } : [];
     if (selected)
@@ -223,7 +223,7 @@ export async function importBackups(
 ): Promise<UseCaseResult<ImportDocument>> {
   if (ref.kind !== 'cluster') throw invalidOptions('Backups can only be imported into a cluster');
   return withSession(
-    await load(ports, ref, options),
+    await loadCall(ports, ref, options),
     async (session): Promise<UseCaseResult<ImportDocument>> => {
       const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
       const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));

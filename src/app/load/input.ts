@@ -1,6 +1,6 @@
 import type { Ports } from '#app/ports.ts';
-import { obsoleteVersion } from '#app/validate/obsolete-version.ts';
-import { intendedType, unknownKind } from '#app/validate/unknown-kind.ts';
+import { obsoleteVersionDiagnostic } from '#app/validate/obsolete-version.ts';
+import { guessIntendedType, misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
@@ -10,8 +10,7 @@ import type { SourcedObject } from '#core/object/object.ts';
 import { groupOf, isOfType, type ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Manifests, ReadOptions, SourceText } from '#source/manifests.ts';
-import type { ManifestSource } from './manifest-source.ts';
-import { readSource } from './manifest-source.ts';
+import { type ManifestSource, readSource } from './manifest-source.ts';
 import { loadOneTarget } from './repository.ts';
 
 /** The loaded manifests. */
@@ -100,7 +99,7 @@ function isFailed({ diagnostics, unusable }: Manifests, types: readonly Resource
 /** Marks an object with a misspelled type as unusable. It may be a run, so it must not count as absent. */
 function misnamedAsUnusable(source: SourcedObject, types: readonly ResourceType[]): UnusableObject[] {
   const { apiVersion, kind } = source.object;
-  const type = intendedType(kind, groupOf(apiVersion), types);
+  const type = guessIntendedType(kind, groupOf(apiVersion), types);
   if (type === undefined || isOfType(source.object, type)) return [];
   const place = source.placeOf?.(['apiVersion']);
   const key = { ...keyOf(source.object), group: type.group, kind: type.kind };
@@ -153,7 +152,7 @@ function repositoryHint({ objects, hasRendererInputs }: Manifests): readonly Dia
 function inputOf(read: Manifests, { kinds, drivers }: EnabledKinds, { verbose }: InputOptions = {}): Input {
   const types = typesOf(kinds, drivers);
   const misnamed = read.objects.flatMap(
-    (source) => obsoleteVersion(source, types) ?? unknownKind(source, types) ?? [],
+    (source) => obsoleteVersionDiagnostic(source, types) ?? misspelledKindDiagnostic(source, types) ?? [],
   );
   const aside = read.objects.flatMap((source) => misnamedAsUnusable(source, types));
   return {

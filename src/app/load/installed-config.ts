@@ -84,7 +84,7 @@ async function readInstalled(
 }
 
 /** The settings of the ticks that act on this store. Undefined if the installed configuration cannot be read. */
-export async function settingsOfTicks(session: Session): Promise<Session['settings'] | undefined> {
+export async function installedTickSettings(session: Session): Promise<Session['settings'] | undefined> {
   const { ports, ref, options, store, settings } = session;
   if (ref.kind !== 'cluster' || options.config !== undefined) return settings;
   const { config } = await readInstalled(session, store);

@@ -1,6 +1,5 @@
 import type { Optional } from '#app/options.ts';
-import type { Manifests, ReadOptions } from '#source/manifests.ts';
-import { readManifests } from '#source/manifests.ts';
+import { type Manifests, type ReadOptions, readManifests } from '#source/manifests.ts';
 
 /** Where manifests come from. A `revision` is a Git revision. */
 export type ManifestSource =

@@ -1,11 +1,11 @@
 import type { TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { diagnosed, MinutehandError } from '#app/result.ts';
+import { diagnosticError, MinutehandError } from '#app/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import {
-  isFailure,
+  isRepositoryError,
   leavesOf,
   looksLikeCron,
   toUnresolved,
@@ -17,7 +17,7 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
 import type { Repository } from '#source/repository/repository.ts';
-import type { Rendered, Target } from '#source/repository/targets.ts';
+import type { Target, TargetObject } from '#source/repository/targets.ts';
 import type { RenderedSource, RepositorySource } from './manifest-source.ts';
 
 type Settings = Pick<TickSettings, 'kinds' | 'drivers'> &
@@ -89,7 +89,7 @@ export async function renderRepositories(
     onProgress: progress?.update,
   }).finally(progress?.clear);
   if (ports.isStopped()) throw new MinutehandError('Stopped');
-  if ('fault' in result) throw diagnosed('InvalidInput', [{ ...result.fault, severity: 'error' }]);
+  if ('fault' in result) throw diagnosticError('InvalidInput', [{ ...result.fault, severity: 'error' }]);
   return head.target === undefined ? result : selectTargets(result, head.target);
 }
 
@@ -98,11 +98,11 @@ function toDiagnostic({ reason, file, line, object, message }: Unresolved): Diag
   const place = { file, line, column: 1 };
   return reason === 'build-failed'
     ? { code: 'BuildFailed', severity: 'error', place, what }
-    : { code: 'Unresolved', severity: isFailure({ reason }) ? 'warning' : 'note', place, what };
+    : { code: 'Unresolved', severity: isRepositoryError({ reason }) ? 'warning' : 'note', place, what };
 }
 
 export function buildErrors(unresolved: readonly Unresolved[]): readonly Diagnostic[] {
-  return unresolved.filter(isFailure).map(toDiagnostic);
+  return unresolved.filter(isRepositoryError).map(toDiagnostic);
 }
 
 /** Removes duplicates, which arise when several overlays share a base. */
@@ -118,7 +118,7 @@ function unresolvedNotes(
   unresolved: readonly UnresolvedInput[],
   { verbose }: Options,
 ): readonly Diagnostic[] {
-  const open = unresolved.filter((one) => !isFailure(one));
+  const open = unresolved.filter((one) => !isRepositoryError(one));
   if (verbose || open.length === 0) return open.map(toDiagnostic);
   const likely = open.filter(
     ({ reason, content }) =>
@@ -196,7 +196,7 @@ export function targetsWith(
   name: string | undefined,
   { namespace }: Options,
 ): readonly Target[] {
-  const matches = ({ object: { metadata }, isSchedule }: Rendered): boolean =>
+  const matches = ({ object: { metadata }, isSchedule }: TargetObject): boolean =>
     (name === undefined ? isSchedule : metadata.name === name) &&
     [undefined, metadata.namespace].includes(namespace);
   const found = targets.filter(({ objects, diagnostics }) => objects.some(matches) || diagnostics.length > 0);
@@ -204,7 +204,7 @@ export function targetsWith(
 }
 
 /** Joins targets for a command that looks at one cluster. Throws if they cannot be the same cluster. */
-export function asOneTarget(targets: readonly Target[]): Target {
+export function mergeTargets(targets: readonly Target[]): Target {
   if (targets.length < 2) return targets[0] ?? EMPTY_TARGET;
   const copies = [
     ...Map.groupBy(
@@ -241,5 +241,5 @@ export async function loadOneTarget(
   focus: string | undefined,
 ): Promise<RenderedSource> {
   const { targets, unresolved, diagnostics } = await loadRepository(ports, source, settings, options);
-  return toSource(asOneTarget(targetsWith(targets, focus, options)), diagnostics, unresolved.length === 0);
+  return toSource(mergeTargets(targetsWith(targets, focus, options)), diagnostics, unresolved.length === 0);
 }

@@ -4,7 +4,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import type { Readers } from '#core/read-plan/reading.ts';
+import type { KindsAndDrivers } from '#core/read-plan/reading.ts';
 import { isSelected, type Selection } from './select.ts';
 
 /**
@@ -14,7 +14,7 @@ import { isSelected, type Selection } from './select.ts';
  */
 export function orderFilter(
   observed: Observed,
-  { kinds, drivers }: Readers,
+  { kinds, drivers }: KindsAndDrivers,
   selection: Selection,
 ): (order: KubeObject) => boolean {
   const { namespaces, selector } = selection;

@@ -1,13 +1,11 @@
 import type { Config } from '#app/config/config.ts';
-import type { Selector } from '#app/config/parsers.ts';
-import { readNamespace, readSelector } from '#app/config/parsers.ts';
+import { type LabelPredicate, readNamespace, readSelector } from '#app/config/parsers.ts';
 import type { CommonOptions } from '#app/options.ts';
-import type { ClusterReach } from '#app/ports.ts';
-import type { Notice } from '#app/result.ts';
-import { notice, parseOption } from '#app/result.ts';
+import type { ClusterReadScope } from '#app/ports.ts';
+import { type Notice, notice, parseOption } from '#app/result.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
-import { narrowed, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { filterListing, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
@@ -15,7 +13,7 @@ import { listed, plural } from '#core/text/plural.ts';
 /** Filters for schedules. An undefined filter matches everything. */
 export interface Selection {
   readonly namespaces?: readonly string[] | undefined;
-  readonly selector?: Selector | undefined;
+  readonly selector?: LabelPredicate | undefined;
 }
 
 /** The options take precedence over the configured namespaces and selector. */
@@ -38,10 +36,10 @@ export function selectionOf(
  * The `namespace` option alone limits writes but not reads, because a schedule can refer to other namespaces.
  * Reads fall back to that namespace if RBAC forbids cluster-wide lists.
  */
-export function reachOf(
+export function namespacesToRead(
   { namespace, allNamespaces }: CommonOptions,
   { namespaces = [] }: Pick<Config, 'namespaces'>,
-): ClusterReach {
+): ClusterReadScope {
   if (allNamespaces) return { namespaces: [], fallback: [] };
   if (namespace === undefined) return { namespaces, fallback: [] };
   return namespaces.length === 0
@@ -49,7 +47,7 @@ export function reachOf(
     : { namespaces: [namespace], fallback: [] };
 }
 
-export function isSelective({ namespaces, selector }: Selection): boolean {
+export function hasFilters({ namespaces, selector }: Selection): boolean {
   return namespaces !== undefined || selector !== undefined;
 }
 
@@ -60,12 +58,12 @@ export function isSelected({ metadata }: KubeObject, { namespaces, selector }: S
 }
 
 /** The schedules that were read and are not selected. */
-export function unselected(
+export function unselectedSchedules(
   observed: Observed,
   kinds: readonly BaseKind[],
   selection: Selection,
 ): readonly ObjectKey[] {
-  if (!isSelective(selection)) return [];
+  if (!hasFilters(selection)) return [];
   return kinds
     .flatMap(({ resource }) => objectsOf(observed, resource))
     .flatMap(({ object }) => (isSelected(object, selection) ? [] : [keyOf(object)]));
@@ -80,11 +78,14 @@ export function selectSchedules(
   const isWanted = (object: KubeObject): boolean => isSelected(object, selection);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
   return new Map(
-    [...observed].map(([id, listing]) => [id, schedules.has(id) ? narrowed(listing, isWanted) : listing]),
+    [...observed].map(([id, listing]) => [
+      id,
+      schedules.has(id) ? filterListing(listing, isWanted) : listing,
+    ]),
   );
 }
 
-export function leftOutText(leftOut: readonly ObjectKey[]): string {
+export function unselectedCountText(leftOut: readonly ObjectKey[]): string {
   return leftOut.length === 0
     ? ''
     : `; ${plural(leftOut.length, 'schedule was', 'schedules were')} not selected`;
@@ -100,6 +101,7 @@ export function emptySelectionNotices(
   const empty = namespaces?.filter((name) => !found.has(name)) ?? [];
   const none = `no schedules${selector === undefined ? '' : ' with these labels'} were found`;
   const where = empty.length === 1 ? 'namespace' : 'namespaces';
-  if (empty.length > 0) return [notice(`${none} in ${where} ${listed(empty)}${leftOutText(leftOut)}`)];
-  return schedules.length === 0 && leftOut.length > 0 ? [notice(none + leftOutText(leftOut))] : [];
+  if (empty.length > 0)
+    return [notice(`${none} in ${where} ${listed(empty)}${unselectedCountText(leftOut)}`)];
+  return schedules.length === 0 && leftOut.length > 0 ? [notice(none + unselectedCountText(leftOut))] : [];
 }

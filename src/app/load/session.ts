@@ -1,21 +1,21 @@
 import type { OpenedCapture } from '#app/capture/read-capture.ts';
 import type { Config } from '#app/config/config.ts';
-import type { TickSettings } from '#app/config/settings.ts';
-import { readSettings } from '#app/config/settings.ts';
-import type { CommonOptions, WriteOptions } from '#app/options.ts';
-import { toInstant } from '#app/options.ts';
+import { readSettings, type TickSettings } from '#app/config/settings.ts';
+import { type CommonOptions, toInstant, type WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, OpenedStore, OrphanRemoval, Ports } from '#app/ports.ts';
-import type { Notice, UseCaseResult } from '#app/result.ts';
-import { diagnosed, invalidOptions, MinutehandError } from '#app/result.ts';
+import {
+  diagnosticError,
+  invalidOptions,
+  MinutehandError,
+  type Notice,
+  type UseCaseResult,
+} from '#app/result.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { instant } from '#core/time/instant.ts';
-import type { Input } from './input.ts';
-import { NO_INPUT, readInput } from './input.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import { type Input, NO_INPUT, readInput } from './input.ts';
 import type { ManifestSource } from './manifest-source.ts';
-import type { Selection } from './select.ts';
-import { reachOf, selectionOf } from './select.ts';
+import { namespacesToRead, type Selection, selectionOf } from './select.ts';
 
 /** Manifests, plus a state directory for status, runs and events. Writing requires `state`. */
 export interface DirectoryStoreRef {
@@ -66,7 +66,7 @@ function originOf(ref: StoreRef): Origin {
   return ref.state === undefined ? 'manifests' : 'state';
 }
 
-export async function load(
+export async function loadCall(
   ports: Ports,
   ref: StoreRef,
   options: WriteOptions,
@@ -110,7 +110,7 @@ export async function connectCluster(
 ): Promise<OpenedStore> {
   const opened = await ports.openCluster({
     ...cluster,
-    ...reachOf(options, config),
+    ...namespacesToRead(options, config),
     contextFallback,
     timeoutMs: config.requestTimeoutMs,
     retryBudgetMs: config.retryBudgetMs,
@@ -178,5 +178,5 @@ export async function prepareStore({ store, input }: Session): Promise<void> {
   if (preparation.ok) return;
   // The store may have pruned objects before it failed.
   const earlier = store.diagnostics().filter(({ what }) => what !== preparation.diagnostic.what);
-  throw diagnosed('Unavailable', [...input.diagnostics, ...earlier, preparation.diagnostic]);
+  throw diagnosticError('Unavailable', [...input.diagnostics, ...earlier, preparation.diagnostic]);
 }

@@ -1,29 +1,25 @@
-import type { StoreRef } from '#app/load/session.ts';
-import { load } from '#app/load/session.ts';
+import { loadCall, type StoreRef } from '#app/load/session.ts';
 import type { WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
+import { withoutAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
 import { handoverAdvice } from '#core/kind/handover.ts';
-import { withoutHeldAnchor } from '#core/kind/held-anchor.ts';
-import type { FieldOwners } from '#core/kind/writer.ts';
-import { fieldOwners, writerOf } from '#core/kind/writer.ts';
+import { type FieldOwners, fieldOwners, writerOf } from '#core/kind/writer.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 
 export interface AdoptDocument extends ObjectDocument {
   readonly formatVersion: 1;
@@ -44,7 +40,7 @@ export async function adopt(
   options: WriteOptions,
 ): Promise<AdoptResult> {
   const ref = parseScheduleRef(ports, name);
-  return withEvaluation(await load(ports, store, options), async (evaluation) => {
+  return withEvaluation(await loadCall(ports, store, options), async (evaluation) => {
     const schedule = findSchedule(evaluation, ref);
     const entry = adoptable(evaluation, schedule);
     const document = await takeOwnership(evaluation, entry);
@@ -69,7 +65,7 @@ export async function adoptMany(
 ): Promise<UseCaseResult<AdoptManyDocument>> {
   const refs = 'all' in which ? undefined : which.map((name) => parseScheduleRef(ports, name));
   const types = 'all' in which && which.kind !== undefined ? parseScheduleKind(ports, which.kind) : undefined;
-  return withEvaluation(await load(ports, store, options), async (evaluation) => {
+  return withEvaluation(await loadCall(ports, store, options), async (evaluation) => {
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);
@@ -81,7 +77,7 @@ export async function adoptMany(
       refs === undefined
         ? decidedEntries(reconciliation).filter(isCandidate)
         : [...new Set(refs.map((ref) => adoptable(evaluation, findSchedule(evaluation, ref))))];
-    const schedules = await inLanes(entries, evaluation.store.writesAtOnce, (entry) =>
+    const schedules = await mapLimited(entries, evaluation.store.writesAtOnce, (entry) =>
       takeOwnership(evaluation, entry),
     );
     return {
@@ -105,7 +101,7 @@ function adoptable({ tick, diagnostics }: Evaluation, { key, verdict }: Schedule
   const handover = handoverAdvice(kind);
   throw new MinutehandError(
     'InvalidOptions',
-    `this ${key.kind} is managed by ${writer.actor}; to adopt it, configure ${fieldOf(kind.id)}: manage`,
+    `this ${key.kind} is managed by ${writer.actor}; to adopt it, configure ${configKeyOf(kind.id)}: manage`,
     [],
     handover === undefined
       ? []
@@ -132,7 +128,7 @@ async function takeOwnership(
   return {
     formatVersion: 1,
     ...toObjectDocument(apiVersionOf(kind.resource), key),
-    statusFields: fieldOwners(withoutHeldAnchor(kind.rules, object), fields),
+    statusFields: fieldOwners(withoutAnnotatedAnchor(kind.rules, object), fields),
     outcome,
   };
 }
@@ -145,7 +141,7 @@ function conclude(
 ): Omit<UseCaseResult, 'document'> {
   const kinds = entries.filter((_, index) => results[index]?.outcome !== 'ours').map(({ kind }) => kind);
   return {
-    status: results.some(({ outcome }) => outcome === 'failed') ? 'partial' : readStatus(evaluation),
+    status: results.some(({ outcome }) => outcome === 'failed') ? 'partial' : resultStatusOfReads(evaluation),
     diagnostics: evaluation.diagnostics.filter(isError),
     notices: [...new Set(kinds)].flatMap((kind) => {
       const handover = handoverAdvice(kind);

@@ -1,29 +1,28 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import { load } from '#app/load/session.ts';
+import { type Loaded, loadCall, type StoreRef } from '#app/load/session.ts';
 import { toInstant } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
-import type { ObjectRef } from '#app/query/object-ref.ts';
-import { parseScheduleRef } from '#app/query/object-ref.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { diagnosed, invalidOptions, MinutehandError } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { withEvaluation } from '#app/tick/evaluate.ts';
+import { type ObjectRef, parseScheduleRef } from '#app/query/object-ref.ts';
+import { diagnosticError, invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import { checkChangeSet } from '#core/change/check.ts';
-import { toDocument } from '#core/change/document.ts';
-import type { Backfill, BackfillInput } from '#core/manual/backfill.ts';
-import { MOST_SLOTS, planBackfill } from '#core/manual/backfill.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
+import {
+  type Backfill,
+  type BackfillInput,
+  MAX_BACKFILL_SLOTS,
+  planBackfill,
+} from '#core/manual/backfill.ts';
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
-import type { RunOptions } from './run.ts';
-import { blockedByRuns, lockForWriting, startableEntry } from './run.ts';
+import { blockedByRunsError, lockForWriting, type RunOptions, startableEntry } from './run.ts';
 
 /** Keeps a mistyped range from starting hundreds of runs. */
 const DEFAULT_MAX_CREATES = 10;
@@ -68,7 +67,7 @@ export async function backfill(
   options: BackfillOptions,
 ): Promise<AppliedBackfill> {
   const ref = parseScheduleRef(ports, name);
-  const loaded = await load(ports, store, options);
+  const loaded = await loadCall(ports, store, options);
   const range = rangeOf(loaded, options);
   return withEvaluation(loaded, async (unlocked) => {
     const planned = await decide(unlocked, ref, range);
@@ -104,9 +103,11 @@ async function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Pro
     case 'badTiming':
       throw new MinutehandError('Rejected', `${keyText(key)}: ${result.what}`);
     case 'tooMany':
-      throw invalidOptions(`the range has more than ${MOST_SLOTS} slots: narrow it with \`from\` and \`to\``);
+      throw invalidOptions(
+        `the range has more than ${MAX_BACKFILL_SLOTS} slots: narrow it with \`from\` and \`to\``,
+      );
     case 'held':
-      throw blockedByRuns(result.entry, result.by);
+      throw blockedByRunsError(result.entry, result.by);
     case 'planned':
       return result.backfill;
   }
@@ -128,7 +129,7 @@ async function apply(
     ...tick,
     settings: { ...tick.settings, maxCreates: range.maxCreates },
   });
-  if (problems.length > 0) throw diagnosed('SelfCheckFailed', problems);
+  if (problems.length > 0) throw diagnosticError('SelfCheckFailed', problems);
   const report =
     options.dryRun === 'client'
       ? undefined
@@ -147,7 +148,7 @@ async function apply(
       settled,
       left,
       unmet,
-      changeSet: toDocument(changeSet),
+      changeSet: toChangeSetDocument(changeSet),
       ...(report && { applied: toAppliedDocument(report) }),
     }),
   };

@@ -1,17 +1,16 @@
 import { recoveryAdvice } from '#api/backups/backup-status.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
-import type { RestorePoint } from '#api/backups/restore-point.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { settingsOfTicks } from '#app/load/installed-config.ts';
+import { installedTickSettings } from '#app/load/installed-config.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { preferContextNamespace } from '#app/query/context-namespace.ts';
 import { ambiguousName } from '#app/query/object-ref.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import type { ListNarrowing } from '#store/port.ts';
+import type { ListOptions } from '#store/port.ts';
 
 function selectReadyBackup(points: readonly RestorePoint[], name: string, session: Session): RestorePoint {
   const { namespace } = session.options;
@@ -64,7 +63,7 @@ export async function findReadyBackup(session: Session, name: string): Promise<R
 
 async function readRestorePoints(
   store: OpenedStore,
-  narrowing: ListNarrowing,
+  narrowing: ListOptions,
 ): Promise<readonly RestorePoint[]> {
   const listing = await store.list(BACKUP, narrowing);
   if (listing.state === 'read') return listing.objects.map(({ object }) => restorePointOf(object));
@@ -73,11 +72,11 @@ async function readRestorePoints(
 }
 
 /** Warns if the Job driver is off or only observes, because the request would then wait without any error. */
-export async function warnIfDriverIsIdle(session: Session, { strategy }: RestorePoint): Promise<void> {
+export async function warnIfDriverIsDisabled(session: Session, { strategy }: RestorePoint): Promise<void> {
   const driver = session.ports.drivers.find(({ types }) => types.includes(JOB_BACKUP_STRATEGY));
   if (driver === undefined || strategy.group !== JOB_DRIVER_GROUP) return;
-  const settings = await settingsOfTicks(session);
+  const settings = await installedTickSettings(session);
   if (settings === undefined || settings.writers[driver.id] === 'manage') return;
-  const fix = `set ${fieldOf(driver.id)}: manage in their configuration`;
+  const fix = `set ${configKeyOf(driver.id)}: manage in their configuration`;
   session.notices.push(notice(`the ticks will not run this request until you ${fix}`, 'warning'));
 }

@@ -10,7 +10,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
-import type { ListNarrowing } from '#store/port.ts';
+import type { ListOptions } from '#store/port.ts';
 
 function sourceOf(restore: KubeObject, points: readonly RestorePoint[]): RestorePoint | undefined {
   const name = backupNameOf(restore);
@@ -74,7 +74,7 @@ async function objectsOf(
   store: OpenedStore,
   type: ResourceType,
   obstacles: Obstacle[],
-  narrowing: ListNarrowing,
+  narrowing: ListOptions,
 ): Promise<readonly KubeObject[]> {
   const listing = await store.list(type, narrowing);
   if (listing.state === 'unreadable')
@@ -108,7 +108,7 @@ export async function assertNoConflictingOrder(
     if (objects.length > 0) candidates.push({ work, objects });
   }
   const used = new Set(candidates.flatMap(({ objects }) => objects.map(backupNameOf)).filter(Boolean));
-  const reduce: ListNarrowing['reduce'] = (page) => page.filter(({ metadata }) => used.has(metadata.name));
+  const reduce: ListOptions['reduce'] = (page) => page.filter(({ metadata }) => used.has(metadata.name));
   const backups = used.size === 0 ? [] : await objectsOf(store, BACKUP, obstacles, { namespaces, reduce });
   const points = [...known, ...backups.map(restorePointOf)];
   const application = found.of.worksOn(wanted, points);

@@ -50,7 +50,7 @@ function existenceProblem(found: LiveObject, reference: LiveReference, session: 
  * Checks the restore target. An explicit target that is missing from a cluster is an error. Otherwise it is a
  * warning, because manifests may be incomplete and the original application may be about to be recreated.
  */
-export async function checkTarget(
+export async function checkRestoreTarget(
   session: Session,
   backup: RestorePoint,
   typed: ApplicationRef | undefined,

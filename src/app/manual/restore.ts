@@ -4,25 +4,22 @@ import type { Application } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { load, prepareStore, withSession } from '#app/load/session.ts';
+import { loadCall, prepareStore, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { ApplicationRef } from '#app/query/application-ref.ts';
-import { parseApplicationRef } from '#app/query/application-ref.ts';
+import { type ApplicationRef, parseApplicationRef } from '#app/query/application-ref.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
-import type { Notice, UseCaseResult } from '#app/result.ts';
-import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
+import { invalidOptions, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
-import { shortened } from '#core/object/label-value.ts';
+import { truncateWithHash } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
+import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
 import { assertOverridable, type OverrideOptions } from './overrides.ts';
-import { checkTarget } from './restore-target.ts';
+import { checkRestoreTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
 
 export type RestoreOptions = RunOptions &
@@ -49,7 +46,7 @@ function nameProblem(name: string | undefined): string | undefined {
 /** Two requests in the same second get the same name, and so restore once. */
 function defaultName(backup: string, now: Instant): string {
   const suffix = `-restore-${now}`;
-  return shortened(backup, MAX_RESTORE_JOB_NAME - suffix.length) + suffix;
+  return truncateWithHash(backup, MAX_RESTORE_JOB_NAME - suffix.length) + suffix;
 }
 
 function restoreJob(
@@ -107,16 +104,16 @@ export async function restore(
   const target = parseApplicationRef('target', options.target);
   const problem = nameProblem(options.name);
   if (problem !== undefined) throw invalidOptions(`\`name\`: ${problem}`);
-  const loaded = await load(ports, ref, options);
+  const loaded = await loadCall(ports, ref, options);
   const diagnostics = loaded.input.diagnostics.filter(isError);
   return withSession(loaded, async (session): Promise<RestoreResult> => {
     const { store, now } = session;
     const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);
-    await warnIfDriverIsIdle(session, backup);
+    await warnIfDriverIsDisabled(session, backup);
     await assertOverridable(session, backup, options.parameters ?? {});
     session.notices.push(...noticesAbout(backup));
-    const job = restoreJob(backup, await checkTarget(session, backup, target), options, now);
+    const job = restoreJob(backup, await checkRestoreTarget(session, backup, target), options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);
     const written = options.dryRun === 'client' ? undefined : await store.create(RESTORE_JOB, job);

@@ -1,20 +1,16 @@
-import type { Session, StoreRef } from '#app/load/session.ts';
-import { load, prepareStore } from '#app/load/session.ts';
+import { loadCall, prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { evaluate, withEvaluation } from '#app/tick/evaluate.ts';
-import { toBody } from '#core/change/change-document.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, evaluate, withEvaluation } from '#app/tick/evaluate.ts';
+import { toMaskedJson } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { newMask } from '#core/change/mask.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
-import type { ByHand } from '#core/manual/manual-run.ts';
-import { decideManualRun } from '#core/manual/manual-run.ts';
+import { decideManualRun, type ManualRunDecision } from '#core/manual/manual-run.ts';
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
@@ -43,7 +39,7 @@ export function startableEntry({ tick, diagnostics }: Evaluation, { key, verdict
   );
 }
 
-export function blockedByRuns({ schedule, kind }: Entry, runs: readonly Run[]): MinutehandError {
+export function blockedByRunsError({ schedule, kind }: Entry, runs: readonly Run[]): MinutehandError {
   const names = runs.map(
     ({ object, phaseText }) => `${object.kind} ${object.metadata.name} (${phaseText || 'no phase yet'})`,
   );
@@ -70,7 +66,7 @@ export async function runSchedule(
   const { despiteRunning = false } = options;
   const find = (evaluation: Evaluation): Entry =>
     startableEntry(evaluation, findStoredSchedule(evaluation, ref).changes);
-  return withEvaluation(await load(ports, store, options), async (unlocked) => {
+  return withEvaluation(await loadCall(ports, store, options), async (unlocked) => {
     // Fail before a state directory is created.
     find(unlocked);
     const evaluation = await lockForWriting(unlocked);
@@ -79,7 +75,7 @@ export async function runSchedule(
       now: evaluation.now,
       despiteRunning,
     });
-    if (decision.state === 'held') throw blockedByRuns(entry, decision.by);
+    if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
     if (!despiteRunning)
       for (const run of decision.runs) await assertNoConflictingOrder(evaluation.store, run.build());
     if (entry.schedule.suspended)
@@ -94,7 +90,7 @@ export async function runSchedule(
 async function createRuns(
   { store, options, notices }: Session,
   entry: Entry,
-  { runs, blocked, omitted }: Extract<ByHand, { readonly state: 'start' }>,
+  { runs, blocked, omitted }: Extract<ManualRunDecision, { readonly state: 'start' }>,
 ): Promise<RunResult> {
   const reasons = [...blocked, ...omitted].map(({ what }) => what);
   if (runs.length === 0)
@@ -113,7 +109,7 @@ async function createRuns(
     }
   }
   const mask = newMask();
-  const items = created.map((object) => toBody(object, mask));
+  const items = created.map((object) => toMaskedJson(object, mask));
   const [first] = items;
   if (first === undefined) throw new MinutehandError('Rejected');
   return {

@@ -1,18 +1,14 @@
 import { valueAt } from '#api/field.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import type { Session, StoreRef } from '#app/load/session.ts';
-import { load, prepareStore } from '#app/load/session.ts';
+import { loadCall, prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { FoundSchedule } from '#app/query/find-schedule.ts';
-import { findStoredSchedule } from '#app/query/find-schedule.ts';
+import { type FoundSchedule, findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { withEvaluation } from '#app/tick/evaluate.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
-import { toDocument } from '#core/change/document.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
 import { decideAsResumed } from '#core/manual/as-resumed.ts';
 import type { Suspension } from '#core/model/suspension.ts';
@@ -50,7 +46,7 @@ export async function setSuspended(
   options: SuspendOptions,
 ): Promise<SuspendResult> {
   const ref = parseScheduleRef(ports, name);
-  return withEvaluation(await load(ports, store, options), async (evaluation): Promise<SuspendResult> => {
+  return withEvaluation(await loadCall(ports, store, options), async (evaluation): Promise<SuspendResult> => {
     const schedule = findStoredSchedule(evaluation, ref);
     const { kind, changes } = schedule;
     const { object } = schedule.source;
@@ -73,7 +69,7 @@ export async function setSuspended(
         ...toObjectDocument(apiVersionOf(kind.resource), changes.key),
         suspended,
         outcome,
-        ...(effect && { effect: toDocument(effect.changeSet) }),
+        ...(effect && { effect: toChangeSetDocument(effect.changeSet) }),
       }),
     };
   });

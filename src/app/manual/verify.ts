@@ -8,7 +8,7 @@ import { planSettings } from '#api/backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { testParameters } from '#api/backups/verification.ts';
-import { load, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { loadCall, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
@@ -17,7 +17,7 @@ import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { findReadyBackup, warnIfDriverIsIdle } from './find-backup.ts';
+import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
 import { assertOverridable, type OverrideOptions } from './overrides.ts';
 
 export type VerifyOptions = WriteOptions &
@@ -127,7 +127,7 @@ export async function verifyBackup(
   const { waitSeconds, dryRun, parameters = {} } = options;
   if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
     throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
-  return withSession(await load(ports, ref, options), async (session): Promise<VerifyResult> => {
+  return withSession(await loadCall(ports, ref, options), async (session): Promise<VerifyResult> => {
     const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
@@ -138,7 +138,7 @@ export async function verifyBackup(
         'Rejected',
         `a test of ${name} with other parameters is in progress: wait for its result`,
       );
-    await warnIfDriverIsIdle(session, found);
+    await warnIfDriverIsDisabled(session, found);
     const at =
       found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));
     if (dryRun !== 'client') await request(session, found, at, parameters);

@@ -14,7 +14,7 @@ export interface DeliveryFailure {
   readonly retryAfterSeconds?: number | undefined;
 }
 
-export const SEND_MS = 5000;
+export const SEND_TIMEOUT_MS = 5000;
 
 const REQUESTS: Readonly<
   Record<SinkSettings['type'], (notification: Notification, url: string, clockMs: number) => SinkRequest>
@@ -37,7 +37,7 @@ export async function deliver(
   ports: SinkPorts,
   sink: SinkSettings,
   notification: Notification | undefined,
-  timeoutMs: PushRequest['timeoutMs'] = SEND_MS,
+  timeoutMs: PushRequest['timeoutMs'] = SEND_TIMEOUT_MS,
 ): Promise<DeliveryFailure | undefined> {
   const url = await readUrl(sink, ports);
   if (typeof url !== 'string') return url;
@@ -45,5 +45,8 @@ export async function deliver(
   const request = REQUESTS[sink.type](notification, url, ports.clock());
   const reply = await ports.push({ ...request, method: 'POST', timeoutMs });
   if (reply.state === 'taken' || reply.state === 'partial') return undefined;
-  return { reason: cut(maskedText(reply.reason), 200), retryAfterSeconds: reply.retryAfterSeconds };
+  return {
+    reason: cut(maskedText(reply.reason), 200),
+    retryAfterSeconds: reply.retryAfterSeconds,
+  };
 }

@@ -1,6 +1,6 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { View } from '#analysis/notify/alerts.ts';
-import { observe, rejectedWrites } from '#analysis/notify/observation.ts';
+import { rejectedWrites, toHealthObservations } from '#analysis/notify/observation.ts';
 import { type Outbox, planOutbox, type SinkState } from '#analysis/notify/outbox.ts';
 import type { SinkReport, TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import type { SinkSettings } from '#app/config/notifications.ts';
@@ -11,8 +11,8 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { type DeliveryFailure, deliver, SEND_MS } from './deliver.ts';
-import { ALERTS_BYTES, openState, type StateFile } from './state.ts';
+import { type DeliveryFailure, deliver, SEND_TIMEOUT_MS } from './deliver.ts';
+import { MAX_ALERT_STATE_BYTES, openState, type StateFile } from './state.ts';
 
 export interface NotifyRequest {
   readonly session: Session;
@@ -65,10 +65,10 @@ async function planSinks({ session, outcome, readHealth }: NotifyRequest, { stat
   const isListed = complete && options.selector === undefined;
   const view = {
     now,
-    observations: observe(health, rejectedWrites(outcome), now),
+    observations: toHealthObservations(health, rejectedWrites(outcome), now),
     covers: ({ namespace }: { namespace: string }) =>
       isListed && (options.namespace ?? namespace) === namespace,
-    bytes: ALERTS_BYTES / sinks.length,
+    bytes: MAX_ALERT_STATE_BYTES / sinks.length,
   };
   const planned = sinks.map((sink) => {
     const policy = {
@@ -100,7 +100,7 @@ async function send(
     ports,
     sink,
     notification,
-    Math.ceil(Math.max(1, Math.min(SEND_MS, leftMs() * 0.8))),
+    Math.ceil(Math.max(1, Math.min(SEND_TIMEOUT_MS, leftMs() * 0.8))),
   );
   if (failure === undefined)
     return { ...result, state: { ...sent, failingSince: undefined, retryAt: undefined } };

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { type Alert, ENDINGS, PROGRESS } from '#analysis/notify/alerts.ts';
+import { ALERT_DELIVERY_STATES, type Alert, ENDINGS } from '#analysis/notify/alerts.ts';
 import type { SinkState } from '#analysis/notify/outbox.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { preconditionOf } from '#core/model/change.ts';
@@ -29,7 +29,7 @@ export interface StateFile {
 
 const ANNOTATION = 'minutehand.dev/notifications';
 /** The space for all alerts. An object's annotations are limited to 256 KiB. */
-export const ALERTS_BYTES = 240 * 1024;
+export const MAX_ALERT_STATE_BYTES = 240 * 1024;
 const EMPTY: NotificationState = { sinks: new Map() };
 
 function pack({ id, health, reason, since, progress, flapping, ending, at, note }: Alert): unknown {
@@ -59,7 +59,7 @@ function decode(text: string): NotificationState | undefined {
     z.enum(HEALTH_STATES),
     z.string(),
     time,
-    z.enum(PROGRESS),
+    z.enum(ALERT_DELIVERY_STATES),
     z.boolean(),
     z.nullable(z.enum(ENDINGS)),
     z.nullable(time),

@@ -12,7 +12,10 @@ import type { ObjectRef } from './object-ref.ts';
 const KEPT_PREFIX = 25;
 
 /** On a cluster, limits a session to one backup object's namespace, and drops the history of other Plans as it is read. */
-export async function scopedToBackupObject(session: Session, { types, name }: ObjectRef): Promise<Session> {
+export async function narrowSessionToBackupObject(
+  session: Session,
+  { types, name }: ObjectRef,
+): Promise<Session> {
   const {
     store,
     selection: { namespaces },

@@ -7,20 +7,17 @@ import {
   toRestorePointDocument,
 } from '#api/backups/restore-point.ts';
 import { orphanWarning } from '#api/backups/retention.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { load, withSession } from '#app/load/session.ts';
+import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { Notice, UseCaseResult } from '#app/result.ts';
-import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ApplicationRef } from './application-ref.ts';
-import { parseApplicationRef } from './application-ref.ts';
+import { type ApplicationRef, parseApplicationRef } from './application-ref.ts';
 
 interface BackupFilter {
   readonly namespace: string | undefined;
@@ -150,7 +147,7 @@ export async function listBackups(
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
   const bounds = ref.kind === 'cluster' && namespace !== undefined ? { namespaces: [namespace] } : {};
   return withSession(
-    await load(ports, ref, options),
+    await loadCall(ports, ref, options),
     async ({ store, input, now, origin }): Promise<BackupsResult> => {
       const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
       const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);

@@ -4,21 +4,17 @@ import { withRetention } from '#analysis/explain/explain-retention.ts';
 import { withManualRuns } from '#analysis/explain/explain-runs.ts';
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
-import type { ExternalDocument } from '#analysis/explain/external-document.ts';
-import { toExternalDocument } from '#analysis/explain/external-document.ts';
+import { type ForecastOnlyDocument, toForecastOnlyDocument } from '#analysis/explain/external-document.ts';
 import { toOrderDocument } from '#analysis/explain/order-document.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { toHealthDocument } from '#analysis/health/status-document.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { load } from '#app/load/session.ts';
+import { loadCall, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { didYouMean, MinutehandError, notice } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
+import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
@@ -35,16 +31,21 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
-import { fieldOf } from '#core/text/field-of.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
 import type { HealthDocument } from '#schemas/status-schema.ts';
-import { scopedToBackupObject } from './backup-scope.ts';
+import { narrowSessionToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
-import type { ObjectRef } from './object-ref.ts';
-import { ambiguousName, kindNames, matchesRef, parseOrderRef, parseScheduleRef } from './object-ref.ts';
+import {
+  ambiguousName,
+  kindNames,
+  matchesRef,
+  type ObjectRef,
+  parseOrderRef,
+  parseScheduleRef,
+} from './object-ref.ts';
 import { listWarnings, readHealth } from './read-health.ts';
 import { withSchedulerProblems } from './scheduler-health.ts';
 
@@ -61,7 +62,7 @@ export type ExplainDocument =
       readonly warnings?: readonly string[];
     })
   | (ObjectDocument &
-      Partial<ExternalDocument> & {
+      Partial<ForecastOnlyDocument> & {
         readonly health?: HealthDocument;
         readonly verdict: VerdictDocument;
         readonly diagnostics: readonly DiagnosticDocument[];
@@ -85,14 +86,14 @@ export async function explainObject(
   options: CommonOptions,
 ): Promise<ExplainResult> {
   const order = parseOrderRef(ports, name);
-  return withInstalledConfig(await load(ports, store, options, name.split('/')[1]), (loaded) => {
+  return withInstalledConfig(await loadCall(ports, store, options, name.split('/')[1]), (loaded) => {
     const ref = order ?? parseScheduleRef({ ...ports, forecastKinds: loaded.forecastKinds }, name, true);
     return withEvaluation(
       loaded,
       (evaluation) =>
         order === undefined ? explainSchedule(evaluation, ref) : explainOrder(evaluation, ref),
       kindsFor(loaded, ref),
-      (session) => scopedToBackupObject(session, ref),
+      (session) => narrowSessionToBackupObject(session, ref),
     );
   });
 }
@@ -119,7 +120,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const [health] = await withSchedulerProblems(evaluation, reading.rows);
   const assessed = health && { health: toHealthDocument(health) };
   const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
-  const status = readStatus(evaluation);
+  const status = resultStatusOfReads(evaluation);
   if (entry?.decision === undefined) {
     const document = {
       formatVersion: 1,
@@ -136,7 +137,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
         health,
         external: { schedule: entry, now },
         orders: [],
-        document: () => ({ ...document, ...toExternalDocument(entry, now) }),
+        document: () => ({ ...document, ...toForecastOnlyDocument(entry, now) }),
       };
     return { status, diagnostics, undecided: schedule, orders: [], document: () => document };
   }
@@ -180,7 +181,7 @@ function orderNotFoundMessage(
   );
   if (off !== undefined) {
     const kinds = kindNames({ types: off.orders, name });
-    return `cannot explain ${kinds} "${name}": its driver is off; set ${fieldOf(off.id)}: manage, or pass the configuration of the tick with \`config\``;
+    return `cannot explain ${kinds} "${name}": its driver is off; set ${configKeyOf(off.id)}: manage, or pass the configuration of the tick with \`config\``;
   }
   const foreign = types
     .flatMap((type) => objectsOf(tick.observed, type))
@@ -212,7 +213,7 @@ function explainOrder(evaluation: Evaluation, ref: ObjectRef): ExplainResult {
     );
   if (matches.length > 1) throw ambiguousName(matches, 'objects');
   return {
-    status: readStatus(evaluation),
+    status: resultStatusOfReads(evaluation),
     diagnostics: diagnosticsForObject(diagnostics, match.key),
     orders: [match.order],
     document: () => toOrderDocument(match.order, now),

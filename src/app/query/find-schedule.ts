@@ -1,13 +1,10 @@
 import { JOB } from '#api/resources.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import { load } from '#app/load/session.ts';
+import { type Loaded, loadCall, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { didYouMean, MinutehandError } from '#app/result.ts';
-import type { EvaluateOptions, Evaluation } from '#app/tick/evaluate.ts';
-import { withEvaluation } from '#app/tick/evaluate.ts';
+import { didYouMean, MinutehandError, type UseCaseResult } from '#app/result.ts';
+import { type EvaluateOptions, type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import type { TickRequest } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -15,11 +12,10 @@ import { diagnosticsForName, isError } from '#core/model/diagnostic.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { plural } from '#core/text/plural.ts';
 import { preferContextNamespace, warnOutsideContext } from './context-namespace.ts';
-import type { ObjectRef } from './object-ref.ts';
-import { ambiguousName, kindNames, matchesRef, parseScheduleRef } from './object-ref.ts';
+import { ambiguousName, kindNames, matchesRef, type ObjectRef, parseScheduleRef } from './object-ref.ts';
 
 export interface FoundSchedule {
   readonly kind: ScheduleKind;
@@ -40,7 +36,7 @@ function notFoundMessage({ ports, tick, changeSet: { schedules } }: Evaluation, 
       : `; excluded by the namespace or selector: ${unselected.map(keyText).join(', ')}`,
     ...ports.kinds
       .filter((kind) => ref.types.includes(kind.resource) && !tick.kinds.includes(kind))
-      .map(({ id }) => `; the configuration sets ${fieldOf(id)}: off`),
+      .map(({ id }) => `; the configuration sets ${configKeyOf(id)}: off`),
   ].join('');
 }
 
@@ -103,7 +99,7 @@ export async function withAllSchedules<R extends UseCaseResult>(
       ...overrides?.(loaded),
     });
   };
-  const given = await load(ports, store, options, schedule?.split('/')[1]);
+  const given = await loadCall(ports, store, options, schedule?.split('/')[1]);
   return installedConfig ? withInstalledConfig(given, evaluate) : evaluate(given);
 }
 
@@ -121,7 +117,7 @@ export function kindsFor(loaded: Loaded, ref: ObjectRef | undefined): EvaluateOp
 }
 
 /** Slots and health depend on schedules and runs alone, not on drivers, events, retention or budgets. */
-export function schedulesOnly({ settings }: Loaded): Pick<TickRequest, 'drivers' | 'settings'> {
+export function scheduleOnlyTickOptions({ settings }: Loaded): Pick<TickRequest, 'drivers' | 'settings'> {
   const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...rest } = settings;
   return { drivers: [], settings: { ...rest, events: 'off', retention: {} } };
 }

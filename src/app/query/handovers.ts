@@ -1,5 +1,5 @@
-import { isSelected, isSelective } from '#app/load/select.ts';
-import { load, type StoreRef, withSession } from '#app/load/session.ts';
+import { hasFilters, isSelected } from '#app/load/select.ts';
+import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -45,7 +45,7 @@ export async function listHandovers(
   ref: StoreRef,
   options: CommonOptions,
 ): Promise<HandoversResult> {
-  return withSession(await load(ports, ref, options), async ({ store, input, kinds, selection }) => {
+  return withSession(await loadCall(ports, ref, options), async ({ store, input, kinds, selection }) => {
     const lists = await Promise.all(
       kinds.filter(({ rules }) => rules.handover).map((kind) => readKind(store, kind)),
     );
@@ -59,7 +59,7 @@ export async function listHandovers(
     const result: HandoversResult = {
       status: hasGaps || input.failedReads || diagnostics.some(isError) ? 'partial' : 'complete',
       diagnostics: diagnostics.filter(({ severity }) => severity !== 'note'),
-      notices: isSelective(selection) ? [notice('only the selected namespaces and labels were checked')] : [],
+      notices: hasFilters(selection) ? [notice('only the selected namespaces and labels were checked')] : [],
       handovers,
       document: () => ({
         formatVersion: 1,

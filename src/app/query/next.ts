@@ -1,18 +1,16 @@
 import { readSettings } from '#app/config/settings.ts';
 import type { RepositorySource } from '#app/load/manifest-source.ts';
 import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app/load/repository.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { resolveNow } from '#app/load/session.ts';
+import { resolveNow, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
-import { type Evaluation, readStatus } from '#app/tick/evaluate.ts';
+import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { instant } from '#core/time/instant.ts';
-import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import { matchesRef, type ObjectRef, parseScheduleRef } from './object-ref.ts';
 
 /** One week of a schedule that fires every minute. */
@@ -83,12 +81,12 @@ export async function next(ports: Ports, store: StoreRef, options: NextOptions):
     const window = windowSeconds === undefined ? { count } : { count, upTo: instant(now + windowSeconds) };
     const forecasts = forecastSchedules({ ...tick.reconciliation, changeSet }, window);
     return {
-      status: readStatus(evaluation),
+      status: resultStatusOfReads(evaluation),
       diagnostics: changeSet.diagnostics,
       forecasts,
       now,
       document: () => toForecastDocument(forecasts, now),
     };
   };
-  return withAllSchedules(ports, store, options, report, { overrides: schedulesOnly });
+  return withAllSchedules(ports, store, options, report, { overrides: scheduleOnlyTickOptions });
 }

@@ -2,17 +2,16 @@ import { assessSchedule, worstFirst } from '#analysis/health/assess.ts';
 import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
 import { POD } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
-import { observeTypes } from '#app/tick/staged-read.ts';
+import { listTypes } from '#app/tick/staged-read.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Listing, Observed } from '#core/model/observed.ts';
-import { gapIn, typeId } from '#core/model/observed.ts';
+import { incompleteReason, type Listing, type Observed, typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CORE_WARNING_EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
 
 const LISTS_AT_ONCE = 8;
@@ -20,7 +19,7 @@ const LISTS_AT_ONCE = 8;
 const VALUES_PER_LIST = 60;
 const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
 
-export interface HealthReading {
+export interface HealthReadResult {
   /** Worst first. */
   readonly rows: readonly ScheduleHealth[];
   /** False if the runs of a forecast-only kind could not be read, so that its failures go unnoticed. */
@@ -44,7 +43,7 @@ function observeOperatorRuns(
     );
   });
   const byType = Map.groupBy(sources, ({ type }) => typeId(type));
-  return observeTypes(
+  return listTypes(
     store,
     sources.map(({ type }) => type),
     (type) => {
@@ -62,7 +61,7 @@ function observeOperatorRuns(
 }
 
 function objectsIn(listing: Listing | undefined, namespace: string): readonly KubeObject[] | undefined {
-  return listing?.state === 'read' && !gapIn(listing, namespace)
+  return listing?.state === 'read' && !incompleteReason(listing, namespace)
     ? listing.objects.map(({ object }) => object)
     : undefined;
 }
@@ -120,7 +119,7 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
   };
   async function read(): Promise<Evidence> {
     const pods = new Map(
-      await inLanes([...wantedPods], LISTS_AT_ONCE, async ([id, { namespace, label, values }]) => {
+      await mapLimited([...wantedPods], LISTS_AT_ONCE, async ([id, { namespace, label, values }]) => {
         const byName = new Map<string, KubeObject>();
         for (const rest = [...values]; rest.length > 0; ) {
           const anyOf = { label, values: rest.splice(0, VALUES_PER_LIST) };
@@ -131,7 +130,7 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
         return [id, Map.groupBy(byName.values(), ({ metadata }) => metadata.labels?.[label])] as const;
       }),
     );
-    const events = new Map(await inLanes([...wantedEvents], LISTS_AT_ONCE, listEvents));
+    const events = new Map(await mapLimited([...wantedEvents], LISTS_AT_ONCE, listEvents));
     return {
       pods: (namespace, { label, values }) => {
         const byValue = pods.get(`${namespace} ${label}`);
@@ -149,7 +148,7 @@ export async function readHealth(
   tick: Tick,
   changeSet: ChangeSet,
   history = false,
-): Promise<HealthReading> {
+): Promise<HealthReadResult> {
   const unread = new Map<string, string>();
   const onUnread = (what: string, listing: Listing): void => {
     if (listing.state === 'unreadable') unread.set(what, listing.fault?.reason ?? listing.reason);

@@ -1,36 +1,31 @@
 import { droppedRunWarnings } from '#analysis/simulation/dropped-runs.ts';
 import type { Durations } from '#analysis/simulation/duration.ts';
-import type { PartRule } from '#analysis/simulation/orders/part-ends.ts';
-import type { ScheduleSimulation, Simulation } from '#analysis/simulation/simulate.ts';
-import { simulateStepwise } from '#analysis/simulation/simulate.ts';
-import type { SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
-import { toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
+import type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
+import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#analysis/simulation/simulate.ts';
+import { type SimulationRemarks, toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import type { StoreRef } from '#app/load/session.ts';
-import { load } from '#app/load/session.ts';
+import { loadCall, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports, Registry } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { invalidOptions, MinutehandError } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { readStatus, withEvaluation } from '#app/tick/evaluate.ts';
+import { invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
-import { ifDecided } from '#core/forecast/entries.ts';
+import { asDecidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { findSchedules } from './find-schedule.ts';
-import type { ObjectRef } from './object-ref.ts';
 import {
   ambiguousName,
   kindNames,
   matchesRef,
+  type ObjectRef,
   parseOrderRef,
   parseScheduleKind,
   parseScheduleRef,
 } from './object-ref.ts';
-import { simulatedNames, simulatedOrders, unmatchedPodRule } from './simulated-orders.ts';
+import { indexCountsByJobName, ordersToSimulate, unmatchedPodRuleMessage } from './simulated-orders.ts';
 
 const DEFAULT_RUN_SECONDS = 300;
 
@@ -72,8 +67,9 @@ async function runTicks(
 ): Promise<Simulation> {
   const { windowSeconds = 30 * 86_400, outcome = 'succeeded', tickOffsetSeconds = 0, pods = [] } = options;
   const { tick, now, kinds, settings } = evaluation;
-  const played = simulatedOrders(evaluation, { rules: pods, outcome, seconds: durations.assumedSeconds });
-  const problem = pods.length === 0 ? undefined : unmatchedPodRule(pods, simulatedNames(evaluation, played));
+  const played = ordersToSimulate(evaluation, { rules: pods, outcome, seconds: durations.assumedSeconds });
+  const problem =
+    pods.length === 0 ? undefined : unmatchedPodRuleMessage(pods, indexCountsByJobName(evaluation, played));
   if (problem !== undefined) throw invalidOptions(problem);
   const extend = await loadCronExtension(kinds.flatMap(({ resource }) => objectsOf(tick.observed, resource)));
   const steps = simulateStepwise({
@@ -99,7 +95,7 @@ function remarksFrom({ tick, changeSet }: Evaluation): (schedule: ScheduleSimula
   return ({ key }) => {
     const id = keyId(key);
     const actor = verdicts.get(id)?.actor;
-    const isExample = ifDecided(tick.reconciliation.entries.get(id))?.range !== undefined;
+    const isExample = asDecidedEntry(tick.reconciliation.entries.get(id))?.range !== undefined;
     return { ...(actor === undefined ? {} : { actor }), ...(isExample ? { example: true } : {}) };
   };
 }
@@ -136,7 +132,7 @@ export async function simulateStore(
   const order = object === undefined ? undefined : parseOrderRef({ ...ports, drivers }, object);
   const ref = object === undefined || order !== undefined ? undefined : parseScheduleRef(ports, object);
   const durations = durationsOf(ports, options);
-  return withEvaluation(await load(ports, store, options, ref?.name), async (evaluation) => {
+  return withEvaluation(await loadCall(ports, store, options, ref?.name), async (evaluation) => {
     const changeSet = findSchedules(evaluation, ref);
     const { diagnostics } = changeSet;
     const all = await runTicks(evaluation, durations, options);
@@ -146,7 +142,7 @@ export async function simulateStore(
         : onlyOrder(all, order, diagnostics);
     const remarksOf = remarksFrom(evaluation);
     return {
-      status: readStatus(evaluation),
+      status: resultStatusOfReads(evaluation),
       diagnostics: [...diagnostics, ...droppedRunWarnings(simulation.schedules)],
       simulation,
       remarksOf,

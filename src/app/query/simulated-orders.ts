@@ -1,5 +1,5 @@
-import type { PlayedOrders } from '#analysis/simulation/course.ts';
-import type { PartEnds, PartRule, PlaceRange } from '#analysis/simulation/orders/part-ends.ts';
+import type { IndexRange, PartRule, PodResultRules } from '#analysis/simulation/orders/pod-results.ts';
+import type { SimulatedOrders } from '#analysis/simulation/state.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Driver } from '#core/kind/driver.ts';
@@ -16,7 +16,7 @@ function simulatedDriver({ tick }: Evaluation): (Driver & Required<Pick<Driver, 
 }
 
 /** The orders to simulate. Undefined if no active driver supports simulation. */
-export function simulatedOrders(evaluation: Evaluation, ends: PartEnds): PlayedOrders | undefined {
+export function ordersToSimulate(evaluation: Evaluation, ends: PodResultRules): SimulatedOrders | undefined {
   const driver = simulatedDriver(evaluation);
   if (driver === undefined) return undefined;
   const { works } = evaluation.tick.reconciliation;
@@ -31,7 +31,7 @@ export function simulatedOrders(evaluation: Evaluation, ends: PartEnds): PlayedO
 /** A name that a pod rule can use, and its number of completion indexes. */
 type IndexCount = readonly [name: string, places: number];
 
-function indexesOfOrders({ play, orders }: PlayedOrders): readonly IndexCount[] {
+function indexesOfOrders({ play, orders }: SimulatedOrders): readonly IndexCount[] {
   return orders.flatMap(({ object }) => {
     const names = [object.metadata.name, controllerOf(object)?.name];
     const places = play.places(object);
@@ -40,7 +40,10 @@ function indexesOfOrders({ play, orders }: PlayedOrders): readonly IndexCount[] 
 }
 
 /** The schedules that create simulated orders. */
-function indexesOfSchedules(evaluation: Evaluation, { driver, play }: PlayedOrders): readonly IndexCount[] {
+function indexesOfSchedules(
+  evaluation: Evaluation,
+  { driver, play }: SimulatedOrders,
+): readonly IndexCount[] {
   const { changeSet, tick, now } = evaluation;
   const types = new Set(driver.orders.map(typeId));
   const kinds = tick.kinds.filter(({ run }) => types.has(typeId(run)));
@@ -55,9 +58,9 @@ function indexesOfSchedules(evaluation: Evaluation, { driver, play }: PlayedOrde
 }
 
 /** The names of simulated orders, their owners and their schedules, with the number of indexes of each. */
-export function simulatedNames(
+export function indexCountsByJobName(
   evaluation: Evaluation,
-  simulated: PlayedOrders | undefined,
+  simulated: SimulatedOrders | undefined,
 ): ReadonlyMap<string, number> {
   const names = new Map<string, number>();
   if (simulated === undefined) return names;
@@ -66,7 +69,7 @@ export function simulatedNames(
   return names;
 }
 
-function missingIndexMessage(name: string, { first, last }: PlaceRange, places: number): string {
+function missingIndexMessage(name: string, { first, last }: IndexRange, places: number): string {
   const given = `\`pods\` ${name}/${first === last ? first : `${first}-${last}`}`;
   return places === 0
     ? `${given}: this is not an Indexed Job; use ${name}=DURATION for all of its pods`
@@ -77,7 +80,7 @@ function missingIndexMessage(name: string, { first, last }: PlaceRange, places: 
  * Describes the first pod rule that matches no pod.
  * @param known the number of indexes, by Job or schedule name
  */
-export function unmatchedPodRule(
+export function unmatchedPodRuleMessage(
   rules: readonly PartRule[],
   known: ReadonlyMap<string, number>,
 ): string | undefined {

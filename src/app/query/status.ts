@@ -1,20 +1,18 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
-import type { HealthReport } from '#analysis/health/status-document.ts';
-import { toStatusDocument } from '#analysis/health/status-document.ts';
+import { type HealthReport, toStatusDocument } from '#analysis/health/status-document.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import type { Loaded, Session, StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
-import type { Evaluation } from '#app/tick/evaluate.ts';
-import { readStatus } from '#app/tick/evaluate.ts';
+import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { StatusDocument } from '#schemas/status-schema.ts';
-import { findSchedules, schedulesOnly, withAllSchedules } from './find-schedule.ts';
+import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';
 import { withSchedulerProblems } from './scheduler-health.ts';
@@ -47,7 +45,7 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
     const health = { rows, now, complete };
     return {
       ...health,
-      status: readStatus(evaluation),
+      status: resultStatusOfReads(evaluation),
       diagnostics: [...diagnostics, ...reading.diagnostics],
       document: () => toStatusDocument(health),
     };
@@ -59,7 +57,7 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
 }
 
 function healthRequest(loaded: Loaded, history = false) {
-  return { ...schedulesOnly(loaded), reading: history ? 'history' : 'health' } as const;
+  return { ...scheduleOnlyTickOptions(loaded), reading: history ? 'history' : 'health' } as const;
 }
 
 /** Reads the health for a tick's metrics. A list that cannot be read is only a warning. */

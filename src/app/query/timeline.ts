@@ -1,14 +1,11 @@
 import { startOfDay } from '#analysis/timeline/days.ts';
 import { toTimelineDocument } from '#analysis/timeline/document.ts';
-import type { Timeline } from '#analysis/timeline/timeline.ts';
-import { timelineOf } from '#analysis/timeline/timeline.ts';
+import { type Timeline, timelineOf } from '#analysis/timeline/timeline.ts';
 import type { StoreRef } from '#app/load/session.ts';
-import type { CommonOptions, Optional } from '#app/options.ts';
-import { toInstant } from '#app/options.ts';
+import { type CommonOptions, type Optional, toInstant } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { invalidOptions } from '#app/result.ts';
-import { readStatus } from '#app/tick/evaluate.ts';
+import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
@@ -58,7 +55,7 @@ export async function timeline(
     const health = new Map(rows.map((row) => [keyId(row.key), row]));
     const calendar = timelineOf({ ...reconciliation, changeSet, observed, health }, { zone, from, end });
     return {
-      status: readStatus(evaluation),
+      status: resultStatusOfReads(evaluation),
       diagnostics: changeSet.diagnostics,
       timeline: calendar,
       document: () => toTimelineDocument(calendar),

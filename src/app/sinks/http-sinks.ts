@@ -1,11 +1,11 @@
-import { isCompleted, type TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { isTickCompleted, type TickRecord } from '#analysis/telemetry/tick-record.ts';
 import { urlProblem } from '#app/config/telemetry.ts';
 import type { Optional } from '#app/options.ts';
 import { invalidOptions } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import { expositionText } from '#render/metrics/exposition.ts';
-import { type Attributes, otlpRequest } from '#render/metrics/otlp.ts';
+import { otlpRequest, type ResourceAttributes } from '#render/metrics/otlp.ts';
 import { otlpProtobuf } from '#render/metrics/otlp-protobuf.ts';
 import { tickMetrics } from '#render/metrics/tick-metrics.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -60,7 +60,7 @@ export function pushgatewaySink(url: string): Sink {
   checkUrl('Pushgateway', url);
   return (record, ports) =>
     send(ports, `metrics to the Pushgateway ${shownHost(url)}`, {
-      method: isCompleted(record) ? 'PUT' : 'POST',
+      method: isTickCompleted(record) ? 'PUT' : 'POST',
       url: groupUrl(url, record),
       headers: { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' },
       body: expositionText(tickMetrics(record, ports.clock() / 1000)),
@@ -76,7 +76,7 @@ async function readFiles(files: OtlpSettings['files'], ports: SinkPorts): Promis
   return Object.fromEntries((await Promise.all(texts)).flat());
 }
 
-function identityOf({ shard }: TickRecord): Attributes {
+function identityOf({ shard }: TickRecord): ResourceAttributes {
   const part = shard === undefined ? {} : { 'service.instance.id': `shard-${shard.index}` };
   return { 'service.name': 'minutehand', 'service.version': VERSION, ...part };
 }

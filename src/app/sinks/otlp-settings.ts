@@ -1,4 +1,4 @@
-import type { Attributes } from '#render/metrics/otlp.ts';
+import type { ResourceAttributes } from '#render/metrics/otlp.ts';
 import type { Environment } from './sink.ts';
 
 /** The settings from OpenTelemetry's standard environment variables. */
@@ -7,7 +7,7 @@ export interface OtlpSettings {
   readonly encoding: 'protobuf' | 'json';
   readonly headers: Readonly<Record<string, string>>;
   readonly timeoutMs: number | undefined;
-  readonly resource: Attributes;
+  readonly resource: ResourceAttributes;
   /** Paths of PEM files. */
   readonly files: { readonly ca?: string; readonly cert?: string; readonly key?: string };
   /** Notes about ignored settings. They never include values, which may be secret. */
@@ -87,7 +87,7 @@ function endpointOf(env: Environment): readonly [string, string] {
 }
 
 /** `OTEL_SERVICE_NAME` takes precedence over the `service.name` attribute. */
-function resourceOf(env: Environment, identity: Attributes, notes: string[]): Attributes {
+function resourceOf(env: Environment, identity: ResourceAttributes, notes: string[]): ResourceAttributes {
   const attributes = readPairs(env, 'OTEL_RESOURCE_ATTRIBUTES', notes);
   const name = variable(env, 'OTEL_SERVICE_NAME');
   return { ...identity, ...attributes, ...(name === undefined ? {} : { 'service.name': name }) };
@@ -110,7 +110,7 @@ const ENCODINGS: Readonly<Record<string, OtlpSettings['encoding']>> = {
 };
 
 /** Reads the OTLP exporter's variables. `identity` holds the default resource attributes. */
-export function readOtlpSettings(env: Environment, identity: Attributes): ReadOtlp {
+export function readOtlpSettings(env: Environment, identity: ResourceAttributes): ReadOtlp {
   if (!isOtlpEnabled(env)) return { state: 'off' };
   const exporter = variable(env, EXPORTER);
   if (exporter !== undefined && exporter !== 'otlp')

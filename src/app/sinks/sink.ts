@@ -1,4 +1,4 @@
-import type { Phase, TickRecord } from '#analysis/telemetry/tick-record.ts';
+import type { TickPhase, TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { TelemetryOptions } from '#app/config/telemetry.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import type { PushReply, PushRequest } from '#core/model/push.ts';
@@ -32,7 +32,7 @@ export async function sendToSinks(
 export interface TickObserver {
   readonly onConfig: (telemetry: TelemetryOptions | undefined) => void;
   readonly onStore: (store: OpenedStore) => void;
-  readonly onPhaseEnd: (phase: Phase) => void;
+  readonly onPhaseEnd: (phase: TickPhase) => void;
   readonly onFacts: (facts: Omit<TickRecord, 'exitCode' | 'durations' | 'requests'>) => void;
 }
 

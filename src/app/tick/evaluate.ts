@@ -1,12 +1,9 @@
 import { emptySelectionNotices } from '#app/load/select.ts';
-import type { Loaded, Session } from '#app/load/session.ts';
-import { withSession } from '#app/load/session.ts';
-import type { ResultStatus, UseCaseResult } from '#app/result.ts';
-import { diagnosed } from '#app/result.ts';
+import { type Loaded, type Session, withSession } from '#app/load/session.ts';
+import { diagnosticError, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Tick, TickRequest } from './tick.ts';
-import { decideTick, unreachableDiagnostics, wholeChangeSet } from './tick.ts';
+import { decideTick, type Tick, type TickRequest, unreachableDiagnostics, wholeChangeSet } from './tick.ts';
 
 /** A session with the decision that a tick would make in it. */
 export interface Evaluation extends Session {
@@ -22,14 +19,14 @@ export type EvaluateOptions = Partial<TickRequest>;
 export async function evaluate(session: Session, options: EvaluateOptions = {}): Promise<Evaluation> {
   const tick = await decideTick(session.store, { ...session, ...options });
   if (session.origin === 'cluster' && tick.unreachable)
-    throw diagnosed('Unavailable', unreachableDiagnostics(tick));
+    throw diagnosticError('Unavailable', unreachableDiagnostics(tick));
   const changeSet = wholeChangeSet(tick, session.input);
   const failedReads = session.input.failedReads || tick.failedReads;
   return { ...session, tick, changeSet, diagnostics: changeSet.diagnostics, failedReads };
 }
 
 /** A failed read is fatal only if it leaves no schedule at all. */
-export function readStatus({
+export function resultStatusOfReads({
   changeSet,
   failedReads,
 }: Pick<Evaluation, 'changeSet' | 'failedReads'>): ResultStatus {

@@ -1,14 +1,12 @@
-import type { Lag } from '#analysis/telemetry/lag.ts';
-import { lagOf } from '#analysis/telemetry/lag.ts';
+import { type Lag, lagOf } from '#analysis/telemetry/lag.ts';
 import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { AcquiredLease, Holder, Watermark } from '#store/port.ts';
+import type { AcquiredLease, LeaseHolder, LeaseLock } from '#store/port.ts';
 
 export interface HeldLease extends Pick<AcquiredLease, 'isLost' | 'renewIfDue'> {
   /** Undefined if earlier ticks are unknown, or if this tick covers only some schedules. */
@@ -27,7 +25,7 @@ function leaseName({ namespace, name }: LeaseName, shard: Shard | undefined): Le
   return shard === undefined ? { namespace, name } : { namespace, name: `${name}-${shard.index}` };
 }
 
-function expiryText({ until, stuck }: Holder, { namespace, name }: LeaseName): string {
+function expiryText({ until, stuck }: LeaseHolder, { namespace, name }: LeaseName): string {
   const free = `unless renewed, it expires at ${formatInstant(until)}`;
   if (stuck === undefined) return free;
   const { aheadSeconds } = stuck;
@@ -39,9 +37,9 @@ function expiryText({ until, stuck }: Holder, { namespace, name }: LeaseName): s
   return `${why}: ${free}; ${fix}`;
 }
 
-async function acquire({ take, description }: Watermark, lease: LeaseName): Promise<AcquiredLease> {
+async function acquire({ take, description }: LeaseLock, lease: LeaseName): Promise<AcquiredLease> {
   const attempt = await take();
-  if (attempt.state === 'taken') return attempt.tenure;
+  if (attempt.state === 'taken') return attempt.lease;
   if (attempt.state === 'failed') {
     const fix = attempt.fix === undefined ? '' : `; ${attempt.fix}`;
     throw new MinutehandError(
@@ -59,7 +57,7 @@ async function acquire({ take, description }: Watermark, lease: LeaseName): Prom
 
 function readLag(
   { recorded }: AcquiredLease,
-  { description }: Watermark,
+  { description }: LeaseLock,
   { now, notices }: Session,
 ): Lag | undefined {
   if (recorded.state !== 'unreadable') return lagOf(recorded.state === 'at' ? recorded.at : undefined, now);
@@ -75,9 +73,9 @@ export async function withLease<R extends UseCaseResult & { readonly outcome: Ti
   use: (held?: HeldLease) => Promise<R>,
 ): Promise<R> {
   const { store, ports, now, notices } = session;
-  if (lease === undefined || store.watermark === undefined) return use();
+  if (lease === undefined || store.openLease === undefined) return use();
   const name = leaseName(lease, shard);
-  const watermark = store.watermark({ ...name, holder: await ports.holder() });
+  const watermark = store.openLease({ ...name, holder: await ports.holder() });
   const held = await acquire(watermark, name);
   const release = async (isCompleted: boolean): Promise<boolean> => {
     const released = await held.release(isCompleted ? now : undefined);

@@ -1,20 +1,17 @@
 import { readShard } from '#app/config/parsers.ts';
-import { isSelective } from '#app/load/select.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import { load, withSession } from '#app/load/session.ts';
+import { hasFilters } from '#app/load/select.ts';
+import { type Loaded, loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { OrphanRemoval, Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { diagnosed, invalidOptions, parseOption } from '#app/result.ts';
-import { toDocument } from '#core/change/document.ts';
+import { diagnosticError, invalidOptions, parseOption, type UseCaseResult } from '#app/result.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
 import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
-import type { EvaluateOptions } from './evaluate.ts';
-import { evaluate, noteEmptySelection, readStatus } from './evaluate.ts';
+import { type EvaluateOptions, evaluate, noteEmptySelection, resultStatusOfReads } from './evaluate.ts';
 import { assertPlanIsCurrent, loadSavedPlan } from './saved-plan.ts';
 
 export type PlanOptions = CommonOptions &
@@ -36,7 +33,7 @@ export interface PlanResult<Document = ChangeSetDocument> extends UseCaseResult<
 }
 
 /** Pruning needs every object in view, because an unselected object would look deleted. */
-export function orphanRemovalOf(
+export function pruneOptionsOf(
   { ports, selection, kinds, drivers }: Loaded,
   { prune, shard, savedPlan }: PlanOptions,
   isDry: boolean,
@@ -46,7 +43,7 @@ export function orphanRemovalOf(
     throw invalidOptions('`prune` cannot be used with `savedPlan`: saved plans do not include pruning');
   if (shard !== undefined)
     throw invalidOptions('`prune` cannot be used with `shard`: it needs the whole state directory');
-  if (isSelective(selection) || kinds.length + drivers.length < ports.kinds.length + ports.drivers.length)
+  if (hasFilters(selection) || kinds.length + drivers.length < ports.kinds.length + ports.drivers.length)
     throw invalidOptions(
       '`prune` needs the whole state directory, but the configuration sets namespaces or a selector, or turns a kind off',
     );
@@ -64,8 +61,8 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 
 /** Makes the same decision as `reconcile`, without writing. */
 export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): Promise<PlanResult> {
-  const loaded = await load(ports, ref, options);
-  const prune = orphanRemovalOf(loaded, options, true);
+  const loaded = await loadCall(ports, ref, options);
+  const prune = pruneOptionsOf(loaded, options, true);
   const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
   return withSession({ ...loaded, prune, now: saved?.now ?? loaded.now }, async (session) => {
     const evaluation = await evaluate(session, evaluateOptionsOf(loaded, options));
@@ -74,9 +71,15 @@ export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): P
     const { tick, failedReads } = evaluation;
     const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
     const diagnostics = [...evaluation.diagnostics, ...problems];
-    if (changeSet === undefined) throw diagnosed('SelfCheckFailed', diagnostics);
-    const status = problems.length > 0 ? 'partial' : readStatus(evaluation);
+    if (changeSet === undefined) throw diagnosticError('SelfCheckFailed', diagnostics);
+    const status = problems.length > 0 ? 'partial' : resultStatusOfReads(evaluation);
     const reconciliation = { ...tick.reconciliation, changeSet };
-    return { status, diagnostics, failedReads, reconciliation, document: () => toDocument(changeSet) };
+    return {
+      status,
+      diagnostics,
+      failedReads,
+      reconciliation,
+      document: () => toChangeSetDocument(changeSet),
+    };
   });
 }

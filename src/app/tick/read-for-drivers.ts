@@ -1,21 +1,21 @@
-import type {
-  LabelledReference,
-  Live,
-  LiveObject,
-  LiveReference,
-  RenderTemplate,
+import {
+  type LabelledReference,
+  type Live,
+  type LiveObject,
+  type LiveReference,
+  labelledId,
+  liveId,
+  type RenderTemplate,
 } from '#core/kind/driver.ts';
-import { labelledId, liveId } from '#core/kind/driver.ts';
-import type { Listing } from '#core/model/observed.ts';
-import { gapIn } from '#core/model/observed.ts';
-import type { Referred } from '#core/model/referents.ts';
+import { incompleteReason, type Listing } from '#core/model/observed.ts';
+import type { ReferentList } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { driverInput, NOTHING_LIVE, type OrdersInput } from '#core/reconcile/orders.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { driverInput, NO_LIVE_READS, type OrdersInput } from '#core/reconcile/orders.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
 
 /** The additional input that drivers request. */
-export interface ReadForDrivers {
+export interface DriverReadResults {
   readonly live?: Live;
   readonly render?: RenderTemplate;
   /** The objects that drivers requested by label. The self-check needs them. */
@@ -29,11 +29,11 @@ function searchId({ type, namespace, labels }: LabelledReference): string {
   return labelledId({ ...type, namespace, labels });
 }
 
-function referred(listing: Listing, { namespace, type }: LabelledReference): Referred {
+function referred(listing: Listing, { namespace, type }: LabelledReference): ReferentList {
   if (listing.state === 'unreadable') return { state: 'unreadable', reason: listing.reason };
   if (listing.state === 'absent')
     return { state: 'unreadable', reason: `${type.plural} are not served by the API server` };
-  const reason = gapIn(listing, namespace) ?? listing.unreadable?.[0]?.reason;
+  const reason = incompleteReason(listing, namespace) ?? listing.unreadable?.[0]?.reason;
   if (reason !== undefined) return { state: 'unreadable', reason };
   return { state: 'read', objects: listing.objects.map(({ object }) => object) };
 }
@@ -46,12 +46,12 @@ async function readAll<Reference, Value>(
 ): Promise<ReadonlyMap<string, Value>> {
   const wanted = new Map(references.map((reference) => [idOf(reference), reference]));
   return new Map(
-    await inLanes([...wanted], AT_ONCE, async ([id, reference]) => [id, await read(reference)] as const),
+    await mapLimited([...wanted], AT_ONCE, async ([id, reference]) => [id, await read(reference)] as const),
   );
 }
 
 /** Reads the objects that drivers request, and loads the template language if they need it. */
-export async function readForDrivers(store: Store, input: OrdersInput): Promise<ReadForDrivers> {
+export async function readForDrivers(store: Store, input: OrdersInput): Promise<DriverReadResults> {
   const { drivers = [] } = input;
   const wants = drivers.map((driver) => driver.wants(driverInput(input, driver)));
   const objects = await readAll<LiveReference, LiveObject>(
@@ -59,10 +59,10 @@ export async function readForDrivers(store: Store, input: OrdersInput): Promise<
     liveId,
     (reference) => store.find(reference),
   );
-  const labelled = new Map<string, Referred>();
+  const labelled = new Map<string, ReferentList>();
   const live: Live = {
-    object: (reference) => objects.get(liveId(reference)) ?? NOTHING_LIVE.object(reference),
-    labelled: (reference) => labelled.get(searchId(reference)) ?? NOTHING_LIVE.labelled(reference),
+    object: (reference) => objects.get(liveId(reference)) ?? NO_LIVE_READS.object(reference),
+    labelled: (reference) => labelled.get(searchId(reference)) ?? NO_LIVE_READS.labelled(reference),
   };
   let lists = wants.flatMap((one) => one.labelled);
   do {

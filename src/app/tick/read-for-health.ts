@@ -5,7 +5,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import type { Store } from '#store/port.ts';
-import { observeFirst, observeTypes } from './staged-read.ts';
+import { listTypes, readSchedulesAndReferents } from './staged-read.ts';
 
 /** Successful runs kept per schedule, for duration estimates and the run history. */
 const RECENT_SUCCESSES = 20;
@@ -71,13 +71,13 @@ export async function observeForHealth(
   history: boolean,
 ): Promise<Observed> {
   const list: Store['list'] = (type, narrowing) => store.list(type, { ...narrowing, records: 'edits' });
-  const first = await observeFirst(
+  const first = await readSchedulesAndReferents(
     { ...store, list },
     { kinds, drivers: [], sweeps: () => false },
     { retention: {} },
   );
   const used = kinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
-  const runs = await observeTypes(
+  const runs = await listTypes(
     store,
     used.map(({ run }) => run),
     (type) => {
@@ -85,7 +85,7 @@ export async function observeForHealth(
       return { compact: runCompactor(), ...(kind && { reduce: recentOnly(kind, history) }) };
     },
   );
-  const optional = await observeTypes(
+  const optional = await listTypes(
     store,
     used.flatMap(({ healthTypes = [] }) => healthTypes),
     ({ namespaced }) => (namespaced ? { compact: runCompactor() } : {}),

@@ -1,13 +1,11 @@
 import { FORECAST_DEPTH, loadCronExtension } from '#app/load/cron-extension.ts';
-import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import { openForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Observed } from '#core/model/observed.ts';
-import { listingOf, objectsOf, typeId } from '#core/model/observed.ts';
+import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { Store } from '#store/port.ts';
-import { observeTypes } from './staged-read.ts';
+import { listTypes } from './staged-read.ts';
 /** Lists the forecast-only kinds that `observed` does not have yet. */
 export function observeForecastKinds(
   store: Store,
@@ -15,7 +13,7 @@ export function observeForecastKinds(
   observed: Observed,
 ): Promise<Observed> {
   const types = kinds.map(({ resource }) => resource).filter((type) => !observed.has(typeId(type)));
-  return observeTypes(store, types, () => ({ records: 'edits', optional: true }));
+  return listTypes(store, types, () => ({ records: 'edits', optional: true }));
 }
 
 /** An unreadable forecast-only kind is a warning, so it does not change the exit code. */
@@ -37,7 +35,7 @@ export function unreadForecastKinds(kinds: readonly ForecastKind[], lists: Obser
 }
 
 /** Evaluates every object of the forecast-only kinds in `selected`. */
-export async function openForecastEntries(
+export async function evaluateForecastSchedules(
   kinds: readonly ForecastKind[],
   selected: Observed,
   context: OpenContext,

@@ -1,16 +1,14 @@
 import { NO_CONFIG } from '#app/config/config.ts';
-import type { RejectedWrites } from '#app/config/notifications.ts';
+import type { RejectedWriteMode } from '#app/config/notifications.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
-import { isSelective, selectionOf } from '#app/load/select.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import { load, withSession } from '#app/load/session.ts';
+import { hasFilters, selectionOf } from '#app/load/select.ts';
+import { type Loaded, loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
 import { withLease } from './lease.ts';
-import type { PlanOptions } from './plan.ts';
-import { evaluateOptionsOf, orphanRemovalOf } from './plan.ts';
+import { evaluateOptionsOf, type PlanOptions, pruneOptionsOf } from './plan.ts';
 import type { TickResult } from './report.ts';
 import { runTick } from './run-tick.ts';
 import { loadSavedPlan } from './saved-plan.ts';
@@ -22,7 +20,7 @@ export type ReconcileOptions = PlanOptions &
     /** The Lease that prevents concurrent ticks on a cluster. */
     lease: LeaseName;
     /** With `report`, a write that a quota or admission rejects leaves the tick complete. Default: `fail`. */
-    rejectedWrites: RejectedWrites;
+    rejectedWrites: RejectedWriteMode;
     onProgress: (appliedSchedules: number, total: number) => void;
   }>;
 
@@ -50,9 +48,9 @@ export async function reconcileStore(
   const startedMs = ports.clock();
   const { shard, dryRun } = options;
   if (dryRun !== undefined && dryRun !== 'server') throw invalidOptions('use plan for a client dry run');
-  const loaded = await load(ports, ref, options);
+  const loaded = await loadCall(ports, ref, options);
   observer?.onConfig(loaded.config.telemetry);
-  const prune = orphanRemovalOf(loaded, options, false);
+  const prune = pruneOptionsOf(loaded, options, false);
   const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
   const now = saved?.now ?? loaded.now;
   observer?.onFacts({ now, shard });
@@ -61,7 +59,7 @@ export async function reconcileStore(
   const lease = dryRun === undefined ? (options.lease ?? loaded.config.lease) : undefined;
   const notifying = notificationLease(loaded, options);
   const toleratesRejections = (options.rejectedWrites ?? loaded.config.rejectedWrites) === 'report';
-  const coversAll = saved === undefined && !isSelective(selectionOf(options, NO_CONFIG));
+  const coversAll = saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   // A tick that loses its cluster-wide permissions must fail, not shrink to one namespace.
   return withSession({ ...loaded, prune, now, contextFallback: false }, async (session) => {
     observer?.onStore(session.store);

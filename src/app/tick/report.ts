@@ -5,18 +5,18 @@ import { MinutehandError, type ResultStatus } from '#app/result.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import { type ChangeSet, countChanges } from '#core/change/change-set.ts';
-import { toDocument } from '#core/change/document.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isReported } from '#core/reconcile/orders.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
-import { type Evaluation, readStatus } from './evaluate.ts';
+import { type Evaluation, resultStatusOfReads } from './evaluate.ts';
 import type { PlanResult } from './plan.ts';
 import { wholeChangeSet } from './tick.ts';
 
 /** A decision that was checked and applied. Its `diagnostics` are those of the store after the writes. */
-export interface Pass extends Evaluation {
+export interface AppliedPass extends Evaluation {
   readonly passedSelfCheck: boolean;
   readonly report: ApplyReport;
 }
@@ -89,14 +89,16 @@ function joinReports(first: ApplyReport, second: ApplyReport): ApplyReport {
   };
 }
 
-function statusOf(pass: Pass): ResultStatus {
-  return !pass.failedReads && (pass.report.partial || !pass.passedSelfCheck) ? 'partial' : readStatus(pass);
+function statusOf(pass: AppliedPass): ResultStatus {
+  return !pass.failedReads && (pass.report.partial || !pass.passedSelfCheck)
+    ? 'partial'
+    : resultStatusOfReads(pass);
 }
 
 /** Reports a tick and its sweep as one. */
-export function reportTick(
-  slots: Pass,
-  sweep: Pass | MinutehandError | undefined,
+export function buildTickResult(
+  slots: AppliedPass,
+  sweep: AppliedPass | MinutehandError | undefined,
   isWhole: boolean,
   lag: Lag | undefined,
 ): TickResult {
@@ -129,7 +131,7 @@ export function reportTick(
     },
     document: () => ({
       formatVersion: 1,
-      changeSet: toDocument(changeSet),
+      changeSet: toChangeSetDocument(changeSet),
       applied: toAppliedDocument(report),
       ...(lag && { lag: toLagDocument(lag) }),
     }),

@@ -1,13 +1,13 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
-import { diagnosed, MinutehandError, notice } from '#app/result.ts';
+import { diagnosticError, MinutehandError, notice } from '#app/result.ts';
 import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import { TOO_LARGE, typeId } from '#core/model/observed.ts';
 import type { Store } from '#store/port.ts';
 import { type EvaluateOptions, type Evaluation, evaluate, noteEmptySelection } from './evaluate.ts';
 import type { HeldLease } from './lease.ts';
-import { type Pass, reportTick, type TickResult } from './report.ts';
+import { type AppliedPass, buildTickResult, type TickResult } from './report.ts';
 import { assertPlanIsCurrent, type PlanFile } from './saved-plan.ts';
 
 type RunOptions = Optional<{
@@ -47,7 +47,7 @@ export async function runTick(
   request.onPhaseEnd?.('apply');
 
   // Sweep. If this fails, the result of the first pass is still reported.
-  let sweep: Pass | MinutehandError | undefined;
+  let sweep: AppliedPass | MinutehandError | undefined;
   if (postponedSweeps.size > 0 && !limits.isStopped() && !limits.isOutOfTime()) {
     sweep = await evaluate(sweepSession(session, postponedSweeps, slots, limits.isOutOfTime), request)
       .then((swept) =>
@@ -57,7 +57,7 @@ export async function runTick(
     request.onPhaseEnd?.('apply');
   }
 
-  return reportTick(slots, sweep, isWhole, lease?.lag);
+  return buildTickResult(slots, sweep, isWhole, lease?.lag);
 }
 
 type Limits = Readonly<Record<'isStopped' | 'isOutOfTime', () => boolean>>;
@@ -86,12 +86,12 @@ function limitsOf(
 }
 
 /** Withholds the changes that fail the self-check. A saved plan must pass as a whole. */
-function check(evaluation: Evaluation, saved?: PlanFile): Omit<Pass, 'report'> {
+function check(evaluation: Evaluation, saved?: PlanFile): Omit<AppliedPass, 'report'> {
   const { tick, input } = evaluation;
   const { changeSet, problems } = dropUnsafeChanges(tick.reconciliation.changeSet, tick);
   const diagnostics = [...tick.diagnostics, ...problems];
   if (changeSet === undefined || (saved && problems.length > 0))
-    throw diagnosed('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);
+    throw diagnosticError('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);
   const reconciliation = { ...tick.reconciliation, changeSet };
   return {
     ...evaluation,
@@ -101,10 +101,10 @@ function check(evaluation: Evaluation, saved?: PlanFile): Omit<Pass, 'report'> {
 }
 
 async function apply(
-  checked: Omit<Pass, 'report'>,
+  checked: Omit<AppliedPass, 'report'>,
   limits: Limits,
   { lease, saved, onProgress, toleratesRejections = false }: RunOptions,
-): Promise<Pass> {
+): Promise<AppliedPass> {
   await lease?.renewIfDue();
   const options = {
     ...limits,
@@ -120,7 +120,7 @@ async function apply(
 function sweepSession(
   session: Session,
   swept: ReadonlySet<string>,
-  { report }: Pass,
+  { report }: AppliedPass,
   isCancelled: () => boolean,
 ): Session {
   const { store, kinds, settings } = session;

@@ -1,11 +1,9 @@
 import type { Loaded } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
-import type { StatusOf } from '#core/change/applied-plan.ts';
-import { wasApplied } from '#core/change/applied-plan.ts';
-import { toDocument } from '#core/change/document.ts';
-import type { SavedPlan } from '#core/change/saved-plan.ts';
-import { planDifferences, planOutline, readPlan } from '#core/change/saved-plan.ts';
+import { type StatusOf, wasApplied } from '#core/change/applied-plan.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
+import { parseSavedPlan, planDifferences, planOutline, type SavedPlan } from '#core/change/saved-plan.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -14,7 +12,7 @@ import { parseJson } from '#core/object/parse-json.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
-import { unreadable } from '#source/files/file-fault.ts';
+import { unreadable } from '#source/files/file-diagnostics.ts';
 import type { Evaluation } from './evaluate.ts';
 
 const MAX_DIFFERENCES = 10;
@@ -52,7 +50,7 @@ export async function loadSavedPlan(
     typeof source === 'string' ? await readPlanFile(ports, source) : { file: 'document', value: source };
   if (value === undefined)
     throw invalidOptions(`\`savedPlan\`: ${file} is not JSON: create it with plan -o json`);
-  const read = readPlan(value);
+  const read = parseSavedPlan(value);
   if (read.state === 'noPlan')
     throw invalidOptions(`\`savedPlan\`: ${file} is not a saved plan: ${read.what}`);
   if (read.state === 'otherFormat')
@@ -94,7 +92,7 @@ export function assertPlanIsCurrent(
   { tick, changeSet }: Evaluation,
   ignoreVersions: boolean,
 ): void {
-  const current: JsonObject = JSON.parse(canonicalJson(toDocument(changeSet)));
+  const current: JsonObject = JSON.parse(canonicalJson(toChangeSetDocument(changeSet)));
   const differences = ignoreVersions
     ? planDifferences(planOutline(document), planOutline(current))
     : planDifferences(document, current);

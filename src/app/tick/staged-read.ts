@@ -7,23 +7,23 @@ import { completedFilter } from '#core/read-plan/completed-orders.ts';
 import { neededRuns } from '#core/read-plan/needed-runs.ts';
 import {
   canLookUp,
-  firstTypes,
-  type Readers,
+  firstStageTypes,
+  type KindsAndDrivers,
   referredTypes,
-  wantedLists,
-  withoutLater,
-  withWanted,
+  secondStageLists,
+  withListResult,
+  withUnreadPlaceholders,
   workloadLookups,
 } from '#core/read-plan/reading.ts';
-import { inLanes } from '#store/in-lanes.ts';
-import type { Listing, ListNarrowing, Store } from '#store/port.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { Listing, ListOptions, Store } from '#store/port.ts';
 import {
-  listUnfinished,
-  listWanted,
-  type Sweeps,
-  withArchive,
-  withLargeList,
-  withLookups,
+  type IsSweepDue,
+  listInNamespaces,
+  listUnfinishedOrders,
+  lookUpMissingObjects,
+  readArchiveForCleanup,
+  readLargeListSelectively,
 } from './read-large.ts';
 
 /** Up to this many objects, listing a type costs less than selecting from it. */
@@ -33,21 +33,21 @@ function isTooLarge(listing: Listing): boolean {
   return listing.state === 'unreadable' && listing.tooLarge === true;
 }
 
-function driverLookups(observed: Observed, { drivers }: Readers): readonly Lookup[] {
+function driverLookups(observed: Observed, { drivers }: KindsAndDrivers): readonly Lookup[] {
   return drivers.flatMap(({ lookups }) => lookups?.(observed) ?? []);
 }
 
 /** Concurrency is low, because opening another connection takes longer than a list in an idle tick. */
 const LISTS_AT_ONCE = 2;
 
-export async function observeTypes(
+export async function listTypes(
   store: Store,
   types: readonly ResourceType[],
-  narrowing: (type: ResourceType) => ListNarrowing = () => ({}),
+  narrowing: (type: ResourceType) => ListOptions = () => ({}),
 ): Promise<Observed> {
   const byId = new Map(types.map((type) => [typeId(type), type]));
   return new Map(
-    await inLanes([...byId], LISTS_AT_ONCE, async ([id, type]) => [
+    await mapLimited([...byId], LISTS_AT_ONCE, async ([id, type]) => [
       id,
       await store.list(type, narrowing(type)),
     ]),
@@ -55,33 +55,34 @@ export async function observeTypes(
 }
 
 /** A tick needs managedFields only for the status. */
-const STATUS_RECORDS: ListNarrowing = { records: 'status' };
+const STATUS_RECORDS: ListOptions = { records: 'status' };
 
-function observeReferred(store: Store, observed: Observed, readers: Readers): Promise<Observed> {
-  return observeTypes(store, referredTypes(observed, readers), () => STATUS_RECORDS);
+function observeReferred(store: Store, observed: Observed, readers: KindsAndDrivers): Promise<Observed> {
+  return listTypes(store, referredTypes(observed, readers), () => STATUS_RECORDS);
 }
 
 /** Read stage 1: schedules and unfinished orders, and then their referents. */
-export async function observeFirst(
+export async function readSchedulesAndReferents(
   store: Store,
-  readers: Readers & { readonly sweeps: Sweeps },
+  readers: KindsAndDrivers & { readonly sweeps: IsSweepDue },
   { retention }: Pick<Settings, 'retention'>,
   besides: readonly ResourceType[] = [],
 ): Promise<Observed> {
-  const types = [...firstTypes(readers, retention), ...besides];
+  const types = [...firstStageTypes(readers, retention), ...besides];
   const archives = readers.drivers.flatMap((driver) => driver.archives ?? []);
   const archiveOf = (type: ResourceType): Archive | undefined => archives.find((one) => one.type === type);
-  let first = await observeTypes(store, types, (type) => {
+  let first = await listTypes(store, types, (type) => {
     if (besides.includes(type)) return STATUS_RECORDS;
     const without = completedFilter(type, readers);
     return { ...STATUS_RECORDS, ...(without && { without }), ...((without ?? archiveOf(type)) && SMALL) };
   });
   for (const type of types.filter((one) => isTooLarge(listingOf(first, one)))) {
     const [without, archive] = [completedFilter(type, readers), archiveOf(type)];
-    if (without) first = new Map([...first, [typeId(type), await listUnfinished(store, type, without)]]);
-    else if (archive) first = await withArchive(store, first, archive, readers.sweeps);
+    if (without)
+      first = new Map([...first, [typeId(type), await listUnfinishedOrders(store, type, without)]]);
+    else if (archive) first = await readArchiveForCleanup(store, first, archive, readers.sweeps);
   }
-  first = await withLookups(store, first, driverLookups(first, readers));
+  first = await lookUpMissingObjects(store, first, driverLookups(first, readers));
   return new Map([...first, ...(await observeReferred(store, first, readers))]);
 }
 
@@ -90,31 +91,33 @@ export async function observeFirst(
  * workload would look deleted.
  * @param input includes the lists of stage 1
  */
-export async function observeNeeded(
+export async function readRelevantRuns(
   store: Store,
-  input: ReconcileInput & Readers,
-  sweeps: Sweeps,
+  input: ReconcileInput & KindsAndDrivers,
+  sweeps: IsSweepDue,
 ): Promise<Required<Pick<ReconcileInput, 'observed' | 'quiet'>>> {
-  let observed = withoutLater(input.observed, input);
+  let observed = withUnreadPlaceholders(input.observed, input);
   // With this many schedules, the run lists will be too large as well, so sweeps are left to the second pass.
   const isLarge = [...observed.values()].some(
     (one) => one.state === 'read' && one.objects.length > SMALL.atMost,
   );
   const needed = { ...neededRuns({ ...input, observed }, isLarge ? sweeps : undefined), sweeps };
   for (const ofOrders of [true, false]) {
-    const wanted = wantedLists(observed, input, needed).filter(({ isOfOrders }) => isOfOrders === ofOrders);
+    const wanted = secondStageLists(observed, input, needed).filter(
+      ({ isOfOrders }) => isOfOrders === ofOrders,
+    );
     const read = await Promise.all(
       wanted.map(async (list) => ({
         list,
-        listing: await listWanted(store, list, canLookUp(list.type, input) ? SMALL : {}),
+        listing: await listInNamespaces(store, list, canLookUp(list.type, input) ? SMALL : {}),
       })),
     );
     for (const { list, listing } of read)
       observed = isTooLarge(listing)
-        ? await withLargeList(store, { ...input, observed }, list, needed)
-        : withWanted(observed, list, listing);
+        ? await readLargeListSelectively(store, { ...input, observed }, list, needed)
+        : withListResult(observed, list, listing);
     if (ofOrders) observed = new Map([...observed, ...(await observeReferred(store, observed, input))]);
   }
   const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
-  return { observed: await withLookups(store, observed, lookups), quiet: needed.quiet };
+  return { observed: await lookUpMissingObjects(store, observed, lookups), quiet: needed.quiet };
 }

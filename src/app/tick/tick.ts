@@ -1,7 +1,7 @@
-import type { Phase } from '#analysis/telemetry/tick-record.ts';
+import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Input } from '#app/load/input.ts';
-import { isSelective, type Selection, selectSchedules, unselected } from '#app/load/select.ts';
+import { hasFilters, type Selection, selectSchedules, unselectedSchedules } from '#app/load/select.ts';
 import { orderFilter } from '#app/load/select-orders.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
@@ -17,7 +17,7 @@ import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import { eventNamespaces } from '#core/read-plan/reading.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { withForecastEntries } from '#core/reconcile/forecast-entries.ts';
 import {
   type ReconcileInput,
@@ -25,13 +25,17 @@ import {
   reconcile,
   withoutKnownEvents,
 } from '#core/reconcile/reconcile.ts';
-import { isOfShard, type Shard, servesOrder } from '#core/reconcile/shard.ts';
+import { isOfShard, isOrderOfShard, type Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { readForDrivers } from './read-for-drivers.ts';
 import { observeForHealth } from './read-for-health.ts';
-import { observeForecastKinds, openForecastEntries, unreadForecastKinds } from './read-forecast-kinds.ts';
-import type { Sweeps } from './read-large.ts';
-import { observeFirst, observeNeeded, observeTypes } from './staged-read.ts';
+import {
+  evaluateForecastSchedules,
+  observeForecastKinds,
+  unreadForecastKinds,
+} from './read-forecast-kinds.ts';
+import type { IsSweepDue } from './read-large.ts';
+import { listTypes, readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
 
 /** A tick's decision and its input. */
 export interface Tick {
@@ -57,7 +61,7 @@ export interface Tick {
  * How much a tick reads. `whole`: everything. `needed`: only the runs and events that can affect this tick.
  * `health`: trimmed copies of the latest runs. `history`: like `health`, with more runs.
  */
-export type Reading = 'whole' | 'needed' | 'health' | 'history';
+export type ReadMode = 'whole' | 'needed' | 'health' | 'history';
 
 export interface TickRequest {
   readonly settings: Settings;
@@ -65,21 +69,21 @@ export interface TickRequest {
   readonly drivers: readonly Driver[];
   readonly selection: Selection;
   readonly now: Instant;
-  readonly reading?: Reading;
+  readonly reading?: ReadMode;
   /** If given, sweeps of large lists are skipped, and their namespaces are added here. */
   readonly postponedSweeps?: Set<string>;
   /** The forecast-only kinds to include. Commands that write include none. */
   readonly forecasts?: readonly ForecastKind[];
   /** Default: all schedules. */
   readonly shard?: Shard | undefined;
-  readonly onPhaseEnd?: ((phase: Phase) => void) | undefined;
+  readonly onPhaseEnd?: ((phase: TickPhase) => void) | undefined;
   /** Additional types to read as referents. */
   readonly besides?: readonly ResourceType[];
 }
 
-function sweepsOf({ now, postponedSweeps }: TickRequest): Sweeps {
+function sweepsOf({ now, postponedSweeps }: TickRequest): IsSweepDue {
   return (namespace) => {
-    if (!isSwept(namespace, now)) return false;
+    if (!isSweepDue(namespace, now)) return false;
     postponedSweeps?.add(namespace);
     return postponedSweeps === undefined;
   };
@@ -91,9 +95,9 @@ function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
   if (reading === 'health' || reading === 'history')
     return observeForHealth(store, kinds, reading === 'history');
   if (reading === 'needed')
-    return observeFirst(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
+    return readSchedulesAndReferents(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
   const events = settings.events === 'off' ? [] : [EVENT];
-  return observeTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
+  return listTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
 }
 
 type TickInput = ReconcileInput &
@@ -112,21 +116,21 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
     now,
     drivers,
     kinds,
-    isSelected: (object: KubeObject) => isSelected(object) && servesOrder(object, shard),
-    isPartial: isSelective(selection),
+    isSelected: (object: KubeObject) => isSelected(object) && isOrderOfShard(object, shard),
+    isPartial: hasFilters(selection),
     ...(extend === undefined ? {} : { extend }),
     ...(shard === undefined ? {} : { isOwn: (object: KubeObject) => isOfShard(object, shard) }),
   };
   const needed =
     reading === 'needed'
-      ? await observeNeeded(store, { ...base, observed: first }, sweepsOf(request))
+      ? await readRelevantRuns(store, { ...base, observed: first }, sweepsOf(request))
       : { observed: first };
   const seen = { ...base, ...needed, referents: referentsOf(needed.observed) };
   return {
     ...seen,
     besides: [],
     ...(await readForDrivers(store, seen)),
-    leftOut: unselected(all, kinds, selection),
+    leftOut: unselectedSchedules(all, kinds, selection),
   };
 }
 
@@ -167,7 +171,7 @@ async function withForecasts(
   const lists = await observeForecastKinds(store, forecasts, tick.observed);
   const observed = new Map([...tick.observed, ...lists]);
   const context = { settings, now, referents: referentsOf(observed) };
-  const entries = await openForecastEntries(
+  const entries = await evaluateForecastSchedules(
     forecasts,
     selectSchedules(observed, forecasts, selection),
     context,
@@ -178,7 +182,7 @@ async function withForecasts(
     reconciliation: withForecastEntries(tick.reconciliation, entries),
     diagnostics: [...tick.diagnostics, ...unreadForecastKinds(forecasts, lists)],
     unreachable: [...observed.values()].every(({ state }) => state === 'unreadable'),
-    leftOut: [...tick.leftOut, ...unselected(lists, forecasts, selection)],
+    leftOut: [...tick.leftOut, ...unselectedSchedules(lists, forecasts, selection)],
   };
 }
 

@@ -1,8 +1,7 @@
-import { type Admission, createAdmission } from '#admission/admission.ts';
-import { ownRules } from '#admission/own-rules.ts';
-import { mergedRules, type RuleSet, readRuleSet } from '#admission/rule-set.ts';
-import type { Violation } from '#admission/tally.ts';
-import { definitionOwner, policyOwner } from '#admission/tally.ts';
+import { type AdmissionChecker, createAdmission } from '#admission/admission.ts';
+import { builtInRules } from '#admission/built-in-rules.ts';
+import { mergeRuleSets, type RuleSet, readRuleSet } from '#admission/rule-set.ts';
+import { crdRuleOwner, policyRuleOwner, type Violation } from '#admission/tally.ts';
 import type { Diagnostic, DiagnosticsByObject } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -21,7 +20,7 @@ export interface AdmissionCheck {
   /** Notes about policies that have no binding. */
   readonly unbound: readonly Diagnostic[];
   /** Counts the evaluated and skipped rules. Read it after checking all objects. */
-  readonly tally: Admission['tally'];
+  readonly tally: AdmissionChecker['tally'];
 }
 
 interface Sources {
@@ -36,11 +35,11 @@ function jsonOf({ object }: SourcedObject): JsonObject {
 }
 
 function definitionOwners({ definitions }: RuleSet): readonly string[] {
-  return [...definitions.values()].map(({ name }) => definitionOwner(name));
+  return [...definitions.values()].map(({ name }) => crdRuleOwner(name));
 }
 
 function ownersOf(rules: RuleSet): ReadonlySet<string> {
-  return new Set([...definitionOwners(rules), ...[...rules.policies.keys()].map(policyOwner)]);
+  return new Set([...definitionOwners(rules), ...[...rules.policies.keys()].map(policyRuleOwner)]);
 }
 
 /** In a built-in rule's message, the fix follows the last semicolon. */
@@ -93,11 +92,11 @@ function unboundPolicies({ unbound }: RuleSet, given: readonly SourcedObject[]):
 
 /** Combines the built-in rules with the user's. */
 export function admissionCheck({ objects, given, types }: Sources): AdmissionCheck {
-  const own = ownRules();
+  const own = builtInRules();
   const rules = readRuleSet(given.map(jsonOf));
   const replaced = ownersOf(rules);
   const ownOwners = new Set([...ownersOf(own)].filter((owner) => !replaced.has(owner)));
-  const merged = mergedRules(own, rules);
+  const merged = mergeRuleSets(own, rules);
   const admission = createAdmission(merged, { types, objects: [...objects, ...given].map(jsonOf) });
   const ofDefinitions = new Set(definitionOwners(merged));
 
@@ -110,7 +109,7 @@ export function admissionCheck({ objects, given, types }: Sources): AdmissionChe
       object: jsonOf(source),
       isInvalid: ofObject.some(({ severity }) => severity === 'error'),
     };
-    return admission.judge(
+    return admission.check(
       old === undefined
         ? { ...request, operation: 'CREATE' }
         : { ...request, operation: 'UPDATE', old: jsonOf(old) },

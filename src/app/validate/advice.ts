@@ -58,12 +58,12 @@ function findingsOf(source: SourcedObject, context: CheckContext): readonly Find
 }
 
 /** Finds risky settings of a valid, active schedule. */
-export function adviceOn(source: SourcedObject, context: CheckContext): readonly Diagnostic[] {
+export function riskySettingNotes(source: SourcedObject, context: CheckContext): readonly Diagnostic[] {
   return findingsOf(source, context).map((finding) => diagnosticOf(source, finding));
 }
 
 /** Keeps the first note of each code, and names the other objects in it. */
-export function oncePerCode(notes: readonly Diagnostic[]): readonly Diagnostic[] {
+export function mergeNotesByCode(notes: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...Map.groupBy(notes, ({ code }) => code).values()].flatMap((same) => {
     const [, ...others] = new Set(same.flatMap(({ object }) => (object ? keyText(object) : [])));
     const also = `; this note also applies to ${plural(others.length, 'other schedule')}: ${listed(others, MAX_NAMED)}`;

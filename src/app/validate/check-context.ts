@@ -6,7 +6,7 @@ import type { Observed } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type CheckContext, concernsDrivers, kindOf } from './check-object.ts';
+import { type CheckContext, hasDriverObjects, kindOf } from './check-object.ts';
 
 export interface CheckRequest extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
   readonly fieldValidation?: CheckContext['fieldValidation'];
@@ -20,7 +20,7 @@ export interface CheckRequest extends Pick<TickSettings, 'settings' | 'kinds' | 
 }
 
 /** Builds the context for `checkObject`, loading only the libraries that the objects need. */
-export async function checkContext({ checked, ...known }: CheckRequest): Promise<CheckContext> {
+export async function buildCheckContext({ checked, ...known }: CheckRequest): Promise<CheckContext> {
   const { kinds, drivers, observed } = known;
   return {
     ...known,
@@ -30,7 +30,7 @@ export async function checkContext({ checked, ...known }: CheckRequest): Promise
     ),
     checkSchema: await loadSchemaCheck(checked.map(({ object }) => object)),
     referents: referentsOf(observed),
-    templates: concernsDrivers(checked, drivers)
+    templates: hasDriverObjects(checked, drivers)
       ? await known.registry.drivers.find((driver) => driver.loadTemplates)?.loadTemplates?.()
       : undefined,
   };

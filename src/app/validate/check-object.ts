@@ -4,8 +4,7 @@ import type { SchemaCheck } from '#api/schema-findings.ts';
 import type { Registry } from '#app/ports.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
-import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
-import { openForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
@@ -26,7 +25,7 @@ import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { keyPlace } from './key-place.ts';
+import { positionOfKey } from './key-place.ts';
 
 export interface CheckContext {
   /** Includes the kinds and drivers that are turned off. */
@@ -148,7 +147,7 @@ function driverFindings(source: SourcedObject, context: CheckContext): readonly 
 }
 
 /** Whether any object has a type that a driver uses. */
-export function concernsDrivers(sources: readonly SourcedObject[], drivers: readonly Driver[]): boolean {
+export function hasDriverObjects(sources: readonly SourcedObject[], drivers: readonly Driver[]): boolean {
   const types = drivers.flatMap(({ orders, types: others }) => [...orders, ...others]);
   return sources.some(({ object }) => types.some((type) => isOfType(object, type)));
 }
@@ -172,11 +171,11 @@ function located(source: SourcedObject, finding: Finding): Diagnostic {
   const diagnostic = diagnosticOf(source, finding);
   const isAboutKey = finding.code === 'UnknownField' || finding.code === 'UnknownKey';
   if (!isAboutKey || source.placeOf === undefined) return diagnostic;
-  return { ...diagnostic, place: keyPlace(source.placeOf, finding.path) };
+  return { ...diagnostic, place: positionOfKey(source.placeOf, finding.path) };
 }
 
 /** Finds updates to a driver's object that the API would reject. */
-export function checkChange(
+export function checkUpdate(
   old: SourcedObject,
   source: SourcedObject,
   { drivers }: Pick<CheckContext, 'drivers'>,
@@ -216,7 +215,7 @@ export function checkObject(source: SourcedObject, context: CheckContext): reado
     ...own,
     ...keyFindings(source.object, own),
   ];
-  const isSupported = kind !== undefined || concernsDrivers([source], context.drivers);
+  const isSupported = kind !== undefined || hasDriverObjects([source], context.drivers);
   const bySchema = isSupported ? context.checkSchema(source.object, found) : [];
   return [...found, ...bySchema]
     .filter((finding) => !isAboutUnknownValue(source, finding))

@@ -4,6 +4,6 @@ import type { FieldPath, Place } from '#core/object/object.ts';
 const NOWHERE = '\0';
 
 /** The position of a field's key. `placeOf` returns it when asked for a nonexistent child. */
-export function keyPlace(placeOf: (path: FieldPath) => Place, path: FieldPath): Place {
+export function positionOfKey(placeOf: (path: FieldPath) => Place, path: FieldPath): Place {
   return placeOf([...path, NOWHERE]);
 }

@@ -6,7 +6,7 @@ import { apiVersionOf, groupOf, type ResourceType, versionOf } from '#core/objec
 const PRE_RELEASE = /^v\d+(alpha|beta)\d+$/;
 
 /** Reports a known kind in a removed alpha or beta version. */
-export function obsoleteVersion(
+export function obsoleteVersionDiagnostic(
   { object, placeOf }: SourcedObject,
   types: readonly ResourceType[],
 ): Diagnostic | undefined {

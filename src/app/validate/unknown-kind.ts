@@ -26,7 +26,7 @@ function isTypoOf(group: string, known: string): boolean {
 }
 
 /** The known type that the kind and group were probably meant to be. */
-export function intendedType(
+export function guessIntendedType(
   kind: string,
   group: string,
   types: readonly ResourceType[],
@@ -46,12 +46,12 @@ function mayBeServed({ apiVersion, kind }: KubeObject, intended: ResourceType): 
  * Reports a probable typo in a kind, group or version, which would otherwise hide a schedule. It is only a
  * warning if an operator may serve that version.
  */
-export function unknownKind(
+export function misspelledKindDiagnostic(
   { object, placeOf }: SourcedObject,
   types: readonly ResourceType[],
 ): Diagnostic | undefined {
   const { apiVersion, kind } = object;
-  const intended = intendedType(kind, groupOf(apiVersion), types);
+  const intended = guessIntendedType(kind, groupOf(apiVersion), types);
   if (intended === undefined) return undefined;
   const right = apiVersionOf(intended);
   const wrong = [

@@ -1,4 +1,4 @@
-import type { OpenRule } from '#admission/tally.ts';
+import type { UnevaluatedRule } from '#admission/tally.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { readInput } from '#app/load/input.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
@@ -10,18 +10,22 @@ import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { knownTypes, typesOf } from '#core/kind/types-of.ts';
-import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
-import { compareDiagnostics, diagnosticsByObject, isError } from '#core/model/diagnostic.ts';
+import {
+  compareDiagnostics,
+  type Diagnostic,
+  diagnosticsByObject,
+  isError,
+  type Severity,
+} from '#core/model/diagnostic.ts';
 import { observedOf } from '#core/model/referents.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { isOfType } from '#core/object/resource.ts';
+import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { admissionCheck } from './admission-findings.ts';
-import { adviceOn, oncePerCode } from './advice.ts';
-import { checkContext } from './check-context.ts';
+import { mergeNotesByCode, riskySettingNotes } from './advice.ts';
+import { buildCheckContext } from './check-context.ts';
 import { type CheckContext, checkObject, forecastEntryOf, kindOf } from './check-object.ts';
 import { withObsoleteAsErrors } from './obsolete-version.ts';
 
@@ -46,7 +50,7 @@ interface Checked {
   readonly others: readonly OtherKind[];
   readonly unresolved?: readonly Unresolved[];
   /** CRD rules and admission policies. */
-  readonly rules: { readonly evaluated: number; readonly notEvaluated: readonly OpenRule[] };
+  readonly rules: { readonly evaluated: number; readonly notEvaluated: readonly UnevaluatedRule[] };
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -83,7 +87,7 @@ export interface ValidateResult extends UseCaseResult<ValidateDocument> {
 }
 
 function shownAdvice(notes: readonly Diagnostic[], { verbose }: ValidateOptions): readonly Diagnostic[] {
-  return verbose ? notes : oncePerCode(notes.toSorted(compareDiagnostics));
+  return verbose ? notes : mergeNotesByCode(notes.toSorted(compareDiagnostics));
 }
 
 /** Checks each cluster or overlay by itself. */
@@ -168,7 +172,7 @@ async function validateManifests(
   const input = await readInput(ports, source, { kinds, drivers }, { ...options, checksOtherKinds: true });
   const { objects } = input;
   const types = typesOf(kinds, drivers);
-  const context = await checkContext({
+  const context = await buildCheckContext({
     registry: ports,
     forecastKinds,
     kinds,
@@ -196,7 +200,7 @@ async function validateManifests(
     ...findings,
     ...objects.flatMap((object) => admission.check(object, reported)),
     ...admission.unbound,
-    ...selectAdvice(valid.flatMap((object) => adviceOn(object, context))),
+    ...selectAdvice(valid.flatMap((object) => riskySettingNotes(object, context))),
   ].sort(compareDiagnostics);
   const document = toDocument({
     objects: objects.length,

@@ -1,5 +1,5 @@
 /** The flag syntax needed to split a command line. */
-export interface FlagForms {
+export interface FlagSyntax {
   /** Flags that take no value. */
   readonly switches: ReadonlySet<string>;
   /** Maps short flags to long flags. */
@@ -12,7 +12,7 @@ function longForm(name: string, value: string): readonly string[] {
 }
 
 /** Splits combined short flags: `-Rfdir` means `-R -f dir`. */
-function splitLetters(token: string, forms: FlagForms): readonly string[] {
+function splitLetters(token: string, forms: FlagSyntax): readonly string[] {
   const out: string[] = [];
   for (let at = 1; at < token.length; at++) {
     const letter = token.charAt(at);
@@ -30,7 +30,7 @@ function splitLetters(token: string, forms: FlagForms): readonly string[] {
 }
 
 /** Expands kubectl-style flags (`-ojson`, `-Rf dir`) to long flags. Arguments after `--` are unchanged. */
-export function expandFlags(argv: readonly string[], forms: FlagForms): readonly string[] {
+export function expandFlags(argv: readonly string[], forms: FlagSyntax): readonly string[] {
   const out: string[] = [];
   for (const [index, token] of argv.entries()) {
     if (token === '--') return [...out, ...argv.slice(index)];

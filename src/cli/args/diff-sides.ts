@@ -32,7 +32,7 @@ function parseSide(flag: string, text: string, flags: SideFlags): SideSource {
 }
 
 /** By default, the base is the cluster and the head is the manifests of -f or -k. */
-export function sidesOf(flags: SideFlags): readonly [base: SideSource, head: ManifestSource] {
+export function diffSidesFromFlags(flags: SideFlags): readonly [base: SideSource, head: ManifestSource] {
   const base = parseSide('--base', flags.base ?? 'cluster', flags);
   const head = flags.head === undefined ? manifestsOf(flags) : parseSide('--head', flags.head, flags);
   if (head === undefined) throw invalidOptions(NO_MANIFESTS);
@@ -42,7 +42,7 @@ export function sidesOf(flags: SideFlags): readonly [base: SideSource, head: Man
   return [base, head];
 }
 
-export function statusSourceOf(flags: SideFlags, base: SideSource): StatusSource | undefined {
+export function statusSourceFromFlags(flags: SideFlags, base: SideSource): StatusSource | undefined {
   const { state, statuses = base.kind === 'cluster' ? 'cluster' : 'none' } = flags;
   if (state !== undefined) {
     if (flags.statuses !== undefined) throw invalidOptions('--state cannot be used with --statuses');

@@ -87,7 +87,7 @@ export const decisionFlags = {
   config: optionalFlag(readText, 'FILE', 'YAML configuration file; flags take precedence'),
 } as const;
 
-export const readingFlags = {
+export const fullReadAndEventFlags = {
   full: switchFlag('Read all runs in the cluster, including those that cannot affect this tick'),
   events: {
     kind: 'enum',
@@ -144,7 +144,7 @@ export const dryRunFlag = {
 
 export const tickFlags = { ...clusterFlags, ...selectionFlags, ...decisionFlags } as const;
 
-export const lookFlags = { ...inputFlags, ...repositoryFlags, ...captureFlags, ...tickFlags } as const;
+export const inspectionFlags = { ...inputFlags, ...repositoryFlags, ...captureFlags, ...tickFlags } as const;
 
 export const validateFlag = {
   kind: 'enum',
@@ -194,5 +194,5 @@ export const writeFlags = {
 
 /** The values of the flags that are shared between commands. */
 export type CommonFlags = Partial<
-  FlagValues<typeof lookFlags & typeof budgetFlags & typeof readingFlags & typeof shardFlags>
+  FlagValues<typeof inspectionFlags & typeof budgetFlags & typeof fullReadAndEventFlags & typeof shardFlags>
 > & { readonly 'dry-run'?: 'client' | 'server'; readonly 'no-color': boolean };

@@ -4,10 +4,10 @@ import { isGuardName } from '#app/diff/notices.ts';
 
 // The error messages of these parsers are appended to the flag or setting and its value.
 
-export const GUARDS = GUARD_NAMES.map((name) => (name === 'peak' ? 'peak>N' : name)).join(', ');
+export const GUARD_LIST_TEXT = GUARD_NAMES.map((name) => (name === 'peak' ? 'peak>N' : name)).join(', ');
 
 /** Completions leave out `peak>N`, which needs a number and shell quoting. */
-export function guardWords(): readonly string[] {
+export function guardCompletions(): readonly string[] {
   return GUARD_NAMES.filter((name) => name !== 'peak');
 }
 
@@ -16,13 +16,14 @@ export function readGuard(text: string): Guard {
   if (above !== undefined) return { name: 'peak', above: Number(above) };
   if (text.startsWith('peak')) throw new Error('needs a number, such as peak>20 (quote it in the shell)');
   if (isGuardName(text) && text !== 'peak') return { name: text };
-  throw new Error(`is not a known guard: use one of ${GUARDS}`);
+  throw new Error(`is not a known guard: use one of ${GUARD_LIST_TEXT}`);
 }
 
 /** Parses `GUARD` or `GUARD=NAMESPACE/NAME`. */
 export function readAcknowledgement(text: string): Acknowledgement {
   const [name = '', object] = text.split('=', 2);
-  if (!isGuardName(name)) throw new Error(`is not a known guard: use one of ${GUARDS.replace('>N', '')}`);
+  if (!isGuardName(name))
+    throw new Error(`is not a known guard: use one of ${GUARD_LIST_TEXT.replace('>N', '')}`);
   if (object === undefined) return { name };
   const [, namespace = '', own] = /^(?:([^/]+)\/)?([^/]+)$/.exec(object) ?? [];
   if (own === undefined) throw new Error('does not name a schedule: use GUARD=NAMESPACE/NAME');

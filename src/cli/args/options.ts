@@ -6,8 +6,7 @@ import { invalidOptions, parseOption } from '#app/result.ts';
 import type { Io } from '#cli/io.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { CommonFlags } from './flags.ts';
-import { clusterFlags } from './flags.ts';
+import { type CommonFlags, clusterFlags } from './flags.ts';
 
 /** The state directory of the commands that write, unless --state is given. */
 export const DEFAULT_STATE = '.minutehand';

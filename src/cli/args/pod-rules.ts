@@ -1,14 +1,14 @@
-import type { GivenEnd, PartRule, PlaceRange } from '#analysis/simulation/orders/part-ends.ts';
+import type { ConfiguredPodResult, IndexRange, PartRule } from '#analysis/simulation/orders/pod-results.ts';
 import { readDuration } from '#app/config/parsers.ts';
 import { parseOption } from '#app/result.ts';
-import type { PartEnd } from '#core/run/part-play.ts';
+import type { SimulatedPodExit } from '#core/run/pod-simulator.ts';
 
 /** The pseudo exit code of an evicted pod. */
 const DISRUPTED = 'disrupted';
 const TERMINATED = 143;
 const LARGEST_EXIT_CODE = 255;
 
-function readCode(text: string): PartEnd {
+function readCode(text: string): SimulatedPodExit {
   if (text === DISRUPTED) return { exitCode: TERMINATED, disrupted: true };
   const exitCode = /^\d{1,3}$/.test(text) ? Number(text) : Number.NaN;
   if (!(exitCode <= LARGEST_EXIT_CODE))
@@ -18,13 +18,13 @@ function readCode(text: string): PartEnd {
   return { exitCode };
 }
 
-function readEnd(text: string): GivenEnd {
+function readEnd(text: string): ConfiguredPodResult {
   const [duration = '', code, ...more] = text.split(':');
   if (more.length > 0) throw new Error(`has an invalid result "${text}": use DURATION:CODE, such as 30s:42`);
   return { seconds: readDuration(duration), end: code === undefined ? { exitCode: 0 } : readCode(code) };
 }
 
-function readIndexes(text: string): readonly PlaceRange[] {
+function readIndexes(text: string): readonly IndexRange[] {
   return text.split(',').map((part) => {
     const isName = /[a-z]/i.test(part);
     const [, low = '', high = low] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(part) ?? [];

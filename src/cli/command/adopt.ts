@@ -10,8 +10,7 @@ import {
 } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';

@@ -3,13 +3,12 @@ import { backfill } from '#app/manual/backfill.ts';
 import { budgetFlags, optionalFlag, switchFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, toDate, withDefaultState } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { backfillText } from '#render/manual/backfill-text.ts';
-import { applyText, NOTHING_STORED } from '#render/plan/apply-text.ts';
+import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
 import { planText } from '#render/plan/plan-text.ts';
 
 const FLAGS = {
@@ -60,9 +59,9 @@ function run({ from, to, ...given }: Flags, io: Io, args: readonly string[]): Pr
     printResult(io, flags, result, ({ palette, width }) => {
       const { planned, range, report } = result;
       const applied = report
-        ? applyText(report, { palette, width, dryRun })
+        ? applyReportText(report, { palette, width, dryRun })
         : 'This was a dry run: nothing was written.\n';
-      return `${planText(planned.reconciliation, { palette, width })}\n${backfillText(planned, range)}${applied}${dryRun ? NOTHING_STORED : ''}`;
+      return `${planText(planned.reconciliation, { palette, width })}\n${backfillText(planned, range)}${applied}${dryRun ? SERVER_DRY_RUN_FOOTER : ''}`;
     }),
   );
 }

@@ -1,10 +1,8 @@
 import { capture } from '#app/capture/capture.ts';
 import { budgetFlags, inputFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present } from '#cli/output/present.ts';
 import { toJson } from '#render/text/json.ts';

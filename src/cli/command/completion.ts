@@ -2,8 +2,7 @@ import { BASH_SCRIPT } from '#cli/completion/bash-script.ts';
 import { FISH_SCRIPT } from '#cli/completion/fish-script.ts';
 import { ZSH_SCRIPT } from '#cli/completion/zsh-script.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT } from '#cli/exit-code.ts';
+import { EXIT, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 
 const SCRIPTS = { bash: BASH_SCRIPT, zsh: ZSH_SCRIPT, fish: FISH_SCRIPT };

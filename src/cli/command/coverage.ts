@@ -8,10 +8,8 @@ import {
   selectionFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { coverageMarkdown, coverageText } from '#render/coverage/coverage-table.ts';

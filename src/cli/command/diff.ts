@@ -1,13 +1,10 @@
-import type { Tripped } from '#analysis/diff/diff.ts';
-import { GUARD_NAMES } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES, type Tripped } from '#analysis/diff/diff.ts';
 import { diffDiagnostics, diffNotices } from '#analysis/diff/diff-diagnostics.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
-import type { DiffResult } from '#app/diff/diff.ts';
-import { diff, UnreadableSidesError } from '#app/diff/diff.ts';
-import { nameOf, revisionOf } from '#app/diff/side.ts';
-import type { Notice } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
-import { sidesOf, statusSourceOf } from '#cli/args/diff-sides.ts';
+import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
+import { revisionOf, sideName } from '#app/diff/side.ts';
+import { MinutehandError, type Notice, notice } from '#app/result.ts';
+import { diffSidesFromFlags, statusSourceFromFlags } from '#cli/args/diff-sides.ts';
 import {
   inputFlags,
   optionalFlag,
@@ -18,25 +15,22 @@ import {
   tickFlags,
   validateFlag,
 } from '#cli/args/flags.ts';
-import { GUARDS, guardWords, readAcknowledgement, readGuard } from '#cli/args/guards.ts';
+import { GUARD_LIST_TEXT, guardCompletions, readAcknowledgement, readGuard } from '#cli/args/guards.ts';
 import { optionsOf } from '#cli/args/options.ts';
 import { FINDING_FORMATS, formatFlag, reportFlags } from '#cli/args/report-flag.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
-import { documentRenderers, noteUnusedState } from '#cli/output/present.ts';
-import type { Renderers } from '#cli/output/reports.ts';
-import { writeReports } from '#cli/output/reports.ts';
+import { documentRenderers, noteUnusedStateDirectory } from '#cli/output/present.ts';
+import { type Renderers, writeReports } from '#cli/output/reports.ts';
 import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
 import { diffText } from '#render/diff/diff-text.ts';
 import { guardText, isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
-import { shortened } from '#render/markdown/inert.ts';
+import { truncateCodeUnits } from '#render/markdown/inert.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 
 const FORMATS = ['text', 'json', 'yaml', 'markdown', ...FINDING_FORMATS] as const;
@@ -76,9 +70,9 @@ const FLAGS = {
     parse: readGuard,
     variadic: ',',
     optional: true,
-    proposeCompletions: guardWords,
+    proposeCompletions: guardCompletions,
     placeholder: 'GUARDS',
-    brief: `Exit 3 on ${GUARDS}`,
+    brief: `Exit 3 on ${GUARD_LIST_TEXT}`,
   },
   acknowledge: {
     kind: 'parsed',
@@ -145,7 +139,7 @@ function printGuards(tripped: readonly Tripped[], io: Io, isReportOnScreen: bool
 
 /** Renders a URL as a link, and anything else as plain text. */
 function linkText(given: string): string {
-  const text = shortened(given, MAX_LINK_LENGTH);
+  const text = truncateCodeUnits(given, MAX_LINK_LENGTH);
   return /^https?:\/\/[^\s<>\\`]+$/.test(text) ? `<${text}>` : escapeMarkdown(text);
 }
 
@@ -191,7 +185,7 @@ function sideHints(error: MinutehandError, { base, head }: Flags): Notice[] {
   if (error instanceof UnreadableSidesError)
     return Object.entries({ base, head })
       .filter(
-        ([, side]) => !side?.startsWith('git:') && error.sources.some((source) => nameOf(source) === side),
+        ([, side]) => !side?.startsWith('git:') && error.sources.some((source) => sideName(source) === side),
       )
       .map(([flag, side]) => notice(`for a Git revision, use --${flag} git:${side}`));
   return base === undefined
@@ -200,9 +194,9 @@ function sideHints(error: MinutehandError, { base, head }: Flags): Notice[] {
 }
 
 async function run(flags: Flags, io: Io): Promise<ExitCode> {
-  const [base, head] = sidesOf(flags);
-  const statuses = statusSourceOf(flags, base);
-  if (statuses === undefined) await noteUnusedState(io, undefined);
+  const [base, head] = diffSidesFromFlags(flags);
+  const statuses = statusSourceFromFlags(flags, base);
+  if (statuses === undefined) await noteUnusedStateDirectory(io, undefined);
   const { output, policies, validate, prune, acknowledge, window: windowSeconds, 'fail-on': guards } = flags;
   const options = { statuses, policies, validate, prune, acknowledge, windowSeconds, guards };
   const result = await diff(io, base, head, { ...optionsOf(flags), ...options }).catch((error: unknown) => {

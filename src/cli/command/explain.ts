@@ -1,24 +1,22 @@
-import type { ExplainResult } from '#app/query/explain.ts';
-import { explainObject } from '#app/query/explain.ts';
-import { lookFlags, outputFlags } from '#cli/args/flags.ts';
+import { type ExplainResult, explainObject } from '#app/query/explain.ts';
+import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { explainText } from '#render/explain/explain-text.ts';
 import { externalText } from '#render/explain/external-text.ts';
-import { healthSection } from '#render/explain/health-text.ts';
+import { healthSectionText } from '#render/explain/health-text.ts';
 import { orderText } from '#render/explain/order-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
 const FLAGS = {
-  ...lookFlags,
+  ...inspectionFlags,
   ...outputFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
@@ -44,7 +42,8 @@ function text(
   { explanation, undecided, external, orders, health }: ExplainResult,
   style: TextOptions,
 ): string {
-  const assessed = (now: Instant): readonly string[] => (health ? [healthSection(health, now, style)] : []);
+  const assessed = (now: Instant): readonly string[] =>
+    health ? [healthSectionText(health, now, style)] : [];
   if (external !== undefined)
     return [externalText(external.schedule, external.now, style), ...assessed(external.now)].join('\n');
   if (undecided !== undefined) {

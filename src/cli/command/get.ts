@@ -14,8 +14,7 @@ import {
   switchFlag,
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { EXIT, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';

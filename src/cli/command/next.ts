@@ -1,19 +1,18 @@
-import { readDuration, readPositive } from '#app/config/parsers.ts';
+import { readDuration, readPositiveInteger } from '#app/config/parsers.ts';
 import { MAX_SLOTS_IN_WINDOW, next } from '#app/query/next.ts';
-import { lookFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
+import { inspectionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { nextSlotsText } from '#render/explain/next-text.ts';
 
 const FLAGS = {
-  ...lookFlags,
+  ...inspectionFlags,
   ...outputFlags,
-  count: optionalFlag(readPositive, 'N', 'Number of slots per schedule (default: 5)'),
+  count: optionalFlag(readPositiveInteger, 'N', 'Number of slots per schedule (default: 5)'),
   for: optionalFlag(readDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
 } as const;
 type Flags = FlagValues<typeof FLAGS>;

@@ -1,24 +1,23 @@
 import {
   budgetFlags,
   failOnFlags,
-  lookFlags,
+  fullReadAndEventFlags,
+  inspectionFlags,
   outputFlags,
-  readingFlags,
   shardFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
 import { optionsOf, shardOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { presentPlan } from '#cli/output/tick-view.ts';
 
 const FLAGS = {
-  ...lookFlags,
+  ...inspectionFlags,
   ...budgetFlags,
   ...failOnFlags,
-  ...readingFlags,
+  ...fullReadAndEventFlags,
   ...shardFlags,
   ...outputFlags,
   'detailed-exitcode': switchFlag('Exit 2 when there are changes'),
@@ -38,5 +37,9 @@ them.`,
 });
 
 function run(flags: Flags, io: Io): Promise<ExitCode> {
-  return presentPlan(io, flags, { ...optionsOf(flags), full: flags.full, shard: shardOf(flags, io.env) });
+  return presentPlan(io, flags, {
+    ...optionsOf(flags),
+    full: flags.full,
+    shard: shardOf(flags, io.env),
+  });
 }

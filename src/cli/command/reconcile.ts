@@ -1,8 +1,8 @@
-import { withoutAdvice } from '#analysis/telemetry/advice.ts';
+import { withoutRepetitiveDiagnostics } from '#analysis/telemetry/advice.ts';
 import { REJECTED_WRITES } from '#app/config/notifications.ts';
-import { readDuration, readLease, readText } from '#app/config/parsers.ts';
+import { readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
 import { LOG_FORMATS } from '#app/config/telemetry.ts';
-import { isSelective, selectionOf } from '#app/load/select.ts';
+import { hasFilters, selectionOf } from '#app/load/select.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { TickObserver } from '#app/sinks/sink.ts';
 import { reconcileStore } from '#app/tick/reconcile.ts';
@@ -10,28 +10,26 @@ import {
   budgetFlags,
   dryRunFlag,
   failOnFlags,
+  fullReadAndEventFlags,
   inputFlags,
   optionalFlag,
   outputFlags,
-  readingFlags,
   shardFlags,
   switchFlag,
   tickFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, shardOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { printResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
-import { printProblems, reportingErrors } from '#cli/output/stderr.ts';
+import { printProblems, withErrorReporting } from '#cli/output/stderr.ts';
 import { presentPlan, reconcileText } from '#cli/output/tick-view.ts';
-import type { Log } from '#cli/telemetry/log.ts';
-import type { TelemetryFlags } from '#cli/telemetry/options.ts';
-import { telemetryProblem } from '#cli/telemetry/options.ts';
+import type { TickLog } from '#cli/telemetry/log.ts';
+import { type TelemetryFlags, telemetryFlagProblem } from '#cli/telemetry/options.ts';
 import { withTelemetry } from '#cli/telemetry/with-telemetry.ts';
-import { reconcileCode } from '#cli/tick-exit-code.ts';
+import { reconcileExitCode } from '#cli/tick-exit-code.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.
 const telemetryFlags = {
@@ -57,7 +55,7 @@ const FLAGS = {
     optional: true,
     brief: 'Exit with 3 if a quota or admission rejects a write, or only report it (default: fail)',
   },
-  ...readingFlags,
+  ...fullReadAndEventFlags,
   ...shardFlags,
   ...outputFlags,
   output: {
@@ -77,7 +75,7 @@ const FLAGS = {
   ),
   'plan-max-age': optionalFlag(readDuration, 'DURATION', 'Maximum age of the saved plan (default: 10m)'),
   lease: optionalFlag(
-    readLease,
+    readLeaseName,
     'NAMESPACE/NAME',
     'Lease used to prevent concurrent ticks and detect missed ones',
   ),
@@ -121,7 +119,7 @@ function flagConflict(flags: Flags, isCluster: boolean): string | undefined {
     return '--plan and -f cannot both read standard input';
   if (!flags.prune) return undefined;
   if (isCluster) return '--prune requires -f: it only applies to a state directory';
-  return isSelective(selectionOf(optionsOf(flags), {}))
+  return hasFilters(selectionOf(optionsOf(flags), {}))
     ? '--prune cannot be used with -n or -l: it needs the whole state directory'
     : undefined;
 }
@@ -131,18 +129,18 @@ function run(given: Flags, io: Io): Promise<ExitCode> {
   const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
   const flags = { ...given, output: given.output ?? 'text', ...(format && { 'log-format': format }) };
   return withTelemetry(flags, io, (log, observer) =>
-    reportingErrors(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
+    withErrorReporting(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
   );
 }
 
 async function runTick(
   flags: Flags & TelemetryFlags,
-  { io, isJson }: Log,
+  { io, isJson }: TickLog,
   observer: TickObserver,
 ): Promise<ExitCode> {
   const store = storeOf(flags);
   const shard = shardOf(flags, io.env);
-  const conflict = telemetryProblem(flags) ?? flagConflict(flags, store.kind === 'cluster');
+  const conflict = telemetryFlagProblem(flags) ?? flagConflict(flags, store.kind === 'cluster');
   if (conflict !== undefined) throw invalidOptions(conflict);
   const { full, prune, lease, plan: savedPlan, 'plan-max-age': planMaxAgeSeconds, 'dry-run': dryRun } = flags;
   const options = { ...optionsOf(flags), full, prune, lease, shard, savedPlan, planMaxAgeSeconds };
@@ -169,8 +167,8 @@ async function runTick(
     );
   const problems =
     isJson() || io.env['KUBERNETES_SERVICE_HOST']
-      ? { ...result, diagnostics: withoutAdvice(result.diagnostics, result.outcome) }
+      ? { ...result, diagnostics: withoutRepetitiveDiagnostics(result.diagnostics, result.outcome) }
       : result;
   await printProblems(io, { ...flags, rewritten: flags.state?.replace(/(?<=.)\/+$/, '') }, problems);
-  return reconcileCode(result.status, result.outcome.changeSet, result.outcome.report.works, flags);
+  return reconcileExitCode(result.status, result.outcome.changeSet, result.outcome.report.works, flags);
 }

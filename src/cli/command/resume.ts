@@ -2,14 +2,13 @@ import { setSuspended } from '#app/manual/set-suspended.ts';
 import { writeFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { textOptions } from '#cli/output/style.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import { resumedText, resumingText } from '#render/manual/suspension-text.ts';
+import { resumedText, resumePreviewText } from '#render/manual/suspension-text.ts';
 import { zoneOf } from '#render/plan/plan-text.ts';
 
 export const command = defineCommand({
@@ -34,7 +33,7 @@ function run(given: FlagValues<typeof writeFlags>, io: Io, args: readonly string
     const [schedule] = effect.changeSet.schedules;
     if (schedule === undefined || flags.output !== 'text') return;
     const view = { now: effect.changeSet.now, zone: zoneOf(effect, schedule) };
-    io.stdout.write(resumingText(schedule, view, textOptions(io.stdout, io, flags)));
+    io.stdout.write(resumePreviewText(schedule, view, textOptions(io.stdout, io, flags)));
   };
   const options = { ...optionsOf(flags), onPreview };
   return present(io, flags, setSuspended(io, storeOf(flags), args.join('/'), false, options), (result) =>

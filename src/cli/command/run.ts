@@ -1,12 +1,10 @@
 import { referenceText } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
 import { readText } from '#app/config/parsers.ts';
-import type { RestoreOptions } from '#app/manual/restore.ts';
-import { restore } from '#app/manual/restore.ts';
+import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { matchesType } from '#app/query/object-ref.ts';
-import type { UseCaseResult } from '#app/result.ts';
-import { invalidOptions } from '#app/result.ts';
+import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import {
   clusterFlags,
   decisionFlags,
@@ -20,8 +18,7 @@ import {
 } from '#cli/args/flags.ts';
 import { kindCompletions } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import type { Context, FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { type Context, defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';

@@ -1,4 +1,4 @@
-import { readDuration, readSpan, readText } from '#app/config/parsers.ts';
+import { readDuration, readLongDuration, readText } from '#app/config/parsers.ts';
 import { simulateStore } from '#app/query/simulate.ts';
 import { invalidOptions, parseOption } from '#app/result.ts';
 import {
@@ -13,8 +13,7 @@ import {
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
-import type { Context, FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { type Context, defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
@@ -40,7 +39,7 @@ function readStart(text: string): Start {
 const MAX_SECONDS = 731 * 86_400;
 
 function readPeriod(text: string): number {
-  const seconds = readSpan(text);
+  const seconds = readLongDuration(text);
   if (seconds < 60 || seconds > MAX_SECONDS) throw new Error('must be between 1m and 731d (two years)');
   return seconds;
 }

@@ -1,19 +1,17 @@
 import { isUnhealthy } from '#analysis/health/health.ts';
 import { status } from '#app/query/status.ts';
-import { inputFlags, lookFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
+import { inputFlags, inspectionFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
 
 const FLAGS = {
   ...inputFlags,
-  from: lookFlags.from,
+  from: inspectionFlags.from,
   ...tickFlags,
   ...outputFlags,
   output: {

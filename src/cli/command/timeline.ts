@@ -1,12 +1,10 @@
-import { readInstant, readSpan, readText } from '#app/config/parsers.ts';
+import { readInstant, readLongDuration, readText } from '#app/config/parsers.ts';
 import { timeline } from '#app/query/timeline.ts';
-import { decisionFlags, lookFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
+import { decisionFlags, inspectionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
@@ -18,13 +16,13 @@ import { timelineText } from '#render/timeline/timeline-text.ts';
 const MAX_DAYS = 35;
 
 function readWindow(text: string): number {
-  const seconds = readSpan(text);
+  const seconds = readLongDuration(text);
   if (seconds > MAX_DAYS * 86_400) throw new Error(`is too long: the maximum is ${MAX_DAYS}d`);
   return seconds;
 }
 
 const FLAGS = {
-  ...lookFlags,
+  ...inspectionFlags,
   grace: { ...decisionFlags.grace, brief: 'Allowance for a late tick (default: 90s)' },
   output: {
     kind: 'enum',

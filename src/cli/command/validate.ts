@@ -1,6 +1,5 @@
 import { invalidOptions } from '#app/result.ts';
-import type { ValidateDocument } from '#app/validate/validate.ts';
-import { validate } from '#app/validate/validate.ts';
+import { type ValidateDocument, validate } from '#app/validate/validate.ts';
 import {
   decisionFlags,
   inputFlags,
@@ -13,10 +12,8 @@ import {
 } from '#cli/args/flags.ts';
 import { manifestsOf, optionsOf } from '#cli/args/options.ts';
 import { FINDING_FORMATS, type FindingFormat, reportFlags } from '#cli/args/report-flag.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
 import { documentRenderers } from '#cli/output/present.ts';
@@ -27,7 +24,7 @@ import { textOptions } from '#cli/output/style.ts';
 import { plural } from '#core/text/plural.ts';
 import { rulesEvaluatedText } from '#render/diagnostics/admission-text.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
-import { fromRoot, repositoryPaths } from '#render/diagnostics/repository-path.ts';
+import { repositoryPaths, withRelativePaths } from '#render/diagnostics/repository-path.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 
@@ -81,7 +78,11 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
       'no manifests specified: use minutehand validate -f PATH, with a file, a directory or - for standard input',
     );
   const { output, policies, report: reports = [] } = flags;
-  const result = await validate(io, source, { ...optionsOf(flags), policies, validate: flags.validate });
+  const result = await validate(io, source, {
+    ...optionsOf(flags),
+    policies,
+    validate: flags.validate,
+  });
   const { diagnostics, objects, document } = result;
   await printProblems(io, flags, { diagnostics: result.configWarnings });
   const lineOf = await sourceLines(diagnostics, io);
@@ -100,7 +101,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
     ...documentRenderers({ document, text }),
     ...findingRenderers({
       verb: 'validate',
-      diagnostics: fromRoot(diagnostics, io.cwd),
+      diagnostics: withRelativePaths(diagnostics, io.cwd),
       objects,
       pathOf,
       reports,

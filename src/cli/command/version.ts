@@ -1,9 +1,7 @@
 import { VERSION } from '#app/version.ts';
 import { outputFlags } from '#cli/args/flags.ts';
-import type { FlagValues } from '#cli/define-command.ts';
-import { defineCommand } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { EXIT, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 
 const FLAGS = { output: outputFlags.output } as const;

@@ -7,7 +7,7 @@ import { complete } from './complete.ts';
  * it. The first output line says whether to complete paths, and at which offset. Each further line is a
  * candidate, a tab and a description.
  */
-export async function answerShell(words: readonly string[], io: Io): Promise<ExitCode> {
+export async function printCompletions(words: readonly string[], io: Io): Promise<ExitCode> {
   const [, count] = /^--after=(\d{1,5})$/.exec(words[0] ?? '') ?? [];
   const first = count === undefined ? 0 : 1 + Number(count);
   const { candidates, paths } = await complete(words.slice(first), words.slice(1, first), io);

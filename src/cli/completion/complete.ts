@@ -1,12 +1,119 @@
 import type { Command } from '@stricli/core';
 import { loadCommands } from '#cli/commands.ts';
-import type { Context } from '#cli/define-command.ts';
+import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { type Candidate, NOTHING, type Offer, startingWith } from './offer.ts';
-import { type Parameters, parametersOf } from './parameters.ts';
-import { type Line, type ParsedLine, parseLine } from './parsed-line.ts';
-import { positionalOffer } from './positional-offer.ts';
-import { valueOffer } from './value-offer.ts';
+import { type CommandFlags, flagsOfCommand } from './parameters.ts';
+import { type ParsedLine, parseLine, type WordsAroundCursor } from './parsed-line.ts';
+
+/** A replacement for the word at the cursor. */
+interface Candidate {
+  readonly word: string;
+  readonly about: string;
+}
+
+type PathKind = 'files' | 'folders';
+
+/** The completions for one word. */
+interface Completions {
+  readonly candidates: readonly Candidate[];
+  /** Asks the shell to complete paths too, from an offset in the word. */
+  readonly paths?: { readonly kind: PathKind; readonly offset: number };
+}
+
+const NO_COMPLETIONS: Completions = { candidates: [] };
+
+function startingWith(typed: string, candidates: readonly Candidate[]): readonly Candidate[] {
+  return candidates.filter(({ word }) => word.startsWith(typed));
+}
+
+/** Offers words without descriptions, each prefixed with `before`. */
+function completeFromWords(typed: string, words: readonly string[], before = ''): Completions {
+  const candidates = words.map((word): Candidate => ({ word: before + word, about: '' }));
+  return { candidates: startingWith(typed, candidates) };
+}
+
+interface Proposing {
+  readonly proposeCompletions?:
+    | ((this: Context, typed: string) => readonly string[] | Promise<readonly string[]>)
+    | undefined;
+}
+
+async function proposedWords(io: Io, parameter: Proposing, typed: string): Promise<readonly string[]> {
+  return (await parameter.proposeCompletions?.call({ io } as Context, typed)) ?? [];
+}
+
+/** A flag's placeholder determines whether it takes a path. */
+const PATHS: readonly (readonly [RegExp, PathKind])[] = [
+  [/\b(?:FILE|PATH|SIDE|FROM)\b/, 'files'],
+  [/\bDIR\b/, 'folders'],
+];
+
+function pathsOf(flag: FlagParameter): PathKind | undefined {
+  if (flag.kind !== 'parsed') return undefined;
+  return PATHS.find(([word]) => word.test(flag.placeholder ?? ''))?.[1];
+}
+
+async function wordsOf(io: Io, flag: FlagParameter, typed: string): Promise<readonly string[]> {
+  if (flag.kind === 'enum') return flag.values;
+  return flag.kind === 'parsed' ? proposedWords(io, flag, typed) : [];
+}
+
+function isList(flag: FlagParameter): boolean {
+  return 'variadic' in flag && flag.variadic === ',';
+}
+
+/** Completes a flag's value. `before` is the rest of the word, such as `--output=`. */
+async function completeFlagValue(
+  io: Io,
+  flag: FlagParameter,
+  before: string,
+  typed: string,
+): Promise<Completions> {
+  const done = isList(flag) ? typed.slice(0, typed.lastIndexOf(',') + 1) : '';
+  const given = new Set(done.split(','));
+  const words = (await wordsOf(io, flag, typed)).filter((word) => !given.has(word));
+  const offer = completeFromWords(before + typed, words, before + done);
+  const kind = pathsOf(flag);
+  if (kind === undefined) return offer;
+  // In `sarif=out.sarif`, only the part after `=` is a path.
+  const isNamed = flag.kind === 'parsed' && (flag.placeholder ?? '').includes('=FILE');
+  const sign = isNamed ? typed.indexOf('=') + 1 : 0;
+  if (isNamed && sign === 0) return offer;
+  return { ...(isNamed ? NO_COMPLETIONS : offer), paths: { kind, offset: [...before].length + sign } };
+}
+
+interface Cursor {
+  readonly typed: string;
+  readonly io: Io;
+}
+
+/** Completes names from manifests only. A cluster is too slow for a key press. */
+async function completeNames(
+  word: string,
+  given: ParsedLine,
+  { typed, io }: Cursor,
+  before: string,
+): Promise<Completions> {
+  const { namesOf } = await import('./names.ts');
+  return completeFromWords(typed, await namesOf(word, given, io), before);
+}
+
+/** Completes an argument: a kind, an object name or a fixed word. */
+async function completePositional(
+  positional: Positional | undefined,
+  given: ParsedLine,
+  cursor: Cursor,
+): Promise<Completions> {
+  if (positional?.kind !== 'array') return NO_COMPLETIONS;
+  const { typed } = cursor;
+  const { words } = given;
+  if (words.length >= (positional.maximum ?? Number.POSITIVE_INFINITY)) return NO_COMPLETIONS;
+  const [kind] = words;
+  if (kind !== undefined) return kind.includes('/') ? NO_COMPLETIONS : completeNames(kind, given, cursor, '');
+  const slash = typed.indexOf('/');
+  if (slash >= 0) return completeNames(typed.slice(0, slash), given, cursor, typed.slice(0, slash + 1));
+  return completeFromWords(typed, await proposedWords(cursor.io, positional.parameter, typed));
+}
 
 const HELP: Candidate = { word: '--help', about: 'Print this help' };
 
@@ -14,7 +121,7 @@ async function commandCandidates(): Promise<readonly Candidate[]> {
   return [...(await loadCommands())].map(([word, command]) => ({ word, about: command.brief }));
 }
 
-async function firstWord(typed: string): Promise<Offer> {
+async function firstWord(typed: string): Promise<Completions> {
   const program = [
     ...(await commandCandidates()),
     { word: 'help', about: 'Print help for a command' },
@@ -22,11 +129,13 @@ async function firstWord(typed: string): Promise<Offer> {
     { word: '--version', about: 'Print the version' },
   ];
   const isFlag = ({ word }: Candidate): boolean => word.startsWith('-');
-  return { candidates: startingWith(typed, program).filter((one) => isFlag(one) === typed.startsWith('-')) };
+  return {
+    candidates: startingWith(typed, program).filter((one) => isFlag(one) === typed.startsWith('-')),
+  };
 }
 
 /** Offers the flags that can still be added. Short flags are offered only for a lone `-`. */
-function completeFlags({ flags, letters }: Parameters, given: ParsedLine, typed: string): Offer {
+function completeFlags({ flags, letters }: CommandFlags, given: ParsedLine, typed: string): Completions {
   const open = [...flags].filter(([name, flag]) => 'variadic' in flag || !given.flags.has(name));
   const long = open.map(([name, { brief }]): Candidate => ({ word: `--${name}`, about: brief }));
   const short = [...letters].flatMap(([letter, name]): Candidate[] => {
@@ -39,42 +148,46 @@ function completeFlags({ flags, letters }: Parameters, given: ParsedLine, typed:
 /** Completes a value that is joined to its flag, as in `--output=js` or `-ojs`. */
 async function joinedValue(
   io: Io,
-  { flags, letters, switches }: Parameters,
+  { flags, letters, switches }: CommandFlags,
   typed: string,
-): Promise<Offer | undefined> {
+): Promise<Completions | undefined> {
   const [, before = '', name = '', value = ''] = /^(--([^=]+)=)(.*)$/s.exec(typed) ?? [];
   const long = flags.get(name);
-  if (long !== undefined) return valueOffer(io, long, before, value);
+  if (long !== undefined) return completeFlagValue(io, long, before, value);
   const letter = /^-[A-Za-z]./s.test(typed) ? letters.get(typed.charAt(1)) : undefined;
   const short = letter === undefined || switches.has(letter) ? undefined : flags.get(letter);
-  return short === undefined ? undefined : valueOffer(io, short, typed.slice(0, 2), typed.slice(2));
+  return short === undefined ? undefined : completeFlagValue(io, short, typed.slice(0, 2), typed.slice(2));
 }
 
 async function wordOf(
   command: Command<Context>,
-  { before, after, typed, io }: Line & { readonly typed: string; readonly io: Io },
-): Promise<Offer> {
-  const parameters = parametersOf(command);
+  { before, after, typed, io }: WordsAroundCursor & { readonly typed: string; readonly io: Io },
+): Promise<Completions> {
+  const parameters = flagsOfCommand(command);
   const given = parseLine({ before, after }, parameters);
   const awaited = given.awaited === undefined ? undefined : parameters.flags.get(given.awaited);
-  if (awaited !== undefined) return valueOffer(io, awaited, '', typed);
+  if (awaited !== undefined) return completeFlagValue(io, awaited, '', typed);
   const { positional } = command.parameters;
-  if (given.onlyWords) return positionalOffer(positional, given, { typed, io });
+  if (given.onlyWords) return completePositional(positional, given, { typed, io });
   const joined = await joinedValue(io, parameters, typed);
   if (joined !== undefined) return joined;
   if (typed.startsWith('-')) return completeFlags(parameters, given, typed);
-  const words = await positionalOffer(positional, given, { typed, io });
+  const words = await completePositional(positional, given, { typed, io });
   const isOpen = typed === '' && words.candidates.length === 0;
   return isOpen ? completeFlags(parameters, given, typed) : words;
 }
 
 /** Completes the last of `words`. `after` holds the words after the cursor. */
-export async function complete(words: readonly string[], after: readonly string[], io: Io): Promise<Offer> {
+export async function complete(
+  words: readonly string[],
+  after: readonly string[],
+  io: Io,
+): Promise<Completions> {
   const typed = words.at(-1) ?? '';
   const [commandName, ...before] = words.slice(0, -1);
   if (commandName === undefined) return firstWord(typed);
   if (commandName === 'help')
     return { candidates: before.length === 0 ? startingWith(typed, await commandCandidates()) : [] };
   const command = (await loadCommands(commandName)).get(commandName);
-  return command === undefined ? NOTHING : wordOf(command, { before, after, typed, io });
+  return command === undefined ? NO_COMPLETIONS : wordOf(command, { before, after, typed, io });
 }

@@ -1,12 +1,12 @@
 import type { Command } from '@stricli/core';
-import type { FlagForms } from '#cli/args/argv.ts';
+import type { FlagSyntax } from '#cli/args/argv.ts';
 import type { Context, FlagParameter } from '#cli/define-command.ts';
 
-export interface Parameters extends FlagForms {
+export interface CommandFlags extends FlagSyntax {
   readonly flags: ReadonlyMap<string, FlagParameter>;
 }
 
-export function parametersOf({ parameters }: Command<Context>): Parameters {
+export function flagsOfCommand({ parameters }: Command<Context>): CommandFlags {
   const flags = new Map(Object.entries(parameters.flags ?? {}));
   const switches = [...flags].flatMap(([name, { kind }]) => (kind === 'boolean' ? [name] : []));
   const letters = Object.entries(parameters.aliases ?? {}).map(

@@ -1,5 +1,5 @@
 import { expandFlags } from '#cli/args/argv.ts';
-import type { Parameters } from './parameters.ts';
+import type { CommandFlags } from './parameters.ts';
 
 /** The flags and arguments typed so far. */
 export interface ParsedLine {
@@ -13,20 +13,20 @@ export interface ParsedLine {
 }
 
 /** The words before and after the cursor. */
-export interface Line {
+export interface WordsAroundCursor {
   readonly before: readonly string[];
   readonly after: readonly string[];
 }
 
 /** Flags after the cursor count too, unless they follow `--`. */
-export function parseLine({ before, after }: Line, parameters: Parameters): ParsedLine {
+export function parseLine({ before, after }: WordsAroundCursor, parameters: CommandFlags): ParsedLine {
   const given = parseWords(expandFlags(before, parameters), parameters);
   if (given.onlyWords) return given;
   const { flags, values } = parseWords(expandFlags(after, parameters), parameters);
   return { ...given, flags: new Set([...given.flags, ...flags]), values: [...given.values, ...values] };
 }
 
-function parseWords(expanded: readonly string[], { flags, switches }: Parameters): ParsedLine {
+function parseWords(expanded: readonly string[], { flags, switches }: CommandFlags): ParsedLine {
   const seen = new Set<string>();
   const values: [string, string][] = [];
   const words: string[] = [];

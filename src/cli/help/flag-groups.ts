@@ -36,13 +36,13 @@ export interface FlagGroup<Row> {
   readonly rows: readonly Row[];
 }
 
-export interface Groupable {
+export interface GroupableFlag {
   readonly name: string;
   readonly isRequired: boolean;
 }
 
 /** Groups a command's flags, starting with its own. */
-export function groupFlags<Row extends Groupable>(rows: readonly Row[]): readonly FlagGroup<Row>[] {
+export function groupFlags<Row extends GroupableFlag>(rows: readonly Row[]): readonly FlagGroup<Row>[] {
   const shared = new Set(GROUPS.flatMap(({ flags }) => flags));
   // `run` has its own --target.
   if (!rows.some(({ name }) => name === 'repo')) shared.delete('target');

@@ -1,15 +1,96 @@
 import type { Command, RouteMap } from '@stricli/core';
 import { COMMAND_GROUPS } from '#cli/commands.ts';
 import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
-import { hanging } from '#render/text/wrap.ts';
-import { environmentRows, fileRows } from './environment.ts';
+import { hanging, wrap } from '#render/text/wrap.ts';
 import { COMMAND_EXAMPLES, type Example, PROGRAM_EXAMPLES } from './examples.ts';
 import { EXIT_CODES, type ExitCodes } from './exit-codes.ts';
-import { type Groupable, groupFlags } from './flag-groups.ts';
-import { columns, HELP_WIDTH, leftWidth, paragraphs, type Row } from './rows.ts';
+import { type GroupableFlag, groupFlags } from './flag-groups.ts';
 
-interface FlagRow extends Groupable {
-  readonly row: Row;
+type HelpRow = readonly [left: string, right: string];
+
+const HELP_WIDTH = 100;
+/** A longer label gets its own line. */
+const WIDEST_LEFT = 34;
+
+/** The width of the label column. */
+function labelColumnWidth(rows: readonly HelpRow[]): number {
+  return Math.max(0, ...rows.map(([left]) => left.length).filter((length) => length <= WIDEST_LEFT));
+}
+
+/** Formats two columns, wrapping the right one. */
+function formatTwoColumns(rows: readonly HelpRow[], left = labelColumnWidth(rows)): string {
+  const indent = ' '.repeat(left + 5);
+  return rows
+    .map(([label, text]) => {
+      const head = `  ${label.padEnd(left)}   `;
+      if (label.length <= left) return hanging(head, text, HELP_WIDTH).trimEnd();
+      return `  ${label}\n${hanging(indent, text, HELP_WIDTH)}`;
+    })
+    .join('\n');
+}
+
+function wrapParagraphs(text: string): string {
+  return text
+    .split('\n\n')
+    .map((block) => wrap(block.replaceAll('\n', ' '), HELP_WIDTH).join('\n'))
+    .join('\n\n');
+}
+
+/** A help row for the commands that have all of `flags`. */
+interface ConditionalRow {
+  readonly flags: readonly string[];
+  readonly row: HelpRow;
+}
+
+const ENVIRONMENT: readonly ConditionalRow[] = [
+  { flags: ['kubeconfig'], row: ['KUBECONFIG', 'Kubeconfig files to merge, instead of ~/.kube/config'] },
+  {
+    flags: ['kubeconfig'],
+    row: ['KUBERNETES_SERVICE_HOST', 'In-cluster API server, used if there is no kubeconfig'],
+  },
+  {
+    flags: ['pushgateway'],
+    row: [
+      'OTEL_EXPORTER_OTLP_ENDPOINT',
+      'OTLP/HTTP collector for tick metrics; the related OTEL_* variables also apply',
+    ],
+  },
+  {
+    flags: ['report'],
+    row: ['GITHUB_WORKSPACE, CI_PROJECT_DIR', 'Checkout that paths in reports are relative to'],
+  },
+  { flags: ['no-color'], row: ['NO_COLOR', 'Disables colored output if set'] },
+];
+
+const FILES: readonly ConditionalRow[] = [
+  {
+    flags: ['kubeconfig'],
+    row: ['~/.kube/config', 'Default kubeconfig'],
+  },
+  {
+    flags: ['kubeconfig'],
+    row: [
+      '/var/run/secrets/kubernetes.io/serviceaccount',
+      'In-cluster credentials, used if there is no kubeconfig',
+    ],
+  },
+  { flags: ['state', 'dry-run'], row: ['./.minutehand', 'Default state directory with -f'] },
+];
+
+function rowsFor(all: readonly ConditionalRow[], named: ReadonlySet<string>): readonly HelpRow[] {
+  return all.flatMap(({ flags, row }) => (flags.every((flag) => named.has(flag)) ? [row] : []));
+}
+
+function environmentRows(named: ReadonlySet<string>): readonly HelpRow[] {
+  return rowsFor(ENVIRONMENT, named);
+}
+
+function fileRows(named: ReadonlySet<string>): readonly HelpRow[] {
+  return rowsFor(FILES, named);
+}
+
+interface FlagRow extends GroupableFlag {
+  readonly row: HelpRow;
 }
 
 const HELP_ROW: FlagRow = { name: 'help', isRequired: false, row: ['-h, --help', 'Print this help'] };
@@ -49,10 +130,10 @@ function flagRows({ flags = {}, aliases = {} }: Command<Context>['parameters']):
 }
 
 function flagSections(rows: readonly FlagRow[]): readonly string[] {
-  const left = leftWidth(rows.map(({ row }) => row));
+  const left = labelColumnWidth(rows.map(({ row }) => row));
   return groupFlags(rows).map(({ title, rows: group }) => {
     const shown = group.map(({ row }) => row);
-    return `${title}:\n${columns(shown, left)}`;
+    return `${title}:\n${formatTwoColumns(shown, left)}`;
   });
 }
 
@@ -69,8 +150,8 @@ function exampleSection(examples: readonly Example[], program: string): string {
   return `Examples (in a clone of the repository: npx ${program} …):\n${shown.join('\n\n')}`;
 }
 
-function section(title: string, rows: readonly Row[]): readonly string[] {
-  return rows.length === 0 ? [] : [`${title}:\n${columns(rows)}`];
+function section(title: string, rows: readonly HelpRow[]): readonly string[] {
+  return rows.length === 0 ? [] : [`${title}:\n${formatTwoColumns(rows)}`];
 }
 
 function exitCodeSection(codes: ExitCodes): string {
@@ -103,7 +184,7 @@ function commandHelp(command: Command<Context>, program: string, commandName: st
     `${command.brief}.`,
     usageOf(command, `${program} ${commandName}`),
     exampleSection(COMMAND_EXAMPLES[commandName] ?? [], program),
-    paragraphs(command.fullDescription ?? ''),
+    wrapParagraphs(command.fullDescription ?? ''),
     ...section('Argument', positional?.kind === 'array' ? [[placeholder, brief]] : []),
     ...flagSections([...flagRows(command.parameters), HELP_ROW]),
     ...section('Environment', environmentRows(named)),
@@ -115,14 +196,16 @@ function commandHelp(command: Command<Context>, program: string, commandName: st
 function programHelp(root: RouteMap<Context>, program: string): string {
   const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) => ({
     title,
-    rows: Object.keys(commands).map((name): Row => [name, root.getRoutingTargetForInput(name)?.brief ?? '']),
+    rows: Object.keys(commands).map(
+      (name): HelpRow => [name, root.getRoutingTargetForInput(name)?.brief ?? ''],
+    ),
   }));
-  const left = leftWidth(groups.flatMap(({ rows }) => rows));
+  const left = labelColumnWidth(groups.flatMap(({ rows }) => rows));
   return page([
-    paragraphs(root.fullDescription ?? `${root.brief}.`),
+    wrapParagraphs(root.fullDescription ?? `${root.brief}.`),
     `Usage: ${program} COMMAND [flags]`,
     exampleSection(PROGRAM_EXAMPLES, program),
-    ...groups.map(({ title, rows }) => `${title}:\n${columns(rows, left)}`),
+    ...groups.map(({ title, rows }) => `${title}:\n${formatTwoColumns(rows, left)}`),
     `Run "${program} COMMAND --help" for the examples, flags and exit codes of a command.`,
   ]);
 }

@@ -8,7 +8,7 @@ import type { CheckedObject } from '#render/diagnostics/junit.ts';
 import type { PathOf } from '#render/diagnostics/repository-path.ts';
 import type { Renderers } from './reports.ts';
 
-export interface Findings {
+export interface FindingReportInput {
   readonly verb: string;
   readonly diagnostics: readonly Diagnostic[];
   /** Informational findings. SARIF leaves them out, because they would open alerts. */
@@ -26,13 +26,13 @@ function checkedOf({ object, placeOf }: SourcedObject): CheckedObject {
 }
 
 /** GitHub shows only a few annotations, so point to a report file that has all findings. */
-function fullReportOf({ reports, notices = [] }: Findings): { readonly fullReport?: string } {
+function fullReportOf({ reports, notices = [] }: FindingReportInput): { readonly fullReport?: string } {
   const partial = notices.length > 0 ? ['github', 'sarif'] : ['github'];
   const whole = reports.find(({ format }) => !partial.includes(format));
   return whole === undefined ? {} : { fullReport: `in ${whole.path}` };
 }
 
-export function findingRenderers(findings: Findings): Renderers<FindingFormat> {
+export function findingRenderers(findings: FindingReportInput): Renderers<FindingFormat> {
   const { verb, diagnostics, notices = [], objects, pathOf } = findings;
   const reported = [...diagnostics, ...notices];
   return {

@@ -1,26 +1,24 @@
-import type { UseCaseResult } from '#app/result.ts';
-import { notice } from '#app/result.ts';
+import { notice, type UseCaseResult } from '#app/result.ts';
 import type { CommonFlags, OutputFormat, outputFlags } from '#cli/args/flags.ts';
 import { DEFAULT_STATE, manifestsOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_STATUS } from '#cli/exit-code.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { toJson } from '#render/text/json.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { followUp } from './follow-up.ts';
 import type { Renderers } from './reports.ts';
-import { printNotice, printProblems, reportingErrors } from './stderr.ts';
+import { printNotice, printProblems, withErrorReporting } from './stderr.ts';
 import { textOptions } from './style.ts';
 
 /** A result as a document and as text, each built on demand. */
-export interface View {
+export interface ResultView {
   readonly document: () => unknown;
   readonly text: () => string;
 }
 
-export function documentRenderers({ document, text }: View): Renderers<OutputFormat> {
+export function documentRenderers({ document, text }: ResultView): Renderers<OutputFormat> {
   return {
     text,
     json: () => toJson(document()),
@@ -43,7 +41,7 @@ export async function printResult(
 }
 
 /** Points out a state directory that is missing, or that exists but was not named. */
-export async function noteUnusedState(io: Io, state: string | undefined): Promise<void> {
+export async function noteUnusedStateDirectory(io: Io, state: string | undefined): Promise<void> {
   const exists = await io.isDirectory(state ?? DEFAULT_STATE);
   if (state !== undefined && !exists)
     printNotice(io, notice(`state directory ${state} does not exist; using only the manifests`));
@@ -61,7 +59,7 @@ export async function present<R extends UseCaseResult>(
   useCase: Promise<R>,
   show: (result: R) => ExitCode | Promise<ExitCode>,
 ): Promise<ExitCode> {
-  const exitCode = await reportingErrors(io, flags, async () => {
+  const exitCode = await withErrorReporting(io, flags, async () => {
     const result = await useCase;
     const code = await show(result);
     await printProblems(io, flags, result);
@@ -72,6 +70,6 @@ export async function present<R extends UseCaseResult>(
   });
   // The default state directory is expected to be missing until the first write.
   if (exitCode !== EXIT.usage && manifestsOf(flags) && !flags.hasDefaultState)
-    await noteUnusedState(io, flags.state);
+    await noteUnusedStateDirectory(io, flags.state);
   return exitCode;
 }

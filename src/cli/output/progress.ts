@@ -4,13 +4,13 @@ import type { Io } from '#cli/io.ts';
 const DELAY_MS = 1000;
 const WIPE = '\r\u001b[K';
 
-export interface Progress {
+export interface ProgressLine {
   readonly update: (done: number, total: number) => void;
   readonly clear: () => void;
 }
 
 /** Shows a progress line on stderr, if it is a terminal. */
-export function startProgress(io: Io, words: (done: number, total: number) => string): Progress {
+export function startProgress(io: Io, words: (done: number, total: number) => string): ProgressLine {
   const started = io.clock();
   let shown = false;
   return {

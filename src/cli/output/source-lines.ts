@@ -14,7 +14,7 @@ const PRIVATE_STEPS: ReadonlySet<string | number> = new Set([
   'telemetry',
 ]);
 
-export type LineOf = (place: Place) => string | undefined;
+export type SourceLineLookup = (place: Place) => string | undefined;
 
 function mayShow({ code, place, path = [] }: Diagnostic): boolean {
   // These are about a whole file or object, not about its first line.
@@ -47,7 +47,7 @@ export async function sourceLines(
   diagnostics: readonly Diagnostic[],
   io: Io,
   rewritten?: string,
-): Promise<LineOf> {
+): Promise<SourceLineLookup> {
   const found = diagnostics.filter(mayShow).flatMap(({ place }) => (place === undefined ? [] : [place]));
   const shown =
     rewritten === undefined ? found : found.filter(({ file }) => !file.startsWith(`${rewritten}/`));

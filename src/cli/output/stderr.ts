@@ -1,8 +1,6 @@
 import type { ClusterRequest } from '#app/ports.ts';
-import type { Notice, UseCaseResult } from '#app/result.ts';
-import { MinutehandError, notice } from '#app/result.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { EXIT, EXIT_BY_ERROR } from '#cli/exit-code.ts';
+import { MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
+import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';
@@ -62,7 +60,7 @@ export async function printProblems(
 }
 
 /** Prints a MinutehandError from `run`, and turns it into an exit code. */
-export async function reportingErrors(
+export async function withErrorReporting(
   io: Io,
   options: ReportOptions,
   run: () => Promise<ExitCode>,

@@ -1,5 +1,5 @@
 import type { Io, Output } from '#cli/io.ts';
-import { ANSI, DEFAULT_TEXT, PLAIN, type TextOptions } from '#render/text/palette.ts';
+import { ANSI_PALETTE, DEFAULT_TEXT, PLAIN_PALETTE, type TextOptions } from '#render/text/palette.ts';
 
 const NARROWEST = 60;
 
@@ -8,5 +8,5 @@ export function textOptions(output: Output, io: Io, flags: { readonly 'no-color'
   const useColor = !flags['no-color'] && (io.env['NO_COLOR'] ?? '') === '' && io.env['TERM'] !== 'dumb';
   if (!output.isTerminal) return DEFAULT_TEXT;
   const width = output.columns === undefined ? DEFAULT_TEXT.width : Math.max(NARROWEST, output.columns);
-  return { palette: useColor ? ANSI : PLAIN, width };
+  return { palette: useColor ? ANSI_PALETTE : PLAIN_PALETTE, width };
 }

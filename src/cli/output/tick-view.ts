@@ -1,18 +1,16 @@
-import type { PlanOptions } from '#app/tick/plan.ts';
-import { plan } from '#app/tick/plan.ts';
+import { type PlanOptions, plan } from '#app/tick/plan.ts';
 import type { TickResult } from '#app/tick/report.ts';
 import type { CommonFlags, failOnFlags, outputFlags } from '#cli/args/flags.ts';
 import { storeOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
-import { planCode } from '#cli/tick-exit-code.ts';
+import { planExitCode } from '#cli/tick-exit-code.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
-import type { Shard } from '#core/reconcile/shard.ts';
-import { shardText } from '#core/reconcile/shard.ts';
+import { type Shard, shardText } from '#core/reconcile/shard.ts';
 import { plural } from '#core/text/plural.ts';
-import { type ApplyTextOptions, applyText, NOTHING_STORED } from '#render/plan/apply-text.ts';
+import { type ApplyTextOptions, applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
 import { lagText } from '#render/plan/lag-text.ts';
 import { type PlanTextOptions, type PlanView, planText } from '#render/plan/plan-text.ts';
 import { quietText } from '#render/plan/quiet-text.ts';
@@ -27,7 +25,7 @@ function tickText(plan: PlanView, report: ApplyReport, options: TickTextOptions)
   const decided = planText(plan, options);
   // If nothing could be read, "nothing to do" would look like success.
   const nothing = options.failedReads === true && plan.changeSet.schedules.length === 0;
-  return nothing ? decided : `${decided}\n${applyText(report, options)}`;
+  return nothing ? decided : `${decided}\n${applyReportText(report, options)}`;
 }
 
 function shardLine(shard: Shard | undefined): string {
@@ -54,7 +52,7 @@ export function reconcileText(
     shardLine(options.shard),
     tickText(reconciliation, outcome.report, options),
     prunedText(outcome.changeSet),
-    options.dryRun ? NOTHING_STORED : '',
+    options.dryRun ? SERVER_DRY_RUN_FOOTER : '',
   ].join('');
 }
 
@@ -78,6 +76,6 @@ export function presentPlan(
       (style) =>
         `${shardLine(options.shard)}${planText(reconciliation, style)}${prunedText(changeSet)}\n${footer}\n`,
     );
-    return planCode(status, changeSet, flags);
+    return planExitCode(status, changeSet, flags);
   });
 }

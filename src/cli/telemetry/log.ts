@@ -7,12 +7,12 @@ import { retryReporter } from '#cli/output/stderr.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { changeLines } from '#render/log/change-lines.ts';
 import { diagnosticLine, messageLine } from '#render/log/diagnostic-line.ts';
-import { type AnyLine, lineText } from '#render/log/log-line.ts';
+import { type AnyLogLine, formatLogLine } from '#render/log/log-line.ts';
 import { tickLine } from '#render/log/tick-line.ts';
-import { tickText } from '#render/log/tick-text.ts';
+import { tickTimingText } from '#render/log/tick-text.ts';
 import type { TelemetryFlags } from './options.ts';
 
-export interface Log {
+export interface TickLog {
   readonly io: Io;
   readonly isJson: () => boolean;
   readonly choose: (format: LogFormat | undefined) => void;
@@ -24,7 +24,7 @@ function isPod({ env, stdout }: Io, { output }: TelemetryFlags): boolean {
   return Boolean(env['KUBERNETES_SERVICE_HOST']) && !stdout.isTerminal && output === 'text';
 }
 
-export function openLog(flags: TelemetryFlags, io: Io): Log {
+export function openLog(flags: TelemetryFlags, io: Io): TickLog {
   let format = flags['log-format'];
   const reported: Record<Severity, number> = { error: 0, warning: 0, note: 0 };
   const isDocument = flags.output !== 'text';
@@ -33,11 +33,11 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
     return format === 'json' || (format !== 'text' && isPod(io, flags));
   };
   let lastError: string | undefined;
-  const write = (line: AnyLine): void => {
+  const write = (line: AnyLogLine): void => {
     if (line.level === 'error') lastError = line.msg;
     const time = new Date(io.clock()).toISOString();
     // With -o json or yaml, stdout carries only the document.
-    (isDocument ? io.stderr : io.stdout).write(lineText(time, line));
+    (isDocument ? io.stderr : io.stdout).write(formatLogLine(time, line));
   };
   /** Warnings, such as why a tick stopped, come last, because a pod's status has only the end of its log. */
   const warnings: string[] = [];
@@ -82,7 +82,7 @@ export function openLog(flags: TelemetryFlags, io: Io): Log {
         return write(tickLine(record, { version: VERSION, dryRun, told: reported, cause }));
       }
       // Durations vary, so piped output omits them unless the text log was requested.
-      const text = io.stderr.isTerminal || format === 'text' ? tickText(record) : undefined;
+      const text = io.stderr.isTerminal || format === 'text' ? tickTimingText(record) : undefined;
       if (text !== undefined) io.stderr.write(text);
     },
   };

@@ -1,5 +1,4 @@
-import type { LogFormat, TelemetryOptions } from '#app/config/telemetry.ts';
-import { urlProblem } from '#app/config/telemetry.ts';
+import { type LogFormat, type TelemetryOptions, urlProblem } from '#app/config/telemetry.ts';
 import { isOtlpEnabled } from '#app/sinks/otlp-settings.ts';
 import type { CommonFlags, OutputFormat } from '#cli/args/flags.ts';
 import type { Io } from '#cli/io.ts';
@@ -12,7 +11,7 @@ export interface TelemetryFlags extends CommonFlags {
   readonly 'ping-fail'?: string;
 }
 
-/** Drops an invalid URL, which `telemetryProblem` reports. */
+/** Drops an invalid URL, which `telemetryFlagProblem` reports. */
 function usable(url: string | undefined): string | undefined {
   return url === undefined || urlProblem(url) !== undefined ? undefined : url;
 }
@@ -45,7 +44,7 @@ export function isPushEnabled({ pushgateway, ping, pingFail }: TelemetryOptions,
 
 const URL_FLAGS = ['pushgateway', 'ping', 'ping-fail'] as const;
 
-export function telemetryProblem(flags: TelemetryFlags): string | undefined {
+export function telemetryFlagProblem(flags: TelemetryFlags): string | undefined {
   for (const name of URL_FLAGS) {
     const value = flags[name];
     if (value === undefined) continue;

@@ -1,16 +1,14 @@
-import type { TickObserver } from '#app/sinks/sink.ts';
-import { recordTick, sendToSinks } from '#app/sinks/sink.ts';
+import { recordTick, sendToSinks, type TickObserver } from '#app/sinks/sink.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
-import type { Log } from './log.ts';
-import { openLog } from './log.ts';
+import { openLog, type TickLog } from './log.ts';
 import { isPushEnabled, mergeTelemetryOptions, type TelemetryFlags, telemetryOptionsOf } from './options.ts';
 
 /** Runs a tick, and then logs it and sends telemetry. Telemetry never changes the exit code. */
 export async function withTelemetry(
   flags: TelemetryFlags,
   io: Io,
-  tick: (log: Log, observer: TickObserver) => Promise<ExitCode>,
+  tick: (log: TickLog, observer: TickObserver) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   let telemetry = telemetryOptionsOf(flags);
   const log = openLog(flags, io);

@@ -24,18 +24,18 @@ export interface CapturedSearch {
 }
 
 /** The recorded reads of a store, with their results. */
-export interface Recording {
+export interface RecordedReads {
   readonly lists: readonly CapturedList[];
   readonly found: readonly CapturedObject[];
   readonly labelled: readonly CapturedSearch[];
 }
 
 /** The source of the captured objects. Default settings depend on it. */
-export const ORIGINS = ['cluster', 'manifests', 'state'] as const;
-export type Origin = (typeof ORIGINS)[number];
+export const CAPTURE_ORIGINS = ['cluster', 'manifests', 'state'] as const;
+export type Origin = (typeof CAPTURE_ORIGINS)[number];
 
 /** A tick's complete input, from which its decisions can be reproduced offline. */
-export interface Capture extends Recording {
+export interface Capture extends RecordedReads {
   /** The Minutehand version that wrote the capture. */
   readonly program: string;
   readonly now: Instant;

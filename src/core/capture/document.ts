@@ -1,12 +1,12 @@
 import type { LiveObject } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { ListFault, Listing } from '#core/model/observed.ts';
+import type { ListError, Listing } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { CAPTURE_FORMAT, CAPTURE_KIND, type Capture, type CapturedObject, type Origin } from './capture.ts';
 import { type PlacesDocument, toPlacesDocument } from './places.ts';
 import { newRedactor, type Redactor } from './redact.ts';
-import { isSecret, trimLists, trimObject } from './trim.ts';
+import { dropUnrelatedEvents, isSecret, trimManagedFields } from './trim.ts';
 
 interface SourcedDocument {
   readonly object: KubeObject;
@@ -53,14 +53,14 @@ function sourcedDocument(source: SourcedObject, redactor: Redactor): SourcedDocu
   const { object, provisional, assumedCreation } = source;
   const places = toPlacesDocument(source);
   return {
-    object: redactor.object(trimObject(object)),
+    object: redactor.object(trimManagedFields(object)),
     ...(places === undefined ? {} : { places }),
     ...(provisional === undefined ? {} : { provisional }),
     ...(assumedCreation === undefined ? {} : { assumedCreation }),
   };
 }
 
-function faultOf({ reason, server, fix, denied }: ListFault, text: Redactor['text']): ListFault {
+function faultOf({ reason, server, fix, denied }: ListError, text: Redactor['text']): ListError {
   return {
     reason: text(reason),
     ...(server === undefined ? {} : { server: text(server) }),
@@ -102,7 +102,7 @@ function answerDocument(answer: LiveObject, redactor: Redactor): LiveObject {
     case 'found':
       return isSecret(answer.object)
         ? { state: 'failed', reason: 'captures do not include Secrets' }
-        : { state: 'found', object: redactor.object(trimObject(answer.object)) };
+        : { state: 'found', object: redactor.object(trimManagedFields(answer.object)) };
     case 'failed':
       return { state: 'failed', reason: redactor.text(answer.reason) };
     case 'missing':
@@ -130,7 +130,7 @@ export interface RedactedCapture {
  */
 export function toCaptureDocument(capture: Capture, owners: ReadonlySet<string>): RedactedCapture {
   const { program, now, origin, config, findings, failedReads, found, labelled } = capture;
-  const lists = trimLists(capture.lists, owners);
+  const lists = dropUnrelatedEvents(capture.lists, owners);
   const redactor = newRedactor([
     ...[...lists, ...labelled].flatMap(({ listing }) => objectsOf(listing)),
     ...found.flatMap(({ answer }) => (answer.state === 'found' ? [answer.object] : [])),

@@ -59,14 +59,14 @@ function readMark(text: string, document: PlacesDocument): Mark | undefined {
   return key === undefined || value === undefined ? undefined : { key, value };
 }
 
-export function unreadablePlaces(document: PlacesDocument): readonly string[] {
+export function malformedPlaces(document: PlacesDocument): readonly string[] {
   return Object.entries(document.fields).flatMap(([at, text]) =>
     readMark(text, document) === undefined ? [at] : [],
   );
 }
 
 /** Rebuilds the position lookup. A missing field resolves to its nearest parent's key. */
-export function placesFrom(document: PlacesDocument): PlaceOf {
+export function placeLookupFrom(document: PlacesDocument): PlaceOf {
   const markAt = (path: FieldPath): Mark | undefined => {
     const text = document.fields[pointerOf(path)];
     return text === undefined ? undefined : readMark(text, document);

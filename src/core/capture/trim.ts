@@ -19,7 +19,7 @@ function trimEntry({ manager, operation, subresource, fieldsV1 }: ManagedFieldsE
   };
 }
 
-export function trimObject(object: KubeObject): KubeObject {
+export function trimManagedFields(object: KubeObject): KubeObject {
   const { managedFields, ...metadata } = object.metadata;
   if (managedFields === undefined) return object;
   return { ...object, metadata: { ...metadata, managedFields: managedFields.map(trimEntry) } };
@@ -50,7 +50,7 @@ function eventFilter(owners: readonly KubeObject[]): (source: SourcedObject) => 
  * Drops events about objects for which a tick emits none.
  * @param owners the `typeId`s of objects that get events
  */
-export function trimLists(
+export function dropUnrelatedEvents(
   lists: readonly CapturedList[],
   owners: ReadonlySet<string>,
 ): readonly CapturedList[] {

@@ -1,16 +1,16 @@
+import { apiVersionOf, EVENT } from '#core/object/resource.ts';
+import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
 import type {
   AppliedChange,
   AppliedOrder,
   AppliedRetention,
   AppliedSchedule,
   ApplyReport,
-} from '#core/change/applied.ts';
-import { toObjectDocument } from '#core/change/change-document.ts';
-import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import { maskText, newMask } from '#core/change/mask.ts';
-import { toVerdictDocument } from '#core/change/verdict-document.ts';
-import { apiVersionOf, EVENT } from '#core/object/resource.ts';
-import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
+} from './applied.ts';
+import { toObjectDocument } from './change-document.ts';
+import { toDiagnosticDocument } from './diagnostic-document.ts';
+import { maskText, newMask } from './mask.ts';
+import { toVerdictDocument } from './verdict-document.ts';
 
 export interface AppliedChangeDocument {
   readonly verb: AppliedChange['change']['verb'];

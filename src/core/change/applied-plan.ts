@@ -1,6 +1,6 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { entriesOf, LISTS, verdictOf } from './saved-plan.ts';
+import { indexPlanEntries, PLAN_LIST_FIELDS, verdictCodeAndSlot } from './saved-plan.ts';
 
 /** Returns the current status of the object that a plan entry refers to. */
 export type StatusOf = (entry: JsonObject) => Json | undefined;
@@ -28,7 +28,7 @@ function isDone(saved: JsonObject, current: JsonObject | undefined, status: Json
   const writes = changes.filter(({ verb }) => verb === 'apply');
   // Without a status write as evidence, the decision itself must be unchanged.
   return writes.length === 0
-    ? sameValue(verdictOf(saved), verdictOf(current))
+    ? sameValue(verdictCodeAndSlot(saved), verdictCodeAndSlot(current))
     : writes.every(({ fields = {} }) => containsValue(status ?? {}, fields));
 }
 
@@ -38,9 +38,9 @@ function isDone(saved: JsonObject, current: JsonObject | undefined, status: Json
  */
 export function wasApplied(saved: JsonObject, current: JsonObject, statusOf: StatusOf): boolean {
   let any = false;
-  for (const list of LISTS) {
-    const now = entriesOf(current[list]);
-    for (const [id, entry] of entriesOf(saved[list])) {
+  for (const list of PLAN_LIST_FIELDS) {
+    const now = indexPlanEntries(current[list]);
+    for (const [id, entry] of indexPlanEntries(saved[list])) {
       if (changesOf(entry).length === 0) continue;
       any = true;
       if (!isDone(entry, now.get(id), statusOf(entry))) return false;

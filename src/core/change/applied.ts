@@ -1,8 +1,8 @@
-import type { OrderChanges, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Change, OrderChange } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
+import type { OrderChanges, RetentionChanges, ScheduleChanges } from './change-set.ts';
 
 export const CHANGE_STATES = ['done', 'unnecessary', 'failed', 'skipped'] as const;
 

@@ -1,4 +1,3 @@
-import { type Mask, maskSecrets } from '#core/change/mask.ts';
 import type { Change, ChangeReason, OrderChange } from '#core/model/change.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
@@ -6,6 +5,7 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ChangeDocument } from '#schemas/change-set-schema.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import { type FieldDiff, fieldDiffs } from './field-diff.ts';
+import { type Mask, maskSecrets } from './mask.ts';
 
 export function toObjectDocument(apiVersion: string, key: ObjectKey): ObjectDocument {
   const { kind, namespace, name } = key;
@@ -13,7 +13,7 @@ export function toObjectDocument(apiVersion: string, key: ObjectKey): ObjectDocu
 }
 
 /** Converts an object to masked JSON, dropping undefined fields. */
-export function toBody(object: KubeObject, mask: Mask): Json {
+export function toMaskedJson(object: KubeObject, mask: Mask): Json {
   const members = Object.entries(object).filter(([, value]) => value !== undefined);
   return maskSecrets(Object.fromEntries(members) as JsonObject, mask);
 }
@@ -33,7 +33,7 @@ function common(
 export function toChangeDocument(change: Change | OrderChange, mask: Mask): ChangeDocument {
   switch (change.verb) {
     case 'create':
-      return { verb: 'create', ...common(change, change.type), body: toBody(change.object, mask) };
+      return { verb: 'create', ...common(change, change.type), body: toMaskedJson(change.object, mask) };
     case 'delete':
       return {
         verb: 'delete',
@@ -62,7 +62,7 @@ export function toChangeDocument(change: Change | OrderChange, mask: Mask): Chan
       return { verb: 'release', ...common(change, change.type), precondition, finalizers };
     }
     case 'event':
-      return { verb: 'event', ...common(change, EVENT), body: toBody(change.object, mask) };
+      return { verb: 'event', ...common(change, EVENT), body: toMaskedJson(change.object, mask) };
   }
 }
 

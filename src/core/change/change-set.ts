@@ -58,7 +58,7 @@ export interface OrderCounts {
 }
 
 /** Verdict counts sum to the number of schedules, and verb counts to the number of changes. */
-export interface Counts {
+export interface ChangeCounts {
   readonly schedules: number;
   readonly verdicts: Readonly<Partial<Record<VerdictCode, number>>>;
   readonly creates: number;
@@ -81,7 +81,7 @@ export interface ChangeSet {
   readonly retention: readonly RetentionChanges[];
   /** Unfinished orders. */
   readonly works: readonly OrderChanges[];
-  readonly counts: Counts;
+  readonly counts: ChangeCounts;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -90,7 +90,7 @@ export function countChanges(
   retention: readonly RetentionChanges[],
   works: readonly OrderChanges[] = [],
   failedEarlier = 0,
-): Counts {
+): ChangeCounts {
   const verdicts: Partial<Record<VerdictCode, number>> = {};
   const verbs = { create: 0, delete: 0, annotate: 0, apply: 0, event: 0 };
   for (const { verdict, changes } of schedules) {
@@ -131,7 +131,7 @@ function countOrders(works: readonly OrderChanges[], failedEarlier: number): Ord
 }
 
 /** Returns the `keyId` of each object that the owners delete. */
-export function deletedBy(owners: readonly Pick<ScheduleChanges, 'changes'>[]): ReadonlySet<string> {
+export function deletedKeyIds(owners: readonly Pick<ScheduleChanges, 'changes'>[]): ReadonlySet<string> {
   const deleted = new Set<string>();
   for (const { changes } of owners)
     for (const change of changes) if (change.verb === 'delete') deleted.add(keyId(change.key));

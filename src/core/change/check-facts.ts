@@ -1,4 +1,3 @@
-import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
@@ -6,9 +5,10 @@ import { type Observed, typeId } from '#core/model/observed.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { ScheduleChanges } from './change-set.ts';
 
 /** The input of the self-check. It is derived independently of the decision being checked. */
-export interface CheckInput {
+export interface SelfCheckInput {
   readonly observed: Observed;
   readonly kinds: readonly ScheduleKind[];
   readonly settings: Settings;
@@ -18,7 +18,7 @@ export interface CheckInput {
 }
 
 /** Looks up the observed objects that changes refer to. */
-export interface Facts {
+export interface SelfCheckContext {
   readonly settings: Settings;
   readonly kinds: readonly ScheduleKind[];
   readonly drivers: readonly Driver[];
@@ -33,7 +33,13 @@ function identity(key: ObjectKey, uid: string): string {
   return `${keyId(key)}#${uid}`;
 }
 
-export function factsOf({ observed, kinds, settings, drivers = [], besides = [] }: CheckInput): Facts {
+export function checkContextOf({
+  observed,
+  kinds,
+  settings,
+  drivers = [],
+  besides = [],
+}: SelfCheckInput): SelfCheckContext {
   const byType = new Map(kinds.map((kind) => [typeId(kind.resource), kind]));
   const types = new Map(typesOf(kinds, drivers).map((type) => [typeId(type), type]));
   const referents = referentsOf(observed);

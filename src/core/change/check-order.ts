@@ -13,13 +13,13 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import type { OrderChanges } from './change-set.ts';
-import type { Facts } from './check-facts.ts';
+import type { SelfCheckContext } from './check-facts.ts';
 
 interface Case {
   readonly work: OrderChanges;
   readonly order: KubeObject;
   readonly driver: Driver;
-  readonly facts: Facts;
+  readonly facts: SelfCheckContext;
   readonly index: number;
 }
 
@@ -91,7 +91,7 @@ function checkChange(change: OrderChange, context: Case): string[] {
 }
 
 /** An order's changes may affect only the order, its workload and its result. */
-export function checkOrderChanges(work: OrderChanges, facts: Facts): readonly string[] {
+export function checkOrderChanges(work: OrderChanges, facts: SelfCheckContext): readonly string[] {
   const driver = facts.drivers.find(({ id }) => id === work.driver);
   if (driver === undefined) return ['a job with an unknown driver'];
   const order = facts.run(work.key, work.uid);

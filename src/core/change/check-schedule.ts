@@ -1,4 +1,3 @@
-import type { RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { writerOf } from '#core/kind/writer.ts';
 import type { AnnotateChange, ApplyChange, Change, CreateChange, DeleteChange } from '#core/model/change.ts';
@@ -10,7 +9,8 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { Facts } from './check-facts.ts';
+import type { RetentionChanges, ScheduleChanges } from './change-set.ts';
+import type { SelfCheckContext } from './check-facts.ts';
 
 interface Case {
   /** The schedule's changes include a create. */
@@ -19,7 +19,7 @@ interface Case {
   readonly next?: Change | undefined;
   readonly schedule: ScheduleChanges;
   readonly kind: ScheduleKind;
-  readonly facts: Facts;
+  readonly facts: SelfCheckContext;
 }
 
 function checkCreate(change: CreateChange, { schedule, kind }: Case): string[] {
@@ -79,7 +79,7 @@ function markProblems({ reason, marks }: DeleteChange, { rules }: ScheduleKind):
 /** Retention may delete only successful runs, at the version that was read. */
 export function checkRetention(
   { type, key, uid, changes }: RetentionChanges,
-  facts: Facts,
+  facts: SelfCheckContext,
 ): readonly string[] {
   const kind = facts.kinds.find(
     ({ retention }) => retention !== undefined && typeId(retention.resource) === typeId(type),
@@ -110,7 +110,7 @@ function supersededTest(
   { run: type, retention }: ScheduleKind,
   owner: KubeObject,
   deletes: readonly DeleteChange[],
-  { referents }: Facts,
+  { referents }: SelfCheckContext,
 ): (run: KubeObject) => boolean {
   const { namespace, name } = keyOf(owner);
   const deleted = new Set(deletes.map(({ key }) => key.name));
@@ -237,7 +237,11 @@ function targetProblems(changes: readonly Change[], isBackfill: boolean): string
 }
 
 /** Returns the invariants that a schedule's verdict and changes violate. */
-export function checkSchedule(schedule: ScheduleChanges, now: Instant, facts: Facts): readonly string[] {
+export function checkSchedule(
+  schedule: ScheduleChanges,
+  now: Instant,
+  facts: SelfCheckContext,
+): readonly string[] {
   const { key, uid, changes, verdict } = schedule;
   const problems: string[] = [];
   if (verdict.slot !== undefined && verdict.slot > now) problems.push('a verdict on a future slot');

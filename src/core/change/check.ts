@@ -1,31 +1,72 @@
-import type { Settings } from '#core/kind/kind.ts';
+import type { Schedule, Settings } from '#core/kind/kind.ts';
+import { openSchedule } from '#core/kind/open-schedule.ts';
 import { type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
+import type { Observed } from '#core/model/observed.ts';
+import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { type ChangeSet, countChanges, deletedBy } from './change-set.ts';
-import { type CheckInput, type Facts, factsOf } from './check-facts.ts';
-import { checkLanes } from './check-lanes.ts';
+import { type ChangeSet, countChanges, deletedKeyIds, type ScheduleChanges } from './change-set.ts';
+import { checkContextOf, type SelfCheckContext, type SelfCheckInput } from './check-facts.ts';
 import { checkOrderChanges } from './check-order.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
 
-export interface Problem {
+interface Opening {
+  readonly facts: SelfCheckContext;
+  readonly set: ChangeSet;
+  readonly referents: Referents;
+}
+
+function opened(changes: ScheduleChanges, { facts, set, referents }: Opening): Schedule | undefined {
+  const kind = facts.kindOf(changes);
+  const object = facts.schedule(changes.key, changes.uid);
+  if (kind === undefined || object === undefined) return undefined;
+  const { settings } = facts;
+  const read = openSchedule(kind, { object }, { settings, now: set.now, referents });
+  return read.state === 'open' ? read.schedule : undefined;
+}
+
+/** Reports lanes that exceed the per-lane create budget. */
+function checkLanes(
+  set: ChangeSet,
+  facts: SelfCheckContext,
+  { observed, settings: { maxCreatesPerLane } }: { readonly observed: Observed; readonly settings: Settings },
+): readonly string[] {
+  if (maxCreatesPerLane === undefined) return [];
+  const opening = { facts, set, referents: referentsOf(observed) };
+  const counts = new Map<string, { readonly lane: ObjectKey; readonly creates: number }>();
+  for (const changes of set.schedules) {
+    const creates = changes.changes.flatMap((change) => (change.verb === 'create' ? [change.object] : []));
+    const schedule = creates.length === 0 ? undefined : opened(changes, opening);
+    for (const lane of creates.flatMap((object) => schedule?.lanes(object) ?? [])) {
+      const id = keyId(lane);
+      counts.set(id, { lane, creates: (counts.get(id)?.creates ?? 0) + 1 });
+    }
+  }
+  return [...counts.values()]
+    .filter(({ creates }) => creates > maxCreatesPerLane)
+    .map(
+      ({ lane, creates }) => `${creates} creates for ${keyText(lane)}, the budget is ${maxCreatesPerLane}`,
+    );
+}
+
+export interface SelfCheckViolation {
   readonly key?: ObjectKey;
   /** The `keyId` of each schedule or order that caused the violation. Omitted for totals, such as a budget. */
   readonly owners?: readonly string[];
   readonly what: string;
 }
 
-function problemOf(key: ObjectKey, what: string): Problem {
+function problemOf(key: ObjectKey, what: string): SelfCheckViolation {
   return { key, owners: [keyId(key)], what };
 }
 
 /** Recounts the changes instead of trusting the reported counts. */
-function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): Problem[] {
+function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): SelfCheckViolation[] {
   // Orders that failed in earlier ticks are not in the change set, so their count is taken as reported.
   const { failedEarlier } = set.counts.works ?? {};
   const counts = countChanges(set.schedules, set.retention, set.works, failedEarlier);
-  const problems: Problem[] = [];
+  const problems: SelfCheckViolation[] = [];
   if (!sameValue(counts, set.counts)) problems.push({ what: 'counts that do not add up' });
   if (maxCreates !== undefined && counts.creates > maxCreates)
     problems.push({ what: `${counts.creates} creates, the budget is ${maxCreates}` });
@@ -35,9 +76,9 @@ function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): Prob
 }
 
 /** Detects duplicate writes to an object, across all schedules. */
-function checkDuplicates(set: ChangeSet): Problem[] {
+function checkDuplicates(set: ChangeSet): SelfCheckViolation[] {
   const seen = new Map<string, string>();
-  const problems: Problem[] = [];
+  const problems: SelfCheckViolation[] = [];
   function see(id: string, owner: string, key: ObjectKey, what: string): void {
     const first = seen.get(id);
     if (first !== undefined) problems.push({ key, owners: [first, owner], what });
@@ -55,14 +96,14 @@ function checkDuplicates(set: ChangeSet): Problem[] {
 }
 
 /** An order that is deleted in this tick must have no other changes. */
-function checkDeleted({ schedules, retention, works }: ChangeSet): Problem[] {
-  const deleted = deletedBy([...schedules, ...retention]);
+function checkDeleted({ schedules, retention, works }: ChangeSet): SelfCheckViolation[] {
+  const deleted = deletedKeyIds([...schedules, ...retention]);
   const served = works.filter(({ key, changes }) => changes.length > 0 && deleted.has(keyId(key)));
   return served.map(({ key }) => problemOf(key, 'writes for a job that it deletes'));
 }
 
 /** Every invalid order needs an error diagnostic, for the log and `--fail-on invalid`. */
-function checkReported({ works, diagnostics }: ChangeSet): Problem[] {
+function checkReported({ works, diagnostics }: ChangeSet): SelfCheckViolation[] {
   const invalid = works.filter(({ state }) => state === 'invalid');
   if (invalid.length === 0) return [];
   const errors = diagnosticsByObject(diagnostics.filter(({ severity }) => severity === 'error'));
@@ -71,7 +112,7 @@ function checkReported({ works, diagnostics }: ChangeSet): Problem[] {
 }
 
 /** Checks the Backups marked for deletion. If one mark is wrong, all orders that set a mark are blamed. */
-function checkExpiries({ works, now }: ChangeSet, facts: Facts): Problem[] {
+function checkExpiries({ works, now }: ChangeSet, facts: SelfCheckContext): SelfCheckViolation[] {
   const marking = works.filter(({ changes }) =>
     changes.some(({ verb, reason }) => verb === 'annotate' && reason === 'Retention'),
   );
@@ -88,7 +129,10 @@ function checkExpiries({ works, now }: ChangeSet, facts: Facts): Problem[] {
   });
 }
 
-export function toDiagnostic({ key, what }: Problem, why = 'none of the changes are applied'): Diagnostic {
+export function violationDiagnostic(
+  { key, what }: SelfCheckViolation,
+  why = 'none of the changes are applied',
+): Diagnostic {
   return {
     code: 'SelfCheckFailed',
     severity: 'error',
@@ -98,8 +142,8 @@ export function toDiagnostic({ key, what }: Problem, why = 'none of the changes 
   };
 }
 
-export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[] {
-  const facts = factsOf(input);
+export function findViolations(set: ChangeSet, input: SelfCheckInput): readonly SelfCheckViolation[] {
+  const facts = checkContextOf(input);
   const problems = set.schedules.flatMap((schedule) =>
     checkSchedule(schedule, set.now, facts).map((what) => problemOf(schedule.key, what)),
   );
@@ -107,7 +151,7 @@ export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[
     problems.push(...checkRetention(one, facts).map((what) => problemOf(one.key, what)));
   for (const one of set.works)
     problems.push(...checkOrderChanges(one, facts).map((what) => problemOf(one.key, what)));
-  problems.push(...checkLanes(set, facts, input).map((what): Problem => ({ what })));
+  problems.push(...checkLanes(set, facts, input).map((what): SelfCheckViolation => ({ what })));
   problems.push(
     ...checkReported(set),
     ...checkDeleted(set),
@@ -118,6 +162,6 @@ export function problemsIn(set: ChangeSet, input: CheckInput): readonly Problem[
 }
 
 /** The self-check that runs before every apply. Any problem is a bug in Minutehand. */
-export function checkChangeSet(set: ChangeSet, input: CheckInput): readonly Diagnostic[] {
-  return problemsIn(set, input).map((problem) => toDiagnostic(problem));
+export function checkChangeSet(set: ChangeSet, input: SelfCheckInput): readonly Diagnostic[] {
+  return findViolations(set, input).map((problem) => violationDiagnostic(problem));
 }

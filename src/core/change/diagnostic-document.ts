@@ -1,7 +1,7 @@
-import { maskText, newMask } from '#core/change/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { toKeyDocument } from './key-document.ts';
+import { maskText, newMask } from './mask.ts';
 
 export function toDiagnosticDocument(diagnostic: Diagnostic): DiagnosticDocument {
   const { code, severity, what, why, fix, object, path, place } = diagnostic;

@@ -1,8 +1,3 @@
-import { toChangeDocument, toObjectDocument } from '#core/change/change-document.ts';
-import type { ChangeSet, OrderChanges, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
-import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import { newMask } from '#core/change/mask.ts';
-import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type {
@@ -10,6 +5,11 @@ import type {
   OrderChangesDocument,
   ScheduleDocument,
 } from '#schemas/change-set-schema.ts';
+import { toChangeDocument, toObjectDocument } from './change-document.ts';
+import type { ChangeSet, OrderChanges, RetentionChanges, ScheduleChanges } from './change-set.ts';
+import { toDiagnosticDocument } from './diagnostic-document.ts';
+import { newMask } from './mask.ts';
+import { toVerdictDocument } from './verdict-document.ts';
 
 function toOwnerDocument({
   type,
@@ -46,7 +46,7 @@ function toOrderChangesDocument(work: OrderChanges): OrderChangesDocument {
   };
 }
 
-export function toDocument(set: ChangeSet): ChangeSetDocument {
+export function toChangeSetDocument(set: ChangeSet): ChangeSetDocument {
   const { formatVersion, now, graceSeconds, schedules, retention, works, counts, diagnostics } = set;
   return {
     formatVersion,

@@ -1,10 +1,10 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import { type ChangeSet, countChanges, type ScheduleChanges } from './change-set.ts';
-import { problemsIn, toDiagnostic } from './check.ts';
-import type { CheckInput } from './check-facts.ts';
+import { findViolations, violationDiagnostic } from './check.ts';
+import type { SelfCheckInput } from './check-facts.ts';
 
-export interface SoundPart {
+export interface SafeChanges {
   /** Undefined if nothing may be applied. */
   readonly changeSet: ChangeSet | undefined;
   readonly problems: readonly Diagnostic[];
@@ -43,14 +43,14 @@ function withoutBlamed(set: ChangeSet, blamed: ReadonlySet<string>): ChangeSet {
  * Removes the schedules and orders that fail the self-check, so that the others can proceed. Nothing is
  * applied if a problem has no owner or the remainder still fails.
  */
-export function dropUnsafeChanges(set: ChangeSet, input: CheckInput): SoundPart {
-  const problems = problemsIn(set, input);
+export function dropUnsafeChanges(set: ChangeSet, input: SelfCheckInput): SafeChanges {
+  const problems = findViolations(set, input);
   if (problems.length === 0) return { changeSet: set, problems: [] };
   const blamed = new Set(problems.flatMap(({ owners = [] }) => owners));
   const rest = withoutBlamed(set, blamed);
   const isApart =
-    problems.every(({ owners }) => owners !== undefined) && problemsIn(rest, input).length === 0;
+    problems.every(({ owners }) => owners !== undefined) && findViolations(rest, input).length === 0;
   return isApart
-    ? { changeSet: rest, problems: problems.map((one) => toDiagnostic(one, OTHERS_GO_ON)) }
-    : { changeSet: undefined, problems: problems.map((one) => toDiagnostic(one)) };
+    ? { changeSet: rest, problems: problems.map((one) => violationDiagnostic(one, OTHERS_GO_ON)) }
+    : { changeSet: undefined, problems: problems.map((one) => violationDiagnostic(one)) };
 }

@@ -13,7 +13,7 @@ export interface SavedPlan {
   readonly document: JsonObject;
 }
 
-export type ReadPlan =
+export type SavedPlanResult =
   | { readonly state: 'read'; readonly plan: SavedPlan }
   /** An unsupported format version. */
   | { readonly state: 'otherFormat'; readonly version: string }
@@ -21,7 +21,7 @@ export type ReadPlan =
 
 const FORMAT: ChangeSetDocument['formatVersion'] = 1;
 
-export function readPlan(value: unknown): ReadPlan {
+export function parseSavedPlan(value: unknown): SavedPlanResult {
   if (!isObject(value)) return { state: 'noPlan', what: 'it is not a JSON object' };
   const { formatVersion, now } = value;
   const isLike = formatVersion !== undefined && value.changeSet === undefined;
@@ -34,17 +34,17 @@ export function readPlan(value: unknown): ReadPlan {
   return { state: 'read', plan: { now: at, document: value } };
 }
 
-export const LISTS = ['schedules', 'retention', 'works'] as const;
+export const PLAN_LIST_FIELDS = ['schedules', 'retention', 'works'] as const;
 const TOP = ['now', 'graceSeconds'] as const;
 
-export type Entries = ReadonlyMap<string, JsonObject>;
+export type PlanEntries = ReadonlyMap<string, JsonObject>;
 
 function nameOf({ kind, namespace, name }: JsonObject): string {
   const text = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
   return `${text(kind)} ${namespace === undefined ? '' : `${text(namespace)}/`}${text(name)}`;
 }
 
-export function entriesOf(list: Json | undefined): Entries {
+export function indexPlanEntries(list: Json | undefined): PlanEntries {
   const entries = Array.isArray(list) ? list.filter(isObject) : [];
   return new Map(entries.map((entry) => [`${String(entry.apiVersion)} ${nameOf(entry)}`, entry]));
 }
@@ -66,7 +66,7 @@ function slotOf({ verdict }: JsonObject): Json | undefined {
   return isObject(verdict) ? verdict.slot : undefined;
 }
 
-export function verdictOf(entry: JsonObject): Json {
+export function verdictCodeAndSlot(entry: JsonObject): Json {
   return [codeOf(entry) ?? null, slotOf(entry) ?? null];
 }
 
@@ -138,9 +138,9 @@ function pick(value: Json | undefined, names: readonly string[]): JsonObject {
 }
 
 /** Changes are compared whole, because a new field in one may alter the write. */
-function comparableEntries(list: Json = []): Entries {
+function comparableEntries(list: Json = []): PlanEntries {
   return new Map(
-    [...entriesOf(withoutProse(list))].map(([id, entry]) => [
+    [...indexPlanEntries(withoutProse(list))].map(([id, entry]) => [
       id,
       {
         ...pick(entry, [...ENTRY_FIELDS, 'changes']),
@@ -155,7 +155,7 @@ function comparableEntries(list: Json = []): Entries {
  * agree. Diagnostics, events, counts and wording are ignored.
  */
 export function planDifferences(saved: JsonObject, current: JsonObject): readonly string[] {
-  const lists = LISTS.flatMap((list) => {
+  const lists = PLAN_LIST_FIELDS.flatMap((list) => {
     const before = comparableEntries(saved[list]);
     const after = comparableEntries(current[list]);
     return [...new Set([...before.keys(), ...after.keys()])].sort(compareText).flatMap((id) => {

@@ -1,9 +1,9 @@
-import { maskText, newMask } from '#core/change/mask.ts';
-import type { OlderSlots, Verdict } from '#core/model/verdict.ts';
+import type { SkippedSlots, Verdict } from '#core/model/verdict.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { VerdictDocument } from '#schemas/schema-parts.ts';
+import { maskText, newMask } from './mask.ts';
 
-function toOlder({ count, oldest }: OlderSlots): { readonly count: number; readonly oldest: string } {
+function toOlder({ count, oldest }: SkippedSlots): { readonly count: number; readonly oldest: string } {
   return { count, oldest: formatInstant(oldest) };
 }
 

@@ -1,7 +1,7 @@
 import type { Decision } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { Run } from '#core/run/phase.ts';
-import type { Unmet } from '#core/run/plan.ts';
+import type { UnmetTarget } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -95,13 +95,13 @@ function firedVerdict(decision: Decision & { readonly state: 'fire' }): Verdict 
   const { creates, existing, unmet, plan, owed } = decision;
   const started = [...names(existing), ...creates.map(({ key }) => key.name)];
   const { runs = started, code } = unmetVerdict(unmet);
-  const details = [...new Set([...unmet.map(unmetText), ...plan.omitted.map(({ what }) => what)])];
+  const details = [...new Set([...unmet.map(unmetTargetText), ...plan.omitted.map(({ what }) => what)])];
   const detail = details.length === 0 ? {} : { detail: details.join('; ') };
   return { code, ...dueFields(owed), ...(runs.length === 0 ? {} : { runs }), ...detail };
 }
 
 /** A partly started slot takes its verdict from the remaining targets. */
-function unmetVerdict(unmet: readonly Unmet[]): Pick<Verdict, 'code' | 'runs'> {
+function unmetVerdict(unmet: readonly UnmetTarget[]): Pick<Verdict, 'code' | 'runs'> {
   const taken = unmet.flatMap((one) => (one.state === 'taken' ? [one.name] : []));
   if (taken.length > 0) return { code: 'conflict', runs: taken };
   const blocked = unmet.find((one) => one.state === 'blocked');
@@ -111,7 +111,7 @@ function unmetVerdict(unmet: readonly Unmet[]): Pick<Verdict, 'code' | 'runs'> {
   return { code: unmet.length > 0 ? 'deferred' : 'fired' };
 }
 
-export function unmetText(unmet: Unmet): string {
+export function unmetTargetText(unmet: UnmetTarget): string {
   switch (unmet.state) {
     case 'taken':
       return `the name ${unmet.name} is taken`;

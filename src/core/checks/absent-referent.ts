@@ -4,7 +4,7 @@ import type { FieldPath } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
-export interface Pointer {
+export interface ReferentField {
   readonly type: Pick<ResourceType, 'group' | 'kind'>;
   /** Empty for a cluster-scoped object. */
   readonly namespace: string;
@@ -15,7 +15,7 @@ export interface Pointer {
 }
 
 /** Builds a `ResourceType` with dummy fields, because referent lookups use only the group and kind. */
-export function lookUpType({ group, kind }: Pointer['type']): ResourceType {
+export function typeForLookup({ group, kind }: ReferentField['type']): ResourceType {
   return { group, kind, version: '', plural: '', singular: '', shortNames: [], namespaced: true };
 }
 
@@ -23,9 +23,9 @@ export function lookUpType({ group, kind }: Pointer['type']): ResourceType {
  * Reports a reference to an object that is not in the input. It may exist elsewhere, so this is a warning
  * only if the input has other objects of that kind.
  */
-export function absentReferent(pointer: Pointer, referents: Referents): readonly Finding[] {
+export function absentReferent(pointer: ReferentField, referents: Referents): readonly Finding[] {
   const { namespace, name, path, why } = pointer;
-  const type = lookUpType(pointer.type);
+  const type = typeForLookup(pointer.type);
   if (referents.find(type, namespace, name).state !== 'missing') return [];
   const others = referents.inNamespace(type, namespace);
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];

@@ -24,7 +24,7 @@ export function deadlineWarnings(
 }
 
 /** Warns about a short TTL. Until the status records a slot, its run is the only evidence that it ran. */
-export function lifetimeWarnings(ttl: unknown, path: FieldPath): Finding[] {
+export function shortTtlWarnings(ttl: unknown, path: FieldPath): Finding[] {
   if (typeof ttl !== 'number' || ttl >= SHORT_TTL) return [];
   return [
     {

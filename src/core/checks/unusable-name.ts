@@ -10,7 +10,7 @@ function isSegment(name: string): boolean {
 }
 
 /** Reports a name that the API server rejects for every kind. */
-export function unusableName(name: string): Finding | undefined {
+export function invalidNameFinding(name: string): Finding | undefined {
   if (isSegment(name)) return undefined;
   return {
     code: 'InvalidMetadata',

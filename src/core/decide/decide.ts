@@ -4,16 +4,15 @@ import type { BaseSchedule, Decision, ScheduleKind } from '#core/kind/kind.ts';
 import type { CreateChange } from '#core/model/change.ts';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
-import { activeRuns, decideGate } from '#core/run/concurrency.ts';
+import { activeRuns, decideConcurrency } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { PlannedRun, RunPlan } from '#core/run/plan.ts';
 import { type DueSlots, decideSlot, type LatenessRule, type SlotDecision } from '#core/slot/decide-slot.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { compileTiming, type Timing, type TimingInput } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { DecideInput } from './census.ts';
-import { type Census, takeCensus } from './census.ts';
-import { replacements } from './delete-run.ts';
+import { planReplacementDeletes } from './delete-run.ts';
+import { classifySlotRuns, type DecideInput, type SlotRunStates } from './slot-runs.ts';
 
 export function timingInput(
   { timing }: Pick<BaseSchedule, 'timing'>,
@@ -85,7 +84,7 @@ type DueOrExpired = DueSlots & { readonly state: 'due' | 'expired' };
 function decideDue(input: DecideInput, timing: Timing, owed: DueOrExpired): Decision {
   const { schedule } = input;
   const plan = schedule.planRuns(owed.slot, timing);
-  const census = takeCensus(input, plan, owed.slot);
+  const census = classifySlotRuns(input, plan, owed.slot);
   const { existing, unmet, missing } = census;
   if (missing.length + unmet.length === 0 && existing.length > 0)
     return { state: 'done', timing, owed, plan, runs: existing };
@@ -106,7 +105,7 @@ interface Due {
   readonly timing: Timing;
   readonly owed: DueSlots;
   readonly plan: RunPlan;
-  readonly census: Census;
+  readonly census: SlotRunStates;
 }
 
 /** The runs from before a handover that `Replace` must wait for. */
@@ -124,7 +123,7 @@ function applyConcurrencyPolicy(input: DecideInput, { timing, owed, plan, census
   const own = schedule.pin?.besideOwn === true ? [] : runs;
   const native = irreplaceableRuns(input);
   const { slot } = owed;
-  const gate = decideGate({
+  const gate = decideConcurrency({
     policy: schedule.concurrency,
     slot,
     runs: own,
@@ -137,7 +136,7 @@ function applyConcurrencyPolicy(input: DecideInput, { timing, owed, plan, census
   if (missing.length === 0) return { state: unmet.length > 0 ? 'blocked' : 'empty', timing, owed, plan };
   const blocker = schedule.blocker?.();
   if (blocker !== undefined) return { state: 'blocked', timing, owed, plan: { ...plan, blocked: [blocker] } };
-  const victims = replacements(input, gate.victims);
+  const victims = planReplacementDeletes(input, gate.victims);
   if (typeof victims === 'string')
     return { state: 'blocked', timing, owed, plan: withBlocker(plan, victims) };
   const creates = missing.map((planned) => createOf(kind, planned, slot));

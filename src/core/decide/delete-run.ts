@@ -1,6 +1,5 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import type { DeleteChange, DeleteReason } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import { type DeleteChange, type DeleteReason, preconditionOf } from '#core/model/change.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
 import { isControlledBy } from '#core/object/owner.ts';
@@ -24,7 +23,7 @@ export function deleteRun(
 }
 
 /** Plans the deletes for Replace, each workload before its run. Returns a message if a workload is unreadable. */
-export function replacements(
+export function planReplacementDeletes(
   { kind, referents }: { readonly kind: ScheduleKind; readonly referents: Referents },
   victims: readonly Run[],
 ): readonly DeleteChange[] | string {

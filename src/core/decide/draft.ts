@@ -1,15 +1,15 @@
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
-import { unusableName } from '#core/checks/unusable-name.ts';
+import { invalidNameFinding } from '#core/checks/unusable-name.ts';
 import { handoverAdvice } from '#core/kind/handover.ts';
 import type { Decision, Finding, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { leftoverMarks } from '#core/kind/leftover-marks.ts';
+import { removeLeftoverMarkers } from '#core/kind/leftover-marks.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
-import { provedSlot, readRuns } from '#core/kind/read-runs.ts';
-import { leftUnrecorded, recordedChange } from '#core/kind/unrecorded.ts';
+import { latestUnrecordedSlot, readRuns } from '#core/kind/read-runs.ts';
+import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
 import { writerOf } from '#core/kind/writer.ts';
 import {
-  gapIn,
+  incompleteReason,
   isDeferred,
   type Listing,
   listingOf,
@@ -21,18 +21,18 @@ import { coversSchedule } from '#core/model/partial-listing.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { outlivedRuns, surplusRuns } from '#core/run/history.ts';
+import { runsOverHistoryLimit, runsPastTtl } from '#core/run/history.ts';
 import type { Run } from '#core/run/phase.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
-import { rangeOf, type SlotRange } from '#core/slot/range.ts';
+import { possibleSlotRange, type SlotRange } from '#core/slot/range.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { decide, timingInput } from './decide.ts';
 import { deleteRun } from './delete-run.ts';
 import { timingOf } from './entry-timing.ts';
 import { isIndependentOfRuns } from './quiet.ts';
 import type { Entry, Settlement } from './settle.ts';
-import { stillDue } from './still-due.ts';
+import { slotStillDue } from './still-due.ts';
 
 export interface ReconcileInput {
   readonly observed: Observed;
@@ -65,9 +65,9 @@ export type Draft =
       /** The status and events, if already computed. */
       readonly settlement?: Settlement;
     }
-  | Finished;
+  | VerdictDraft;
 
-export interface Finished {
+export interface VerdictDraft {
   readonly state: 'verdict';
   readonly source: SourcedObject;
   readonly kind: ScheduleKind;
@@ -108,7 +108,7 @@ function indexAll(input: ReconcileInput): ReadonlyMap<string, RunIndex | string>
         indexes.set(
           typeId(run),
           input.indexes?.get(typeId(run)) ??
-            indexRuns(listing.objects, runKeys, (namespace) => gapIn(listing, namespace)),
+            indexRuns(listing.objects, runKeys, (namespace) => incompleteReason(listing, namespace)),
         );
         break;
       case 'absent':
@@ -141,7 +141,7 @@ function known(source: SourcedObject, context: KindContext): Draft | undefined {
 
 function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
   const { settings, now, referents } = context;
-  const unusable = unusableName(source.object.metadata.name);
+  const unusable = invalidNameFinding(source.object.metadata.name);
   if (unusable !== undefined) return invalidDraft(kind, source, [unusable]);
   const writer = writerOf(kind, source.object, settings);
   const opened = openSchedule(kind, source, { settings, now, referents });
@@ -156,7 +156,7 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   }
   const runs = readRuns(index, schedule.ownKeys, schedule.readRun);
   const others = (): readonly Run[] => readRuns(index, schedule.otherKeys(), schedule.readOther);
-  const proved = provedSlot(schedule, runs);
+  const proved = latestUnrecordedSlot(schedule, runs);
   const graceSeconds = writer.state === 'ours' ? settings.graceSeconds : 0;
   const base = { kind, schedule, runs, others, proved, index, referents, graceSeconds, now };
   const decision = decide(context.extend === undefined ? base : { ...base, extend: context.extend });
@@ -173,7 +173,7 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
     cleanups: NOTHING,
   };
   if (runsUnread && !isIndependentOfRuns(decision)) {
-    return needingRuns(kind, source, schedule.findings);
+    return runsUnreadDraft(kind, source, schedule.findings);
   }
   if (writer.state === 'observed') {
     const verdict: Verdict = { code: 'observed', actor: writer.actor, foreseen: verdictOf(decision) };
@@ -222,19 +222,19 @@ function rangeOfEntry(
   extend: ExtendedDays | undefined,
 ): SlotRange | undefined {
   const timing = timingOf(decision);
-  return timing === undefined ? undefined : rangeOf(timingInput(schedule, extend), timing);
+  return timing === undefined ? undefined : possibleSlotRange(timingInput(schedule, extend), timing);
 }
 
 /** Returns an `unreadable` verdict for a schedule whose runs were not read. An unread list must not count as empty. */
-export function needingRuns(
+export function runsUnreadDraft(
   kind: ScheduleKind,
   source: SourcedObject,
   findings: readonly Finding[],
-): Finished {
+): VerdictDraft {
   return { ...unreadableDraft(kind, source, NOT_IN_THIS_TICK, findings), needsRuns: true };
 }
 
-function invalidDraft(kind: ScheduleKind, source: SourcedObject, findings: readonly Finding[]): Finished {
+function invalidDraft(kind: ScheduleKind, source: SourcedObject, findings: readonly Finding[]): VerdictDraft {
   return { state: 'verdict', source, kind, verdict: { code: 'invalid' }, findings };
 }
 
@@ -243,7 +243,7 @@ function unreadableDraft(
   source: SourcedObject,
   detail: string,
   findings: readonly Finding[] = [],
-): Finished {
+): VerdictDraft {
   return { state: 'verdict', source, kind, verdict: { code: 'unreadable', detail }, findings };
 }
 
@@ -276,11 +276,11 @@ function withRemovals(entry: Entry, now: Instant): Entry {
   const { kind, schedule, runs } = entry;
   if (runs.length === 0) return entry;
   if (kind.rules.prunes === 'whileValid' && STOPPED.includes(entry.decision.state)) return entry;
-  const owed = stillDue(entry.decision);
-  const surplus = judgedOnly(schedule, runs, surplusRuns(schedule.history, runs)).filter(
+  const owed = slotStillDue(entry.decision);
+  const surplus = judgedOnly(schedule, runs, runsOverHistoryLimit(schedule.history, runs)).filter(
     ({ slot }) => owed === undefined || slot !== owed,
   );
-  const outlived = outlivedRuns(runs, now).filter((run) => !surplus.includes(run));
+  const outlived = runsPastTtl(runs, now).filter((run) => !surplus.includes(run));
   return {
     ...entry,
     removed: [...surplus, ...outlived],
@@ -289,8 +289,8 @@ function withRemovals(entry: Entry, now: Instant): Entry {
       ...outlived.map((run) => deleteRun(kind, run, 'TimeToLive')),
     ],
     cleanups: [
-      ...leftoverMarks(kind, runs),
-      ...leftUnrecorded(runs, owed).map((run) => recordedChange(kind, run)),
+      ...removeLeftoverMarkers(kind, runs),
+      ...leftoverUnrecordedRuns(runs, owed).map((run) => markRecordedChange(kind, run)),
     ],
   };
 }

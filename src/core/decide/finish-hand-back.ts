@@ -1,4 +1,4 @@
-import { leftUnrecorded, recordedChange } from '#core/kind/unrecorded.ts';
+import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
 import type { Change } from '#core/model/change.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type Entry, plannedOutcomes, settle } from './settle.ts';
@@ -14,6 +14,6 @@ export function finishHandBack(entry: Entry, now: Instant): readonly Change[] {
   if (handover === undefined) return [];
   const isStalled = decision.state === 'done' && proved !== undefined && handover.activeField !== undefined;
   const status = isStalled ? settle(entry, plannedOutcomes(entry), now).status : undefined;
-  const left = leftUnrecorded(runs, status === undefined ? proved : undefined);
-  return [...(status === undefined ? [] : [status]), ...left.map((run) => recordedChange(kind, run))];
+  const left = leftoverUnrecordedRuns(runs, status === undefined ? proved : undefined);
+  return [...(status === undefined ? [] : [status]), ...left.map((run) => markRecordedChange(kind, run))];
 }

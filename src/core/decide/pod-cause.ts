@@ -5,12 +5,11 @@ import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { latestOf } from '#core/time/instant.ts';
+import { type Instant, latestOf } from '#core/time/instant.ts';
 import { createdAt } from './stuck-run.ts';
 
 /** The reason why a run's pod has failed or makes no progress. */
-export interface Cause {
+export interface PodCause {
   /**
    * `blocked`: the pod cannot be created or started. `waiting`: it lacks a node or a volume, which often passes.
    * `failed`: a container failed. `hung`, `lingering`: one container has failed or finished, and another keeps the pod alive.
@@ -101,7 +100,7 @@ function tickSummary(log: string): string | undefined {
   return /"msg":"(tick (?:[^"\\]|\\.)*)","type":"tick"/.exec(log)?.[1]?.replace(/\\(["\\])/g, '$1');
 }
 
-function containerCause(pod: KubeObject): Cause | undefined {
+function containerCause(pod: KubeObject): PodCause | undefined {
   const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
   const blocked = containers.find(({ waiting }) => !PASSING.includes(textMember(waiting, 'reason') ?? ''));
   if (blocked !== undefined)
@@ -131,7 +130,7 @@ function containerCause(pod: KubeObject): Cause | undefined {
 }
 
 /** Diagnoses a pod. Returns undefined if it has succeeded, is running normally or is starting without an error. */
-export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): Cause | undefined {
+export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): PodCause | undefined {
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
   if (phase === 'Succeeded') return undefined;
   // An eviction also kills the containers.
@@ -173,7 +172,7 @@ export function jobCause(
   job: string,
   pods: readonly KubeObject[],
   events: readonly KubeObject[],
-): Cause | undefined {
+): PodCause | undefined {
   const live = pods.filter(isLivePod);
   const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
   const [cause] = (live.length > 0 ? live : pods)
@@ -197,12 +196,12 @@ export function jobCause(
 }
 
 /** Formats a cause and its log command for a status message. */
-export function causeText({ text, logs }: Pick<Cause, 'text' | 'logs'>): string {
+export function causeText({ text, logs }: Pick<PodCause, 'text' | 'logs'>): string {
   return logs === undefined ? text : `${text}; see ${logs}`;
 }
 
 /** The inverse of `causeText`, also for a longer message that ends with a cause. */
-export function splitLogs(message: string): Pick<Cause, 'text' | 'logs'> {
+export function splitLogs(message: string): Pick<PodCause, 'text' | 'logs'> {
   const [, text, logs] =
     /^(.*); see (kubectl logs -n [\w.-]+ [\w.-]+ -c [\w-]+(?: --previous)?)$/s.exec(message) ?? [];
   return text === undefined || logs === undefined ? { text: message } : { text, logs };

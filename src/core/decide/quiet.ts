@@ -1,6 +1,6 @@
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Decision, ScheduleKind } from '#core/kind/kind.ts';
-import { mayLoseRuns } from '#core/kind/unrecorded.ts';
+import { nativeControllerMayPrune } from '#core/kind/unrecorded.ts';
 import type { Entry, Settlement } from './settle.ts';
 
 /** Whether the decision is independent of runs. If no slot is due, a run cannot make one due. */
@@ -38,11 +38,11 @@ function isInDoubt({ rules }: ScheduleKind, decision: Decision): boolean {
 function mayHideRun(entry: Entry): boolean {
   const { anchor, anchorFrom, recordedSuccess = 0, object } = entry.schedule;
   const isAwaited = anchorFrom === 'status' && recordedSuccess < anchor;
-  return isAwaited && mayLoseRuns(entry) && isHandedOver(entry.kind, object);
+  return isAwaited && nativeControllerMayPrune(entry) && isHandedOver(entry.kind, object);
 }
 
 /** Whether a decision made without runs changes nothing. A recorded active run counts as a change. */
-export function isQuiet(entry: Entry, { status }: Settlement): boolean {
+export function canSkipReadingRuns(entry: Entry, { status }: Settlement): boolean {
   const { kind, decision } = entry;
   return (
     isIndependentOfRuns(decision) && status === undefined && !isInDoubt(kind, decision) && !mayHideRun(entry)

@@ -2,8 +2,13 @@ import { eventChange } from '#core/change/event.ts';
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { writableFields } from '#core/kind/handover.ts';
 import type { Decision, Finding, Outcomes, Schedule, ScheduleKind, Settled } from '#core/kind/kind.ts';
-import type { AnnotateChange, ApplyChange, Change, DeleteChange } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import {
+  type AnnotateChange,
+  type ApplyChange,
+  type Change,
+  type DeleteChange,
+  preconditionOf,
+} from '#core/model/change.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -3,7 +3,7 @@ import type { CreateOutcome } from '#core/run/outcome.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** Whether all runs of a fired slot exist. */
-export function isComplete(
+export function allRunsExist(
   { creates, unmet }: Extract<Decision, { readonly state: 'fire' }>,
   outcomes: readonly CreateOutcome[],
 ): boolean {
@@ -21,7 +21,7 @@ export function isComplete(
  * again.
  * @param outcomes the results of its creates; if omitted, all are assumed to succeed
  */
-export function stillDue(decision: Decision, outcomes?: readonly CreateOutcome[]): Instant | undefined {
+export function slotStillDue(decision: Decision, outcomes?: readonly CreateOutcome[]): Instant | undefined {
   switch (decision.state) {
     case 'held':
     case 'blocked':
@@ -30,7 +30,8 @@ export function stillDue(decision: Decision, outcomes?: readonly CreateOutcome[]
     case 'deferred':
       return decision.owed.slot;
     case 'fire': {
-      const complete = outcomes === undefined ? decision.unmet.length === 0 : isComplete(decision, outcomes);
+      const complete =
+        outcomes === undefined ? decision.unmet.length === 0 : allRunsExist(decision, outcomes);
       return complete ? undefined : decision.owed.slot;
     }
     case 'deleting':

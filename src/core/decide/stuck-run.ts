@@ -5,11 +5,10 @@ import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { firstAfter } from '#core/slot/search.ts';
-import { unbound } from '#core/slot/timing.ts';
+import { withoutLowerBound } from '#core/slot/timing.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { later } from '#core/time/instant.ts';
+import { type Instant, later } from '#core/time/instant.ts';
 
 /** How long a run may be pending, terminating or past its schedule's next slot. */
 export const STUCK_SECONDS = 3600;
@@ -33,7 +32,7 @@ export function startOfRun({ object, slot, startedAt }: Run): Instant | undefine
 }
 
 /** Returns the duration in seconds of the longest successful run, if any. */
-export function longestSuccess(runs: readonly Run[]): number | undefined {
+export function longestSuccessSeconds(runs: readonly Run[]): number | undefined {
   const durations = runs.flatMap((run) =>
     run.phase === 'succeeded' && run.finishedAt !== undefined
       ? run.finishedAt - (startOfRun(run) ?? run.finishedAt)
@@ -91,8 +90,8 @@ export function warnIfStuck(
   { decision, runs, now }: SettleInput,
 ): Settled {
   if (decision.state !== 'held') return settled;
-  const next = (after: Instant) => firstAfter(unbound(decision.timing), after);
-  const stuck = findStuckRun(decision.by, { object, usual: longestSuccess(runs), next }, now);
+  const next = (after: Instant) => firstAfter(withoutLowerBound(decision.timing), after);
+  const stuck = findStuckRun(decision.by, { object, usual: longestSuccessSeconds(runs), next }, now);
   // A run in an unknown phase has its own warning.
   if (!stuck || stuck.run.phase === 'unknown') return settled;
   const what = `${stuck.message} and blocks new runs`;

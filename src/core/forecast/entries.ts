@@ -13,12 +13,12 @@ export interface EntryList {
   readonly entries: ReadonlyMap<string, AnyEntry>;
 }
 
-export function ifDecided(entry: AnyEntry | undefined): Entry | undefined {
+export function asDecidedEntry(entry: AnyEntry | undefined): Entry | undefined {
   return entry?.decision === undefined ? undefined : entry;
 }
 
 export function decidedEntry({ entries }: EntryList, key: ObjectKey): Entry | undefined {
-  return ifDecided(entries.get(keyId(key)));
+  return asDecidedEntry(entries.get(keyId(key)));
 }
 
 export function decidedEntries({ entries }: EntryList): readonly Entry[] {

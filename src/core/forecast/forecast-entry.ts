@@ -8,9 +8,8 @@ import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
-import { rangeOf } from '#core/slot/range.ts';
-import type { CompiledTrigger } from './triggers.ts';
-import { mergedSlots } from './triggers.ts';
+import { possibleSlotRange } from '#core/slot/range.ts';
+import { type CompiledTrigger, mergedSlots } from './triggers.ts';
 /** An evaluated object of a forecast-only kind. */
 export interface ForecastEntry {
   readonly kind: ForecastKind;
@@ -45,7 +44,7 @@ function compileTrigger(
     return { findings: findings.map((finding) => ({ ...finding, severity: 'warning' })) };
   }
   const isSeedKnown = provisional !== true && trigger.timing.seed !== undefined;
-  const range = isSeedKnown ? undefined : rangeOf(timingInput(trigger, extend), timing);
+  const range = isSeedKnown ? undefined : possibleSlotRange(timingInput(trigger, extend), timing);
   return {
     usable: { ...trigger, compiled: range?.first ?? timing, range },
     findings: timingFindings(trigger, { state: 'waiting', timing, next: undefined }),

@@ -5,7 +5,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { DstNote } from '#core/slot/notes.ts';
 import { baseSlotOf, latestAtOrBefore } from '#core/slot/search.ts';
-import { type Timing, unbound } from '#core/slot/timing.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
 import { type EntryList, triggersOf } from './entries.ts';
@@ -45,8 +45,8 @@ export function forecast(
 }
 
 /** Returns the latest slots up to an instant, newest first, regardless of the anchor. */
-export function lookBack(trigger: CompiledTrigger, upTo: Instant, count: number): readonly ForecastSlot[] {
-  const compiled = unbound(trigger.compiled);
+export function pastSlots(trigger: CompiledTrigger, upTo: Instant, count: number): readonly ForecastSlot[] {
+  const compiled = withoutLowerBound(trigger.compiled);
   const triggers = [{ ...trigger, compiled }];
   const slots: TriggerSlot[] = [];
   let slot = latestAtOrBefore(compiled, upTo);
@@ -152,11 +152,11 @@ export function forecastSchedules(
       observed: schedule.verdict.code === 'observed',
       slots,
     };
-    return slots.length > 0 ? found : { ...found, why: whyNone(schedule, timing) };
+    return slots.length > 0 ? found : { ...found, why: emptyForecastReason(schedule, timing) };
   });
 }
 
-export function whyNone({ verdict }: ScheduleChanges, timing: Timing | undefined): string {
+export function emptyForecastReason({ verdict }: ScheduleChanges, timing: Timing | undefined): string {
   const { code, detail, next } = effectiveVerdict(verdict);
   if (timing !== undefined && code !== 'invalid')
     return next === undefined ? 'no further slot' : 'none within this time';

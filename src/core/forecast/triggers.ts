@@ -1,21 +1,18 @@
 import type { Trigger } from '#core/kind/forecast-kind.ts';
-import { type Debt, dueWindowOf } from '#core/slot/due-window.ts';
-import { nextLocal } from '#core/slot/local-time.ts';
-import type { DstNote } from '#core/slot/notes.ts';
-import { dstNotes } from '#core/slot/notes.ts';
-import type { SlotRange } from '#core/slot/range.ts';
-import { spansAfter } from '#core/slot/range.ts';
+import { dueWindowOf, type SlotProgress } from '#core/slot/due-window.ts';
+import { nextLocalMatch } from '#core/slot/local-time.ts';
+import { type DstNote, dstNotes } from '#core/slot/notes.ts';
+import { type SlotRange, spansAfter } from '#core/slot/range.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant, instant } from '#core/time/instant.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { transitionsBetween } from '#core/time/zone.ts';
 export interface CompiledTrigger extends Trigger {
   readonly compiled: Timing;
   /** Set while the slots depend on a uid that is not known. */
   readonly range: SlotRange | undefined;
   /** The anchor and pin, if Minutehand decides the slots. */
-  readonly debt?: Debt;
+  readonly debt?: SlotProgress;
 }
 
 export interface TriggerSlot {
@@ -34,7 +31,7 @@ function nextMinute({ compiled, shiftsGap }: CompiledTrigger, after: Instant): I
   const shifted = transitionsBetween(compiled.zone, instant(after - DAY), regular).flatMap((change) => {
     const from = Math.ceil((Math.max(change.at, after + 1) + change.before) / 60);
     const end = Math.ceil((change.at + change.after) / 60);
-    const match = from < end ? nextLocal(compiled.fields, from, end) : end;
+    const match = from < end ? nextLocalMatch(compiled.fields, from, end) : end;
     return match < end ? [match * 60 - change.before] : [];
   });
   return instant(Math.min(regular, ...shifted));

@@ -27,7 +27,7 @@ export interface Inventory {
   readonly mountsOf: (claim: KubeObject) => readonly { readonly pod: KubeObject; readonly volume: string }[];
 }
 
-export interface Reservation {
+export interface BackupCaveat {
   /** Why the schedule does not back up the source. */
   readonly obstacle?: string | undefined;
   /** Why it is uncertain whether the schedule backs up the source. */
@@ -35,7 +35,7 @@ export interface Reservation {
 }
 
 /** An object that a schedule is meant to back up. */
-export interface BackupSource extends Reservation {
+export interface BackupSource extends BackupCaveat {
   readonly key: ObjectKey;
   /** The schedule names the object, so it is an error if the object does not exist. */
   readonly isNamed?: boolean;
@@ -44,7 +44,7 @@ export interface BackupSource extends Reservation {
 }
 
 /** Something that a backup schedule depends on: an object, or the values of an unrendered chart. */
-export interface Part {
+export interface BackupDependency {
   /** The display name. */
   readonly name: string;
   readonly namespace: string | undefined;
@@ -52,14 +52,14 @@ export interface Part {
 }
 
 /** Lookups in one set of manifests. */
-export interface Declared {
+export interface ManifestLookup {
   readonly ofKind: (kind: string) => readonly KubeObject[];
   /** The Secrets of this name in all namespaces, and the objects that generate one. */
   readonly secrets: (name: string) => readonly KubeObject[];
   /** The running workloads and the charts with this image or chart name. */
-  readonly program: (name: string) => readonly Part[];
+  readonly program: (name: string) => readonly BackupDependency[];
   /** The unrendered charts whose values set a key with such a path. */
-  readonly withValue: (path: RegExp) => readonly Part[];
+  readonly withValue: (path: RegExp) => readonly BackupDependency[];
 }
 
 /**
@@ -67,13 +67,13 @@ export interface Declared {
  * dependency names. A role without `what` is optional.
  */
 export type Requirements = Readonly<
-  Record<string, { readonly what?: string; readonly parts: readonly Part[] }>
+  Record<string, { readonly what?: string; readonly parts: readonly BackupDependency[] }>
 >;
 
 export interface BackupNeeds {
   /** The further kinds that `of` reads. `KIND/TEXT` limits a common kind to the objects that contain the text. */
   readonly kinds: readonly string[];
-  readonly of: (schedule: KubeObject, declared: Declared) => Requirements;
+  readonly of: (schedule: KubeObject, declared: ManifestLookup) => Requirements;
 }
 
 /** The capability of a kind whose schedules back up data. */
@@ -97,7 +97,7 @@ export function secretNameOf({ metadata, spec }: KubeObject): string {
   return textMember(memberAt(spec, 'target'), 'name') ?? metadata.name;
 }
 
-export function toPart(object: KubeObject, content: Json = object.spec ?? null): Part {
+export function toDependency(object: KubeObject, content: Json = object.spec ?? null): BackupDependency {
   return { name: keyText(keyOf(object)), namespace: object.metadata.namespace, content };
 }
 
@@ -111,6 +111,6 @@ export function isUncertain(value: Json | undefined): boolean {
 }
 
 /** Describes a missing object: an obstacle in a cluster, but only a doubt in manifests, which may be incomplete. */
-export function absence(what: string, { isLive }: Pick<Inventory, 'isLive'>): Reservation {
+export function missingObjectCaveat(what: string, { isLive }: Pick<Inventory, 'isLive'>): BackupCaveat {
   return isLive ? { obstacle: `${what} does not exist` } : { doubt: `${what} is not in the manifests` };
 }

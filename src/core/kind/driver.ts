@@ -6,12 +6,12 @@ import type {
   OrderRelease,
 } from '#core/model/change.ts';
 import type { Observed } from '#core/model/observed.ts';
-import type { Referents, Referred } from '#core/model/referents.ts';
+import type { ReferentList, Referents } from '#core/model/referents.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import { compareText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { PartPlay } from '#core/run/part-play.ts';
+import type { PartPlay } from '#core/run/pod-simulator.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { EventDraft, Finding, Settings } from './kind.ts';
 
@@ -48,10 +48,10 @@ export interface Wants {
   readonly templates: boolean | ((live: Live) => boolean);
 }
 
-/** The results of `DriverReads`. Anything that was not requested is `failed` or `unreadable`. */
+/** The results of `Wants`. Anything that was not requested is `failed` or `unreadable`. */
 export interface Live {
   readonly object: (reference: LiveReference) => LiveObject;
-  readonly labelled: (reference: LabelledReference) => Referred;
+  readonly labelled: (reference: LabelledReference) => ReferentList;
 }
 
 export type Rendered =
@@ -68,7 +68,7 @@ export interface DriverInput {
   readonly now: Instant;
 }
 
-/** The input after the driver's `DriverReads` were read. */
+/** The input after the driver's `Wants` were read. */
 export interface OrderInput extends DriverInput {
   readonly live: Live;
   /** Set only if `wants` requested templates. */

@@ -2,8 +2,7 @@ import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { latestOf } from '#core/time/instant.ts';
+import { type Instant, latestOf } from '#core/time/instant.ts';
 import { FIELD_MANAGER } from './writer.ts';
 
 /**

@@ -12,8 +12,8 @@ import type { HistoryPool, Retention, RetentionRule } from '#core/run/history.ts
 import type { RunLifecycle } from '#core/run/lifecycle.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
-import type { RunPlan, Unmet } from '#core/run/plan.ts';
-import type { RunReading } from '#core/run/run-reading.ts';
+import type { RunPlan, UnmetTarget } from '#core/run/plan.ts';
+import type { RunReader } from '#core/run/run-reading.ts';
 import type { Workload } from '#core/run/workload.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { DstRule } from '#core/slot/dialect.ts';
@@ -98,7 +98,7 @@ export type Decision =
       /** Runs of the slot that exist already. */
       readonly existing: readonly Run[];
       /** Targets whose runs cannot be created now. The slot stays due for them. */
-      readonly unmet: readonly Unmet[];
+      readonly unmet: readonly UnmetTarget[];
       /** Deletes to apply, in order, before the creates. */
       readonly victims: readonly DeleteChange[];
     });
@@ -165,7 +165,7 @@ export interface BaseSchedule {
 }
 
 /** A schedule whose runs can be read. */
-export interface ScheduleWithRuns extends BaseSchedule, RunReading {
+export interface ScheduleWithRuns extends BaseSchedule, RunReader {
   readonly deadlineSeconds?: number;
   readonly concurrency: ConcurrencyPolicy;
   /** Slots up to this time are handled. */

@@ -1,11 +1,10 @@
-import type { AnnotateChange } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { ScheduleKind } from './kind.ts';
 
 /** Removes the replacement marker from runs that finished before they could be deleted. */
-export function leftoverMarks(kind: ScheduleKind, runs: readonly Run[]): readonly AnnotateChange[] {
+export function removeLeftoverMarkers(kind: ScheduleKind, runs: readonly Run[]): readonly AnnotateChange[] {
   const marks = kind.rules.deleteMarks.Replaced;
   if (marks === undefined) return [];
   const names = Object.keys(marks);

@@ -1,6 +1,6 @@
 import type { SourcedObject } from '#core/object/object.ts';
+import { withAnnotatedAnchor } from './annotated-anchor.ts';
 import { handoverFindings, isHandedOver, openHandedOver } from './handover.ts';
-import { withHeldAnchor } from './held-anchor.ts';
 import { keyFindings } from './key-findings.ts';
 import type { OpenContext, Opened, ScheduleKind } from './kind.ts';
 
@@ -9,7 +9,7 @@ export function openSchedule(
   { object, assumedCreation }: SourcedObject,
   context: Omit<OpenContext, 'assumedCreation'>,
 ): Opened {
-  const whole = withHeldAnchor(kind.rules, object);
+  const whole = withAnnotatedAnchor(kind.rules, object);
   const full = assumedCreation === true ? { ...context, assumedCreation } : context;
   const opened = isHandedOver(kind, whole) ? openHandedOver(kind, whole, full) : kind.open(whole, full);
   const reported = opened.state === 'invalid' ? opened.findings : opened.schedule.findings;

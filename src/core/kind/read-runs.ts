@@ -4,7 +4,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
-import type { RunReading } from '#core/run/run-reading.ts';
+import type { RunReader } from '#core/run/run-reading.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { RunsCapability, ScheduleWithRuns } from './kind.ts';
 
@@ -35,14 +35,14 @@ export function readRuns(
 
 export function readManualRuns(
   kind: RunsCapability,
-  schedule: RunReading,
+  schedule: RunReader,
   observed: Observed,
 ): readonly Run[] {
   return objectsOf(observed, kind.run).flatMap(({ object }) => schedule.readManualRun(object) ?? []);
 }
 
 /** Reads other owners' runs that can hold this schedule, without an index. */
-export function readOthers(kind: RunsCapability, schedule: RunReading, observed: Observed): readonly Run[] {
+export function readOthers(kind: RunsCapability, schedule: RunReader, observed: Observed): readonly Run[] {
   const keys = schedule.otherKeys();
   const listing = listingOf(observed, kind.run);
   if (keys.length === 0 || listing.state !== 'read') return NO_RUNS;
@@ -67,7 +67,7 @@ function proves(run: Run, slot: Instant, { object, isRunName }: Named): boolean 
  * Returns the latest slot after the anchor that has a run, which means that a status write was lost. The
  * anchor must advance to it before the run is pruned, or the slot would run twice.
  */
-export function provedSlot(schedule: Named, runs: readonly Run[]): Instant | undefined {
+export function latestUnrecordedSlot(schedule: Named, runs: readonly Run[]): Instant | undefined {
   return runs.reduce<Instant | undefined>((newest, run) => {
     const { slot } = run;
     if (slot === undefined || slot <= (newest ?? schedule.anchor)) return newest;

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { readTime, spellTime, timeOf } from '#core/object/time-field.ts';
+import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /**
@@ -12,8 +12,8 @@ export function scheduleTimes(
   success: Instant | undefined,
 ): JsonObject {
   const schedule = readTime(status, 'lastScheduleTime');
-  const lastScheduleTime = spellTime(settled ?? timeOf(schedule), schedule);
-  const lastSuccessfulTime = spellTime(success, readTime(status, 'lastSuccessfulTime'));
+  const lastScheduleTime = formatTimeField(settled ?? timeOf(schedule), schedule);
+  const lastSuccessfulTime = formatTimeField(success, readTime(status, 'lastSuccessfulTime'));
   return {
     ...(lastScheduleTime === undefined ? {} : { lastScheduleTime }),
     ...(lastSuccessfulTime === undefined ? {} : { lastSuccessfulTime }),

@@ -30,7 +30,7 @@ function exceedsHistory({ schedule, decision }: Subject): boolean {
 }
 
 /** Whether the native controller can delete a run of the latest slot. */
-export function mayLoseRuns(subject: Subject): boolean {
+export function nativeControllerMayPrune(subject: Subject): boolean {
   return subject.schedule.ttlSeconds !== undefined || exceedsHistory(subject);
 }
 
@@ -56,7 +56,7 @@ export function asUnrecorded(run: KubeObject, subject: Subject): KubeObject {
 }
 
 /** The merge patch that undoes `asUnrecorded`. */
-export function recordedPatch({ metadata }: KubeObject, { kind, schedule }: Subject): JsonObject {
+export function markRecordedPatch({ metadata }: KubeObject, { kind, schedule }: Subject): JsonObject {
   const label = kind.rules.handover?.historyLabel;
   const { name, uid } = schedule.object.metadata;
   const ttl = /^ttl=(\d+)$/.exec(metadata.annotations?.[UNRECORDED_ANNOTATION] ?? '')?.[1];
@@ -74,7 +74,7 @@ export function recordedPatch({ metadata }: KubeObject, { kind, schedule }: Subj
 }
 
 /** The entry for `markRecordedPatch` in a change set. */
-export function recordedChange(kind: ScheduleKind, run: KubeObject): AnnotateChange {
+export function markRecordedChange(kind: ScheduleKind, run: KubeObject): AnnotateChange {
   return {
     verb: 'annotate',
     type: kind.run,
@@ -86,7 +86,7 @@ export function recordedChange(kind: ScheduleKind, run: KubeObject): AnnotateCha
 }
 
 /** The unrecorded runs that an earlier tick left, except those of a slot that is still due. */
-export function leftUnrecorded(runs: readonly Run[], due: Run['slot']): readonly KubeObject[] {
+export function leftoverUnrecordedRuns(runs: readonly Run[], due: Run['slot']): readonly KubeObject[] {
   return runs
     .filter(({ object, slot, terminating }) => isUnrecorded(object) && !terminating && slot !== due)
     .map(({ object }) => object);

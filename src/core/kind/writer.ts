@@ -1,7 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
+import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
-import { withoutHeldAnchor } from './held-anchor.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
 
 export const FIELD_MANAGER = 'minutehand';
@@ -20,7 +20,7 @@ function statusMarks(entry: ManagedFieldsEntry): JsonObject | undefined {
 }
 
 /** Minutehand writes statuses in only one way, so any other operation under its name comes from another client. */
-export function isOurs({ manager, operation, subresource }: ManagedFieldsEntry): boolean {
+export function isMinutehandStatusEntry({ manager, operation, subresource }: ManagedFieldsEntry): boolean {
   return manager === FIELD_MANAGER && operation === 'Apply' && subresource === 'status';
 }
 
@@ -43,7 +43,7 @@ function foreignManager(object: KubeObject, fields: readonly string[]): string |
   for (const entry of entries) {
     const marks = statusMarks(entry);
     if (marks === undefined) continue;
-    if (isOurs(entry)) ours = [...(ours ?? []), marks];
+    if (isMinutehandStatusEntry(entry)) ours = [...(ours ?? []), marks];
     else if (fields.some((field) => hasMark(marks, field))) return nameOf(entry);
   }
   const status = isObject(object.status) ? object.status : {};
@@ -53,8 +53,10 @@ function foreignManager(object: KubeObject, fields: readonly string[]): string |
 }
 
 /** Returns another manager that owns any part of the status. */
-export function statusManager({ metadata: { managedFields = [] } }: KubeObject): string | undefined {
-  const other = managedFields.find((entry) => !isOurs(entry) && statusMarks(entry) !== undefined);
+export function otherStatusManager({ metadata: { managedFields = [] } }: KubeObject): string | undefined {
+  const other = managedFields.find(
+    (entry) => !isMinutehandStatusEntry(entry) && statusMarks(entry) !== undefined,
+  );
   return other === undefined ? undefined : nameOf(other);
 }
 
@@ -62,13 +64,13 @@ export function statusManager({ metadata: { managedFields = [] } }: KubeObject):
  * The status fields that Minutehand writes, the configured mode, and the controller that writes them in observe
  * mode.
  */
-export interface WrittenStatus {
+export interface StatusOwnership {
   readonly fields: readonly string[];
   readonly mode: 'manage' | 'observe';
   readonly otherWriter: string;
 }
 
-export function statusWriter(object: KubeObject, { fields, mode, otherWriter }: WrittenStatus): Writer {
+export function statusWriter(object: KubeObject, { fields, mode, otherWriter }: StatusOwnership): Writer {
   if (mode === 'observe') return { state: 'observed', actor: otherWriter, since: 'configuration' };
   const manager = foreignManager(object, fields);
   return manager === undefined ? OURS : { state: 'observed', actor: manager, since: 'record' };
@@ -77,7 +79,7 @@ export function statusWriter(object: KubeObject, { fields, mode, otherWriter }: 
 export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Settings): Writer {
   if (isHandedOver(kind, object)) return OURS;
   const { id, rules } = kind;
-  return statusWriter(withoutHeldAnchor(rules, object), {
+  return statusWriter(withoutAnnotatedAnchor(rules, object), {
     fields: rules.statusFields,
     mode: settings.writers[id] ?? rules.writer,
     otherWriter: rules.otherWriter,
@@ -96,7 +98,7 @@ export function fieldOwners(object: KubeObject, fields: readonly string[]): read
     ...new Set(
       managedFields
         .filter((entry) => hasMark(statusMarks(entry), field))
-        .map((entry) => (isOurs(entry) ? FIELD_MANAGER : nameOf(entry))),
+        .map((entry) => (isMinutehandStatusEntry(entry) ? FIELD_MANAGER : nameOf(entry))),
     ),
   ];
   return fields

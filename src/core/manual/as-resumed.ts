@@ -1,6 +1,6 @@
 import { suspensionOf } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { listingOf, narrowed, typeId } from '#core/model/observed.ts';
+import { filterListing, listingOf, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
@@ -24,7 +24,7 @@ export function decideAsResumed(
   const { object } = source;
   const objects = [{ ...source, object: resumed(object, suspensionOf(kind, object)) }];
   const id = keyId(keyOf(object));
-  const only = narrowed(listingOf(input.observed, kind.resource), (one) => keyId(keyOf(one)) === id);
+  const only = filterListing(listingOf(input.observed, kind.resource), (one) => keyId(keyOf(one)) === id);
   const observed = new Map(input.observed);
   if (only.state === 'read') observed.set(typeId(kind.resource), { ...only, objects });
   return reconcile({ ...input, observed, kinds: [kind], isPartial: true });

@@ -1,9 +1,9 @@
 import { type ChangeSet, countChanges, type ScheduleChanges } from '#core/change/change-set.ts';
-import { laneRoom } from '#core/change/lane-room.ts';
-import { unmetText } from '#core/change/verdict-of.ts';
-import { takeCensus } from '#core/decide/census.ts';
+import { newLaneBudget } from '#core/change/lane-budget.ts';
+import { unmetTargetText } from '#core/change/verdict-of.ts';
 import { compileSchedule, createOf } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { classifySlotRuns } from '#core/decide/slot-runs.ts';
 import { triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
 import type { CreateChange } from '#core/model/change.ts';
@@ -16,12 +16,12 @@ import type { Run } from '#core/run/phase.ts';
 import { indexRuns } from '#core/run/run-index.ts';
 import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { countBetween, enumerateSlots } from '#core/slot/search.ts';
-import { type Timing, unbound } from '#core/slot/timing.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { manualRunHold } from './manual-run.ts';
+import { runsBlockingManualRun } from './manual-run.ts';
 
 /** The maximum number of slots in a backfill range. */
-export const MOST_SLOTS = 5000;
+export const MAX_BACKFILL_SLOTS = 5000;
 
 export interface BackfillInput {
   readonly schedule: ScheduleChanges;
@@ -68,13 +68,15 @@ export function planBackfill(input: BackfillInput): BackfillResult {
   if (!compiled.ok) return { state: 'badTiming', what: compiled.problem.what };
   const { timing } = compiled;
   // Include slots from before the schedule was created.
-  const whole = unbound(timing);
+  const whole = withoutLowerBound(timing);
   const after = instant(from - 1);
   const upTo = instant(Math.min(input.to, now));
-  if (countBetween(whole, after, upTo, MOST_SLOTS + 1) > MOST_SLOTS) return { state: 'tooMany' };
-  const slots = enumerateSlots(whole, after, upTo, MOST_SLOTS);
+  if (countBetween(whole, after, upTo, MAX_BACKFILL_SLOTS + 1) > MAX_BACKFILL_SLOTS)
+    return { state: 'tooMany' };
+  const slots = enumerateSlots(whole, after, upTo, MAX_BACKFILL_SLOTS);
   const found = missingOf(input, timing, slots);
-  const by = found.creates.length === 0 || input.despiteRunning ? [] : manualRunHold(entry, input.observed);
+  const by =
+    found.creates.length === 0 || input.despiteRunning ? [] : runsBlockingManualRun(entry, input.observed);
   if (by.length > 0) return { state: 'held', entry, by };
   return { state: 'planned', backfill: withinBudget(input, timing, slots.length, found) };
 }
@@ -101,10 +103,10 @@ function missingOf(
   let settled = 0;
   for (const slot of slots) {
     const plan = schedule.planRuns(slot, timing);
-    const census = takeCensus(input, plan, slot);
+    const census = classifySlotRuns(input, plan, slot);
     creates.push(...census.missing.map((planned) => createOf(kind, planned, slot)));
     if (census.missing.length + census.unmet.length === 0) settled += 1;
-    for (const one of census.unmet) unmet.add(unmetText(one));
+    for (const one of census.unmet) unmet.add(unmetTargetText(one));
   }
   return { creates, settled, unmet: [...unmet] };
 }
@@ -129,7 +131,7 @@ function withinLanes(
   creates: readonly CreateChange[],
 ): readonly CreateChange[] {
   if (maxCreatesPerLane === undefined) return creates;
-  const room = laneRoom(maxCreatesPerLane);
+  const room = newLaneBudget(maxCreatesPerLane);
   return creates.filter(({ object }) => {
     const lanes = schedule.lanes(object);
     if (room.full(lanes) !== undefined) return false;
@@ -169,7 +171,7 @@ function reconciliationOf(
     changeSet,
     entries: new Map([[keyId(schedule.key), entry]]),
     works: new Map(),
-    tellsEvents: true,
+    emitsEvents: true,
     settleWith: () => undefined,
     phaseOf: () => 'unknown',
     mayPrune: () => false,

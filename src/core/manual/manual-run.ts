@@ -1,27 +1,27 @@
 import type { Entry } from '#core/decide/settle.ts';
 import { readManualRuns, readOthers } from '#core/kind/read-runs.ts';
 import type { Observed } from '#core/model/observed.ts';
-import { gateManualRun } from '#core/run/concurrency.ts';
+import { manualRunBlockers } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
-import type { Blocker, Omission, PlannedRun } from '#core/run/plan.ts';
+import type { BlockedTarget, OmittedTarget, PlannedRun } from '#core/run/plan.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-export type ByHand =
+export type ManualRunDecision =
   /** These runs block a new one under `concurrencyPolicy`. */
   | { readonly state: 'held'; readonly by: readonly Run[] }
   | {
       readonly state: 'start';
       /** Empty if every target is blocked or omitted. */
       readonly runs: readonly PlannedRun[];
-      readonly blocked: readonly Blocker[];
-      readonly omitted: readonly Omission[];
+      readonly blocked: readonly BlockedTarget[];
+      readonly omitted: readonly OmittedTarget[];
     };
 
 /** Returns the runs that block a manual run. This includes manual runs that would not block a slot. */
-export function manualRunHold({ kind, schedule, runs }: Entry, observed: Observed): readonly Run[] {
+export function runsBlockingManualRun({ kind, schedule, runs }: Entry, observed: Observed): readonly Run[] {
   const handMade = readManualRuns(kind, schedule, observed);
   const known = new Set(handMade.map(({ object }) => object));
-  return gateManualRun({
+  return manualRunBlockers({
     policy: schedule.concurrency,
     runs: [...runs, ...handMade],
     others: readOthers(kind, schedule, observed).filter(({ object }) => !known.has(object)),
@@ -37,8 +37,8 @@ export function decideManualRun(
   entry: Entry,
   observed: Observed,
   { now, despiteRunning }: { readonly now: Instant; readonly despiteRunning: boolean },
-): ByHand {
-  const by = despiteRunning ? [] : manualRunHold(entry, observed);
+): ManualRunDecision {
+  const by = despiteRunning ? [] : runsBlockingManualRun(entry, observed);
   if (by.length > 0) return { state: 'held', by };
   return { state: 'start', ...entry.schedule.manualRuns(now) };
 }

@@ -1,11 +1,11 @@
 import { compareSources } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import { type Listing, NOT_IN_THIS_TICK, type Scope } from './observed.ts';
+import { type Listing, type ListingScope, NOT_IN_THIS_TICK } from './observed.ts';
 
 type Read = Extract<Listing, { readonly state: 'read' }>;
 type Names = ReadonlySet<string>;
 
-export function except(names: Names, others: Names): Names {
+export function setDifference(names: Names, others: Names): Names {
   return new Set([...names].filter((one) => !others.has(one)));
 }
 
@@ -16,12 +16,12 @@ function gapsOf(before: Read, later: Read, read: Names): Pick<Read, 'incomplete'
   return incomplete.size === 0 ? {} : { incomplete };
 }
 
-function scopeOf(before: Read, later: Read, asked: Names, read: Names): Scope {
+function scopeOf(before: Read, later: Read, asked: Names, read: Names): ListingScope {
   const { namespaces = [], deferred, without } = before.scope ?? {};
   return {
     reason: later.scope?.reason ?? NOT_IN_THIS_TICK,
     namespaces: new Set([...namespaces, ...read]),
-    ...(deferred === undefined ? {} : { deferred: except(deferred, asked) }),
+    ...(deferred === undefined ? {} : { deferred: setDifference(deferred, asked) }),
     ...(without === undefined ? {} : { without }),
   };
 }

@@ -8,7 +8,7 @@ export interface UnreadableObject {
 }
 
 /** The namespaces that were read in full, and why the others were not. */
-export interface Scope {
+export interface ListingScope {
   readonly namespaces: ReadonlySet<string>;
   readonly reason: string;
   /** Namespaces that this tick did not need to read. Their contents are unknown, which is not an error. */
@@ -22,7 +22,7 @@ export interface Scope {
 }
 
 /** A list error that does not name the type, so that one message can cover several lists. */
-export interface ListFault {
+export interface ListError {
   /** The end of a message such as `jobs, snapshots could not be read: REASON`. */
   readonly reason: string;
   /** The message to use instead if every list failed. */
@@ -40,7 +40,7 @@ export type Listing =
       /** Namespaces with unreadable objects, each with the reason. An object that seems missing there may exist. */
       readonly incomplete?: ReadonlyMap<string, string>;
       /** Set if only some namespaces were read. */
-      readonly scope?: Scope;
+      readonly scope?: ListingScope;
       /** Objects that exist but are too damaged to decide. */
       readonly unreadable?: readonly UnreadableObject[];
     }
@@ -48,7 +48,7 @@ export type Listing =
   | {
       readonly state: 'unreadable';
       readonly reason: string;
-      readonly fault?: ListFault;
+      readonly fault?: ListError;
       /** The list was abandoned at the caller's size limit. */
       readonly tooLarge?: true;
       /** See `ListingScope.deferred`. */
@@ -61,7 +61,7 @@ export type Observed = ReadonlyMap<string, Listing>;
 const ABSENT: Listing = { state: 'absent' };
 
 /** Returns the reason why a namespace's list is incomplete, if it is. */
-export function gapIn(
+export function incompleteReason(
   { incomplete, scope }: Extract<Listing, { state: 'read' }>,
   namespace: string,
 ): string | undefined {
@@ -72,11 +72,11 @@ export function gapIn(
 
 /** Whether the tick skipped this namespace. Its objects are then neither absent nor unreadable. */
 export function isDeferred(listing: Listing, namespace: string): boolean {
-  return deferredIn(listing)?.has(namespace) === true;
+  return deferredNamespaces(listing)?.has(namespace) === true;
 }
 
 /** Returns the skipped namespaces, if any. */
-export function deferredIn(listing: Listing): ReadonlySet<string> | undefined {
+export function deferredNamespaces(listing: Listing): ReadonlySet<string> | undefined {
   switch (listing.state) {
     case 'read':
       return listing.scope?.deferred;
@@ -88,7 +88,7 @@ export function deferredIn(listing: Listing): ReadonlySet<string> | undefined {
 }
 
 /** Returns the field value by which the list excluded objects, such as a completed phase. */
-export function leftOutOf(listing: Listing): FieldValue | undefined {
+export function excludedFieldValue(listing: Listing): FieldValue | undefined {
   return listing.state === 'read' ? listing.scope?.without : undefined;
 }
 
@@ -110,7 +110,7 @@ export function objectsOf(observed: Observed, type: ResourceType): readonly Sour
 }
 
 /** Restricts a listing to these namespaces. */
-export function within(listing: Listing, namespaces: readonly string[] | undefined): Listing {
+export function restrictToNamespaces(listing: Listing, namespaces: readonly string[] | undefined): Listing {
   if (listing.state !== 'read' || namespaces === undefined) return listing;
   const known = listing.scope?.namespaces;
   const read = new Set(namespaces.filter((one) => known?.has(one) !== false));
@@ -131,8 +131,12 @@ function withObjects(
 }
 
 /** Filters a listing's objects and keeps its record of incomplete namespaces. */
-export function narrowed(listing: Listing, isWanted: (object: KubeObject) => boolean): Listing {
+export function filterListing(listing: Listing, isWanted: (object: KubeObject) => boolean): Listing {
   return listing.state === 'read' ? withObjects(listing, isWanted) : listing;
 }
 
-export const TOO_LARGE = { state: 'unreadable', reason: 'the list is too large', tooLarge: true } as const;
+export const TOO_LARGE = {
+  state: 'unreadable',
+  reason: 'the list is too large',
+  tooLarge: true,
+} as const;

@@ -25,7 +25,7 @@ interface PartialRead {
 }
 
 /** Merges looked-up objects into the listing of a type that is too large to list. No namespace becomes complete. */
-export function withPart(observed: Observed, type: ResourceType, part: PartialRead): Observed {
+export function withPartialRead(observed: Observed, type: ResourceType, part: PartialRead): Observed {
   const before = listingOf(observed, type);
   if (before.state !== 'read' || before.scope === undefined) return observed;
   const { objects = [], names = [], schedules = [], replaces } = part;
@@ -46,7 +46,7 @@ export function withPart(observed: Observed, type: ResourceType, part: PartialRe
 }
 
 /** Whether the type was too large to list, so that objects must be looked up by name. */
-export function isPartial(listing: Listing): boolean {
+export function isPartialListing(listing: Listing): boolean {
   return listing.state === 'read' && listing.scope?.names !== undefined;
 }
 

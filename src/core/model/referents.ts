@@ -1,7 +1,7 @@
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { gapIn, type Listing, type Observed, typeId } from './observed.ts';
+import { incompleteReason, type Listing, type Observed, typeId } from './observed.ts';
 import { nameId } from './partial-listing.ts';
 
 /** An unreadable referent is never treated as missing. */
@@ -10,7 +10,7 @@ export type Referent =
   | { readonly state: 'missing' }
   | { readonly state: 'unreadable'; readonly reason: string };
 
-export type Referred =
+export type ReferentList =
   | { readonly state: 'read'; readonly objects: readonly KubeObject[] }
   | { readonly state: 'unreadable'; readonly reason: string };
 
@@ -18,9 +18,9 @@ export type Referred =
 export interface Referents {
   readonly find: (type: ResourceType, namespace: string, name: string) => Referent;
   /** Returns all objects of a type in one namespace, in the order in which they were read. */
-  readonly inNamespace: (type: ResourceType, namespace: string) => Referred;
+  readonly inNamespace: (type: ResourceType, namespace: string) => ReferentList;
   /** At least the unfinished orders of a namespace. A tick may have left out the finished ones. */
-  readonly unfinished: (type: ResourceType, namespace: string) => Referred;
+  readonly unfinished: (type: ResourceType, namespace: string) => ReferentList;
 }
 
 type Read = Extract<Listing, { readonly state: 'read' }>;
@@ -52,11 +52,11 @@ function findIn(listing: Read, namespace: string, name: string): Referent {
   index.byName ??= new Map(index.objects.map((one) => [one.metadata.name, one]));
   const object = index.byName.get(name);
   if (object !== undefined) return { state: 'found', object };
-  const reason = listing.scope?.names?.has(id) ? undefined : gapIn(listing, namespace);
+  const reason = listing.scope?.names?.has(id) ? undefined : incompleteReason(listing, namespace);
   return reason === undefined ? { state: 'missing' } : { state: 'unreadable', reason };
 }
 
-function listIn(listing: Read, namespace: string, reason: string | undefined): Referred {
+function listIn(listing: Read, namespace: string, reason: string | undefined): ReferentList {
   return reason === undefined
     ? { state: 'read', objects: indexOf(listing, namespace).objects }
     : { state: 'unreadable', reason };
@@ -67,7 +67,7 @@ export function referentsOf(observed: Observed): Referents {
   function withList<T>(
     type: ResourceType,
     use: (listing: Read) => T,
-  ): T | Extract<Referred, { state: 'unreadable' }> {
+  ): T | Extract<ReferentList, { state: 'unreadable' }> {
     const listing = observed.get(typeId(type)) ?? { state: 'read', objects: [] };
     if (listing.state === 'read') return use(listing);
     return {
@@ -78,7 +78,7 @@ export function referentsOf(observed: Observed): Referents {
   return {
     find: (type, namespace, name) => withList(type, (listing) => findIn(listing, namespace, name)),
     inNamespace: (type, namespace) =>
-      withList(type, (listing) => listIn(listing, namespace, gapIn(listing, namespace))),
+      withList(type, (listing) => listIn(listing, namespace, incompleteReason(listing, namespace))),
     unfinished: (type, namespace) =>
       observed.get(typeId(type))?.state === 'absent'
         ? { state: 'read', objects: [] }
@@ -86,7 +86,9 @@ export function referentsOf(observed: Observed): Referents {
             listIn(
               listing,
               namespace,
-              listing.scope?.without ? listing.incomplete?.get(namespace) : gapIn(listing, namespace),
+              listing.scope?.without
+                ? listing.incomplete?.get(namespace)
+                : incompleteReason(listing, namespace),
             ),
           ),
   };

@@ -2,16 +2,16 @@ export const REQUEST_VERBS = ['GET', 'POST', 'PATCH', 'DELETE'] as const;
 export type RequestVerb = (typeof REQUEST_VERBS)[number];
 
 /** Response classes. `4xx` excludes 429, and `none` means no response. */
-export const ANSWER_CLASSES = ['2xx', '3xx', '4xx', '429', '5xx', 'none'] as const;
-export type AnswerClass = (typeof ANSWER_CLASSES)[number];
+export const RESPONSE_CLASSES = ['2xx', '3xx', '4xx', '429', '5xx', 'none'] as const;
+export type ResponseClass = (typeof RESPONSE_CLASSES)[number];
 
 /** API request counts for one tick, including retries. */
 export interface Requests {
-  readonly sent: Readonly<Record<RequestVerb, Readonly<Record<AnswerClass, number>>>>;
+  readonly sent: Readonly<Record<RequestVerb, Readonly<Record<ResponseClass, number>>>>;
   readonly retries: number;
 }
 
-export function answerClass(status: number | undefined): AnswerClass {
+export function responseClass(status: number | undefined): ResponseClass {
   if (status === undefined) return 'none';
   if (status === 429) return '429';
   if (status < 300) return '2xx';
@@ -20,9 +20,9 @@ export function answerClass(status: number | undefined): AnswerClass {
 }
 
 export function countRequests({ sent }: Requests, verb: RequestVerb): number {
-  return ANSWER_CLASSES.reduce((sum, answer) => sum + sent[verb][answer], 0);
+  return RESPONSE_CLASSES.reduce((sum, answer) => sum + sent[verb][answer], 0);
 }
 
-export function countAnswers({ sent }: Requests, answer: AnswerClass): number {
+export function countResponses({ sent }: Requests, answer: ResponseClass): number {
   return REQUEST_VERBS.reduce((sum, verb) => sum + sent[verb][answer], 0);
 }

@@ -46,7 +46,7 @@ export interface UnresolvedInput extends Unresolved {
 }
 
 /** Whether the entry is a mistake in the repository, as opposed to a limit of offline rendering. */
-export function isFailure({ reason }: Pick<Unresolved, 'reason'>): boolean {
+export function isRepositoryError({ reason }: Pick<Unresolved, 'reason'>): boolean {
   return reason === 'build-failed' || reason === 'missing-path' || reason === 'unset-variable';
 }
 
@@ -57,7 +57,7 @@ export function toUnresolved({ reason, message, file, line, object, target }: Un
 
 export type Scalar = string | number | boolean | null;
 
-export interface Leaf {
+export interface JsonLeaf {
   readonly path: FieldPath;
   /** The dotted path. List items with a unique name go by that name, so an insertion does not shift them. */
   readonly label: string;
@@ -70,7 +70,7 @@ function itemLabels(items: readonly Json[]): readonly string[] {
   return names.map((name, index) => String(areUnique ? name : index));
 }
 
-export function leavesOf(value: Json, path: FieldPath = [], label = ''): readonly Leaf[] {
+export function leavesOf(value: Json, path: FieldPath = [], label = ''): readonly JsonLeaf[] {
   if (value === null || typeof value !== 'object') return [{ path, label, value }];
   if (isObject(value)) {
     const prefix = label === '' ? '' : `${label}.`;
@@ -93,7 +93,7 @@ export function looksLikeCron(value: Scalar | undefined): boolean {
 }
 
 /** Whether a value is a cron expression or a related setting, such as a time zone or a suspend flag. */
-export function isTiming({ label, value }: Leaf): boolean {
+export function isTimingLeaf({ label, value }: JsonLeaf): boolean {
   return (
     looksLikeCron(value) ||
     /(?:^|[./])(?:schedule|cron|suspend|paused|time_?zone|jitter)(?:\]\.value)?$/i.test(label)

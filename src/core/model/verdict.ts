@@ -19,7 +19,7 @@ export const VERDICT_CODES = [
 export type VerdictCode = (typeof VERDICT_CODES)[number];
 
 /** Due slots before the latest one. */
-export interface OlderSlots {
+export interface SkippedSlots {
   readonly count: number;
   readonly oldest: Instant;
 }
@@ -30,9 +30,9 @@ export interface Verdict {
   readonly slot?: Instant;
   readonly lateSeconds?: number;
   /** Older slots that the latest one replaces. */
-  readonly superseded?: OlderSlots;
+  readonly superseded?: SkippedSlots;
   /** Older slots past their deadline, if the kind reports them separately. */
-  readonly expired?: OlderSlots;
+  readonly expired?: SkippedSlots;
   readonly next?: Instant;
   /** The end of the next slot's range. The exact time is known once the object has a uid. */
   readonly nextUntil?: Instant;

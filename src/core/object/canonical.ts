@@ -1,5 +1,5 @@
-import { compareText } from '#core/object/key.ts';
-import type { Json, JsonObject } from '#core/object/object.ts';
+import { compareText } from './key.ts';
+import type { Json, JsonObject } from './object.ts';
 
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

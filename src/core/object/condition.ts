@@ -1,7 +1,6 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
-import type { Json, JsonObject } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { isObject, textMember } from './canonical.ts';
+import type { Json, JsonObject } from './object.ts';
 
 export interface ConditionDraft {
   readonly type: string;

@@ -1,5 +1,5 @@
-import { isObject } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import { isObject } from './canonical.ts';
+import type { KubeObject } from './object.ts';
 
 /** A field and value, such as a phase, for use in a field selector. */
 export interface FieldValue {

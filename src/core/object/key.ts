@@ -1,5 +1,5 @@
-import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
-import { groupOf } from '#core/object/resource.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from './object.ts';
+import { groupOf } from './resource.ts';
 
 export function keyOf(object: KubeObject): ObjectKey {
   return {

@@ -1,5 +1,5 @@
-import { isObject } from '#core/object/canonical.ts';
-import type { Json } from '#core/object/object.ts';
+import { isObject } from './canonical.ts';
+import type { Json } from './object.ts';
 
 function holdsNull(value: Json): boolean {
   if (value === null) return true;

@@ -1,5 +1,5 @@
-import { OWNER_UID_ANNOTATION, UNRECORDED_ANNOTATION } from '#core/object/annotations.ts';
-import type { KubeObject, OwnerReference } from '#core/object/object.ts';
+import { OWNER_UID_ANNOTATION, UNRECORDED_ANNOTATION } from './annotations.ts';
+import type { KubeObject, OwnerReference } from './object.ts';
 
 const NO_KEYS: readonly string[] = [];
 
@@ -51,7 +51,7 @@ function noRun(): undefined {
 }
 
 /** The run lookup for a schedule that is its runs' controller. It ignores other runs and has no external retention. */
-export function controlledRuns({ metadata: { uid } }: KubeObject): {
+export function controlledRunLookup({ metadata: { uid } }: KubeObject): {
   readonly ownKeys: readonly string[];
   readonly otherKeys: () => readonly string[];
   readonly readOther: () => undefined;

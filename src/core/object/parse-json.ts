@@ -1,4 +1,4 @@
-import type { Json } from '#core/object/object.ts';
+import type { Json } from './object.ts';
 
 /** Returns undefined for invalid JSON. */
 export function parseJson(text: string): Json | undefined {

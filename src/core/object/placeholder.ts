@@ -1,4 +1,4 @@
-import { PIPED_IN } from './piped-in.ts';
+import { PIPE_HINT } from './piped-in.ts';
 
 /** A placeholder that another tool, such as Flux or Helm, substitutes. */
 export interface Placeholder {
@@ -24,7 +24,7 @@ export function placeholderIn(text: string): Placeholder | undefined {
     return {
       what: `the template ${cut(template)}`,
       why: NOT_YET,
-      fix: `render first, for example \`helm template CHART ${PIPED_IN}\``,
+      fix: `render first, for example \`helm template CHART ${PIPE_HINT}\``,
     };
   }
   const variable = VARIABLE.exec(text)?.[0];
@@ -32,6 +32,6 @@ export function placeholderIn(text: string): Placeholder | undefined {
   return {
     what: `the variable ${cut(variable)}`,
     why: NOT_YET,
-    fix: `substitute it first, for example \`flux build kustomization NAME --path DIR ${PIPED_IN}\`, or with \`flux envsubst\``,
+    fix: `substitute it first, for example \`flux build kustomization NAME --path DIR ${PIPE_HINT}\`, or with \`flux envsubst\``,
   };
 }

@@ -1,5 +1,5 @@
-import { isObject, sameValue } from '#core/object/canonical.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { isObject, sameValue } from './canonical.ts';
+import type { Json, JsonObject, KubeObject } from './object.ts';
 
 export type SpecFieldResult =
   | { readonly state: 'set'; readonly object: KubeObject }

@@ -1,6 +1,6 @@
-import { isObject } from '#core/object/canonical.ts';
-import type { Json } from '#core/object/object.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
+import { isObject } from './canonical.ts';
+import type { Json } from './object.ts';
 
 /** A timestamp field. An invalid value is never treated as absent. */
 export type TimeField =
@@ -28,7 +28,7 @@ export function timeOf(field: TimeField): Instant | undefined {
 }
 
 /** Formats a time, reusing the existing text if it means the same instant. This avoids needless writes. */
-export function spellTime(at: Instant | undefined, before: TimeField): string | undefined {
+export function formatTimeField(at: Instant | undefined, before: TimeField): string | undefined {
   if (at === undefined) return undefined;
   return before.state === 'read' && before.at === at ? before.text : formatInstant(at);
 }

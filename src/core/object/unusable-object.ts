@@ -1,4 +1,4 @@
-import type { ObjectKey, Place } from '#core/object/object.ts';
+import type { ObjectKey, Place } from './object.ts';
 
 /** An object with an invalid manifest. It may exist, so no decision may rely on its absence. */
 export interface UnusableObject {

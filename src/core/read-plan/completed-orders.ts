@@ -4,14 +4,14 @@ import { sameValue } from '#core/object/canonical.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
-import type { Readers } from './reading.ts';
+import type { KindsAndDrivers } from './reading.ts';
 
 function completedFieldOf({ spent }: Pick<Driver, 'spent'>, type: ResourceType): FieldValue | undefined {
   return spent.find((one) => typeId(one.type) === typeId(type))?.field;
 }
 
 /** Whether the type is used as a referent, which needs the complete list. */
-function isLookedUp(type: ResourceType, { kinds, drivers }: Readers): boolean {
+function isLookedUp(type: ResourceType, { kinds, drivers }: KindsAndDrivers): boolean {
   const types = [
     ...kinds.flatMap(({ resource, referents, retention }) => [
       resource,
@@ -24,7 +24,7 @@ function isLookedUp(type: ResourceType, { kinds, drivers }: Readers): boolean {
 }
 
 /** Returns the filter that excludes completed orders from the first read, unless the complete list is needed. */
-export function completedFilter(type: ResourceType, readers: Readers): FieldValue | undefined {
+export function completedFilter(type: ResourceType, readers: KindsAndDrivers): FieldValue | undefined {
   const asking = readers.drivers.filter(({ orders }) => orders.some((one) => typeId(one) === typeId(type)));
   const [field, ...others] = asking.map((driver) => completedFieldOf(driver, type));
   if (field === undefined || others.some((other) => !sameValue(other, field))) return undefined;
@@ -32,7 +32,7 @@ export function completedFilter(type: ResourceType, readers: Readers): FieldValu
 }
 
 /** Whether the order is completed, so that a list may have excluded it. */
-export function isSpent({ driver, work }: PlannedOrder): boolean {
+export function isCompletedOrder({ driver, work }: PlannedOrder): boolean {
   const field = completedFieldOf(driver, work.type);
   return field !== undefined && hasFieldValue(work.source.object, field);
 }

@@ -1,11 +1,11 @@
 import { type Draft, draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
-import { isQuiet } from '#core/decide/quiet.ts';
+import { canSkipReadingRuns } from '#core/decide/quiet.ts';
 import { plannedOutcomes, settle } from '#core/decide/settle.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { isSwept } from './sweep.ts';
+import { isSweepDue } from './sweep.ts';
 
 /** The runs that a tick must read, determined from the schedules alone. */
 export interface NeededRuns {
@@ -21,7 +21,7 @@ export interface NeededRuns {
 function quietDraft(draft: Draft, now: Instant): Draft | undefined {
   if (draft.state === 'verdict') return draft.needsRuns === true ? undefined : draft;
   const settlement = settle(draft.entry, plannedOutcomes(draft.entry), now);
-  return isQuiet(draft.entry, settlement) ? { ...draft, settlement } : undefined;
+  return canSkipReadingRuns(draft.entry, settlement) ? { ...draft, settlement } : undefined;
 }
 
 function kindOf(draft: Draft): ScheduleKind {
@@ -29,7 +29,10 @@ function kindOf(draft: Draft): ScheduleKind {
 }
 
 /** Returns the namespaces of a kind's schedules and retention policies. */
-export function homesOf({ resource, retention }: ScheduleKind, observed: Observed): ReadonlySet<string> {
+export function namespacesOfKind(
+  { resource, retention }: ScheduleKind,
+  observed: Observed,
+): ReadonlySet<string> {
   const owners = [
     ...objectsOf(observed, resource),
     ...(retention ? objectsOf(observed, retention.resource) : []),
@@ -43,11 +46,11 @@ export function homesOf({ resource, retention }: ScheduleKind, observed: Observe
  */
 export function neededRuns(
   input: ReconcileInput,
-  sweeps = (namespace: string) => isSwept(namespace, input.now),
+  sweeps = (namespace: string) => isSweepDue(namespace, input.now),
 ): NeededRuns {
   const { kinds, observed, now } = input;
   const namespaces = new Map(
-    kinds.map((kind) => [kind, new Set([...homesOf(kind, observed)].filter((one) => sweeps(one)))]),
+    kinds.map((kind) => [kind, new Set([...namespacesOfKind(kind, observed)].filter((one) => sweeps(one)))]),
   );
   const schedules = new Map(kinds.map((kind): [ScheduleKind, KubeObject[]] => [kind, []]));
   const quiet = new Map<SourcedObject, Draft>();

@@ -4,11 +4,11 @@ import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Driver, Lookup } from '#core/kind/driver.ts';
 import type { Decision, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
-import { except, mergedListing } from '#core/model/merged-listing.ts';
+import { mergedListing, setDifference } from '#core/model/merged-listing.ts';
 import {
-  deferredIn,
+  deferredNamespaces,
+  excludedFieldValue,
   type Listing,
-  leftOutOf,
   listingOf,
   NOT_IN_THIS_TICK,
   type Observed,
@@ -16,12 +16,12 @@ import {
 } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import { homesOf, type NeededRuns } from './needed-runs.ts';
+import { type NeededRuns, namespacesOfKind } from './needed-runs.ts';
 
 /** The enabled kinds and drivers. */
-export type Readers = Pick<ReconcileInput, 'kinds'> & { readonly drivers: readonly Driver[] };
+export type KindsAndDrivers = Pick<ReconcileInput, 'kinds'> & { readonly drivers: readonly Driver[] };
 
-export interface WantedList {
+export interface PlannedList {
   readonly type: ResourceType;
   readonly namespaces: ReadonlySet<string> | 'all';
   /** Orders need managedFields, because decisions depend on the owner of their status. */
@@ -33,8 +33,8 @@ function isAmong(types: readonly ResourceType[], type: ResourceType): boolean {
 }
 
 /** Types that every tick lists first: those that determine due work, and managed retention policies. */
-export function firstTypes(
-  { kinds, drivers }: Readers,
+export function firstStageTypes(
+  { kinds, drivers }: KindsAndDrivers,
   manages: Settings['retention'] = {},
 ): readonly ResourceType[] {
   return uniqueTypes([
@@ -48,7 +48,10 @@ export function firstTypes(
 }
 
 /** Types that existing schedules and unfinished orders reference. */
-export function referredTypes(observed: Observed, { kinds, drivers }: Readers): readonly ResourceType[] {
+export function referredTypes(
+  observed: Observed,
+  { kinds, drivers }: KindsAndDrivers,
+): readonly ResourceType[] {
   const asked = [
     ...kinds
       .filter(({ resource }) => hasObjects(listingOf(observed, resource)))
@@ -69,17 +72,19 @@ function runTypes({ run, workload }: ScheduleKind): readonly ResourceType[] {
 }
 
 /** Types that accumulate and are read only where needed, including those that the first step filtered. */
-function secondStageTypes(readers: Readers, observed: Observed): readonly ResourceType[] {
-  const first = firstTypes(readers);
+function secondStageTypes(readers: KindsAndDrivers, observed: Observed): readonly ResourceType[] {
+  const first = firstStageTypes(readers);
   const { kinds, drivers } = readers;
   const all = uniqueTypes([...kinds.flatMap(runTypes), ...drivers.flatMap(({ beside }) => beside)]);
-  return all.filter((type) => !isAmong(first, type) || leftOutOf(listingOf(observed, type)) !== undefined);
+  return all.filter(
+    (type) => !isAmong(first, type) || excludedFieldValue(listingOf(observed, type)) !== undefined,
+  );
 }
 
 /** Returns the kinds and drivers that need a type, and their schedule and order types. */
 function consumersOf(
   type: ResourceType,
-  { kinds, drivers }: Readers,
+  { kinds, drivers }: KindsAndDrivers,
 ): {
   readonly kinds: readonly ScheduleKind[];
   readonly drivers: readonly Driver[];
@@ -99,12 +104,16 @@ function consumersOf(
 }
 
 /** Returns the namespaces in which a type may still be needed. */
-function namespacesNeeding(type: ResourceType, readers: Readers, observed: Observed): ReadonlySet<string> {
-  return new Set(consumersOf(type, readers).kinds.flatMap((kind) => [...homesOf(kind, observed)]));
+function namespacesNeeding(
+  type: ResourceType,
+  readers: KindsAndDrivers,
+  observed: Observed,
+): ReadonlySet<string> {
+  return new Set(consumersOf(type, readers).kinds.flatMap((kind) => [...namespacesOfKind(kind, observed)]));
 }
 
 /** Returns the placeholder listing for a type that has not been read. */
-function unreadListing(type: ResourceType, readers: Readers, observed: Observed): Listing {
+function unreadListing(type: ResourceType, readers: KindsAndDrivers, observed: Observed): Listing {
   const listings = consumersOf(type, readers).types.map((one) => listingOf(observed, one));
   const broken = listings.find(({ state }) => state === 'unreadable');
   if (listings.every(({ state }) => state !== 'read')) return broken ?? { state: 'absent' };
@@ -116,14 +125,14 @@ function unreadListing(type: ResourceType, readers: Readers, observed: Observed)
 function deferNamespaces(listing: Listing, homes: ReadonlySet<string>): Listing {
   if (listing.state !== 'read' || listing.scope === undefined) return listing;
   const { scope } = listing;
-  return { ...listing, scope: { ...scope, deferred: except(homes, scope.namespaces) } };
+  return { ...listing, scope: { ...scope, deferred: setDifference(homes, scope.namespaces) } };
 }
 
 /** Adds a placeholder listing for each type that the second read stage lists on demand, such as runs. */
-export function withoutLater(observed: Observed, readers: Readers): Observed {
+export function withUnreadPlaceholders(observed: Observed, readers: KindsAndDrivers): Observed {
   const unread = secondStageTypes(readers, observed).map((type): readonly [string, Listing] => {
     const listing = listingOf(observed, type);
-    return leftOutOf(listing) === undefined
+    return excludedFieldValue(listing) === undefined
       ? [typeId(type), unreadListing(type, readers, observed)]
       : [typeId(type), deferNamespaces(listing, namespacesNeeding(type, readers, observed))];
   });
@@ -140,7 +149,7 @@ function completeNamespaces(listing: Listing): ReadonlySet<string> {
 /** Above this many namespaces, one cluster-wide list is used if they are also the majority. */
 const MANY = 32;
 
-export function collected(namespaces: ReadonlySet<string>, known: number): WantedList['namespaces'] {
+export function namespacesOrAll(namespaces: ReadonlySet<string>, known: number): PlannedList['namespaces'] {
   return namespaces.size > MANY && namespaces.size * 2 > known ? 'all' : namespaces;
 }
 
@@ -148,32 +157,32 @@ export function collected(namespaces: ReadonlySet<string>, known: number): Wante
  * Plans the lists of the second read stage.
  * @param observed the first stage's results, with placeholders for the unread types
  */
-export function wantedLists(
+export function secondStageLists(
   observed: Observed,
-  readers: Readers,
+  readers: KindsAndDrivers,
   needed: Pick<NeededRuns, 'namespaces'>,
-): readonly WantedList[] {
-  const first = firstTypes(readers);
-  return secondStageTypes(readers, observed).flatMap((type): WantedList[] => {
+): readonly PlannedList[] {
+  const first = firstStageTypes(readers);
+  return secondStageTypes(readers, observed).flatMap((type): PlannedList[] => {
     const askers = consumersOf(type, readers);
     const asked = new Set([
       ...askers.drivers.flatMap((driver) => driver.openIn(observed)),
       ...askers.kinds.flatMap((kind) => [...(needed.namespaces.get(kind) ?? [])]),
     ]);
-    const namespaces = except(asked, completeNamespaces(listingOf(observed, type)));
-    const known = new Set([...namespaces, ...(deferredIn(listingOf(observed, type)) ?? [])]);
+    const namespaces = setDifference(asked, completeNamespaces(listingOf(observed, type)));
+    const known = new Set([...namespaces, ...(deferredNamespaces(listingOf(observed, type)) ?? [])]);
     if (namespaces.size === 0) return [];
-    return [{ type, namespaces: collected(namespaces, known.size), isOfOrders: isAmong(first, type) }];
+    return [{ type, namespaces: namespacesOrAll(namespaces, known.size), isOfOrders: isAmong(first, type) }];
   });
 }
 
 /** Whether every driver that needs the type can name the objects that it needs. */
-export function canLookUp(type: ResourceType, readers: Readers): boolean {
+export function canLookUp(type: ResourceType, readers: KindsAndDrivers): boolean {
   return consumersOf(type, readers).drivers.every(({ lookups }) => lookups !== undefined);
 }
 
 /** The workloads of the unfinished runs, which a replacement has to stop. */
-export function workloadLookups(observed: Observed, { kinds }: Readers): readonly Lookup[] {
+export function workloadLookups(observed: Observed, { kinds }: KindsAndDrivers): readonly Lookup[] {
   return kinds.flatMap(({ run, workload, phaseOf }) => {
     const listing = listingOf(observed, run);
     if (workload === undefined || listing.state !== 'read') return [];
@@ -188,18 +197,18 @@ export function workloadLookups(observed: Observed, { kinds }: Readers): readonl
 }
 
 /** Merges a list result, leaving the other namespaces deferred. */
-export function withWanted(
+export function withListResult(
   observed: Observed,
-  { type, namespaces }: Pick<WantedList, 'type' | 'namespaces'>,
+  { type, namespaces }: Pick<PlannedList, 'type' | 'namespaces'>,
   listing: Listing,
 ): Observed {
   return new Map([...observed, [typeId(type), afterWanted(listingOf(observed, type), namespaces, listing)]]);
 }
 
-function afterWanted(before: Listing, namespaces: WantedList['namespaces'], listing: Listing): Listing {
-  const deferred = deferredIn(before);
+function afterWanted(before: Listing, namespaces: PlannedList['namespaces'], listing: Listing): Listing {
+  const deferred = deferredNamespaces(before);
   if (listing.state === 'absent' || namespaces === 'all' || deferred === undefined) return listing;
-  if (listing.state === 'unreadable') return { ...listing, deferred: except(deferred, namespaces) };
+  if (listing.state === 'unreadable') return { ...listing, deferred: setDifference(deferred, namespaces) };
   return before.state === 'read' ? mergedListing(before, listing, namespaces) : listing;
 }
 
@@ -223,9 +232,9 @@ export function namespaceOf({ schedule }: Entry): string {
 export function eventNamespaces({
   changeSet,
   entries,
-  tellsEvents,
-}: Pick<Reconciliation, 'changeSet' | 'entries' | 'tellsEvents'>): ReadonlySet<string> {
-  if (!tellsEvents) return new Set();
+  emitsEvents,
+}: Pick<Reconciliation, 'changeSet' | 'entries' | 'emitsEvents'>): ReadonlySet<string> {
+  if (!emitsEvents) return new Set();
   const firing = decidedEntries({ entries }).filter((entry) => firingOf(entry) !== undefined);
   const uids = new Set(firing.map(({ schedule }) => schedule.object.metadata.uid));
   const again = firing.filter((entry) => (firingOf(entry)?.owed.lateSeconds ?? 0) >= FRESH_SECONDS);

@@ -1,7 +1,7 @@
 import { draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
 import { type Entry, plannedOutcomes } from '#core/decide/settle.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { nameId, withPart } from '#core/model/partial-listing.ts';
+import { nameId, withPartialRead } from '#core/model/partial-listing.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
@@ -14,20 +14,20 @@ const MAX_SURPLUS = 2000;
 const MIN_SURPLUS = 20;
 
 /** Decides these schedules from the runs read so far. The result only guides further reads. */
-export function trialEntries(
+export function provisionalEntries(
   input: ReconcileInput,
   kind: ScheduleKind,
   schedules: readonly KubeObject[],
 ): readonly Entry[] {
   if (schedules.length === 0) return [];
   const own = new Set(schedules);
-  const observed = withPart(input.observed, kind.run, { schedules });
+  const observed = withPartialRead(input.observed, kind.run, { schedules });
   const drafts = draftSchedules({ ...input, observed, kinds: [kind], isOwn: (one) => own.has(one) });
   return drafts.flatMap(({ entry }) => entry ?? []);
 }
 
 /** The names of the due slot's runs, and of the runs whose result the status still expects. */
-export function runNames({ kind, schedule, decision }: Entry): readonly string[] {
+export function expectedRunNames({ kind, schedule, decision }: Entry): readonly string[] {
   if (!('timing' in decision) || decision.timing === undefined) return [];
   const { timing } = decision;
   const namesAt = (slot: Instant): readonly string[] =>
@@ -66,7 +66,7 @@ function countsNewFailure(entry: Entry, now: Instant): boolean {
  * Whether a successful run other than `expectedRunNames` may affect the decision. An earlier tick may have started a late slot
  * and lost its status write, and an edit since then may have changed the slots or names.
  */
-export function needsScan(entry: Entry, now: Instant): boolean {
+export function needsCompletedRunScan(entry: Entry, now: Instant): boolean {
   const { decision, schedule, proved } = entry;
   if (schedule.anchorFrom === 'now' || proved !== undefined || countsNewFailure(entry, now)) return true;
   if (decision.state === 'waiting' || decision.state === 'held') return false;
@@ -100,7 +100,7 @@ function relevantRuns(
 }
 
 /** Returns a filter for list pages that drops the completed runs which these schedules do not need. */
-export function pageReducer(
+export function neededRunsFilter(
   kind: ScheduleKind,
   entries: readonly Entry[],
   now: Instant,
@@ -108,7 +108,7 @@ export function pageReducer(
   const owners = new Map(entries.flatMap((entry) => entry.schedule.ownKeys.map((key) => [key, entry])));
   const names = new Set(
     entries.flatMap((entry) =>
-      runNames(entry).map((name) => nameId({ namespace: namespaceOf(entry), name })),
+      expectedRunNames(entry).map((name) => nameId({ namespace: namespaceOf(entry), name })),
     ),
   );
   // Keeping a subset is safe: a run that exceeds a history limit within the subset also exceeds it among all runs.

@@ -1,25 +1,25 @@
 import { countChanges, type RetentionChanges, type ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { stillDue } from '#core/decide/still-due.ts';
+import { slotStillDue } from '#core/decide/still-due.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { DeleteChange } from '#core/model/change.ts';
 import { compareKeys, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { Unmet } from '#core/run/plan.ts';
-import { createShares, type FireEntry, type Share } from './create-shares.ts';
+import type { UnmetTarget } from '#core/run/plan.ts';
+import { allocateCreateBudget, type BudgetShare, type FiringEntry } from './create-shares.ts';
 
-export function isFire(entry: Entry): entry is FireEntry {
+export function isFire(entry: Entry): entry is FiringEntry {
   return entry.decision.state === 'fire';
 }
 
 /** Limits a firing schedule to the creates that the budget allows. The slot stays due for the other targets. */
-export function withinShare(entry: FireEntry, share: Share): Entry {
+export function limitToBudgetShare(entry: FiringEntry, share: BudgetShare): Entry {
   const { decision } = entry;
   if (share.state === 'none') {
     const { timing, owed } = decision;
     return { ...entry, decision: { state: 'deferred', timing, owed, budget: share.budget } };
   }
-  const rest = share.left.map(({ create: { target, key }, budget }): Unmet => {
+  const rest = share.left.map(({ create: { target, key }, budget }): UnmetTarget => {
     return { state: 'deferred', target, name: key.name, budget };
   });
   return {
@@ -40,7 +40,7 @@ function keeping(entry: Entry, isKept: (removal: DeleteChange) => boolean): Entr
 
 /** Protects the runs of a slot that stays due because of a budget. */
 function protectDueSlot(entry: Entry): Entry {
-  const owed = stillDue(entry.decision);
+  const owed = slotStillDue(entry.decision);
   return owed === undefined ? entry : keeping(entry, ({ slot }) => slot !== owed);
 }
 
@@ -88,10 +88,10 @@ export function applyBudgets(
   const { maxCreates, maxCreatesPerLane, maxDeletes } = settings;
   const limits = [maxCreates, maxCreatesPerLane, maxDeletes];
   if (limits.every((limit) => limit === undefined)) return { entries, droppedDeletes: [] };
-  const short = createShares(entries.filter(isFire), settings);
+  const short = allocateCreateBudget(entries.filter(isFire), settings);
   const kept = entries.map((entry) => {
     const share = short.get(entry);
-    return share !== undefined && isFire(entry) ? protectDueSlot(withinShare(entry, share)) : entry;
+    return share !== undefined && isFire(entry) ? protectDueSlot(limitToBudgetShare(entry, share)) : entry;
   });
   if (maxDeletes === undefined) return { entries: kept, droppedDeletes: [] };
   const trimmed = trimRemovals(kept, maxDeletes);

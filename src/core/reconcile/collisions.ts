@@ -3,11 +3,11 @@ import type { Decision } from '#core/kind/kind.ts';
 import type { CreateChange } from '#core/model/change.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { Unmet } from '#core/run/plan.ts';
+import type { UnmetTarget } from '#core/run/plan.ts';
 
 type Firing = Extract<Decision, { readonly state: 'fire' }>;
 
-function unmetBy({ target, key }: CreateChange): Unmet {
+function unmetBy({ target, key }: CreateChange): UnmetTarget {
   return { state: 'taken', target, name: key.name };
 }
 

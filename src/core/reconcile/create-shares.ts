@@ -1,32 +1,36 @@
-import { type LaneRoom, laneRoom } from '#core/change/lane-room.ts';
+import { type LaneBudget, newLaneBudget } from '#core/change/lane-budget.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { CreateChange } from '#core/model/change.ts';
 import { compareKeys, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 
-export type FireEntry = Entry & { readonly decision: { readonly state: 'fire' } };
+export type FiringEntry = Entry & { readonly decision: { readonly state: 'fire' } };
 
 /** A deferred create and the budget that it exceeds. */
-export interface Left {
+export interface DeferredCreate {
   readonly create: CreateChange;
   readonly budget: string;
 }
 
 /** The allocation of a schedule that does not fit the budget: none or some of its creates. */
-export type Share =
+export type BudgetShare =
   | { readonly state: 'none'; readonly budget: string }
-  | { readonly state: 'part'; readonly creates: readonly CreateChange[]; readonly left: readonly Left[] };
+  | {
+      readonly state: 'part';
+      readonly creates: readonly CreateChange[];
+      readonly left: readonly DeferredCreate[];
+    };
 
 /** The remaining create and delete budgets of a tick. */
-export interface Room {
+export interface RemainingBudget {
   creates: number;
   deletes: number;
-  readonly lanes: LaneRoom;
+  readonly lanes: LaneBudget;
 }
 
 /** Sorts by oldest due slot. Sorting by latest slot would favour the same schedules in every tick. */
-function byAge(a: FireEntry, b: FireEntry): number {
+function byAge(a: FiringEntry, b: FiringEntry): number {
   const [first, second] = [a.decision.owed, b.decision.owed];
   return (
     first.oldest - second.oldest ||
@@ -39,7 +43,7 @@ const NO_LANES: readonly ObjectKey[] = [];
 
 function whyNot(
   lanes: readonly ObjectKey[],
-  remaining: Room,
+  remaining: RemainingBudget,
   { maxCreates, maxCreatesPerLane }: Settings,
 ): string | undefined {
   if (remaining.creates < 1) return `--max-creates ${maxCreates} is used up by older slots`;
@@ -49,10 +53,14 @@ function whyNot(
 }
 
 /** Deducts the entry's share from the budget. Returns undefined if everything fits. */
-function shareOf({ schedule, decision }: FireEntry, remaining: Room, settings: Settings): Share | undefined {
+function shareOf(
+  { schedule, decision }: FiringEntry,
+  remaining: RemainingBudget,
+  settings: Settings,
+): BudgetShare | undefined {
   const { victims, creates } = decision;
   const kept: CreateChange[] = [];
-  const left: Left[] = [];
+  const left: DeferredCreate[] = [];
   const isCrowded = remaining.deletes < victims.length;
   for (const create of creates) {
     const lanes = settings.maxCreatesPerLane === undefined ? NO_LANES : schedule.lanes(create.object);
@@ -75,11 +83,11 @@ function shareOf({ schedule, decision }: FireEntry, remaining: Room, settings: S
   return left.length === 0 ? undefined : { state: 'part', creates: kept, left };
 }
 
-export function fullRoom({ maxCreates, maxCreatesPerLane, maxDeletes }: Settings): Room {
+export function initialBudget({ maxCreates, maxCreatesPerLane, maxDeletes }: Settings): RemainingBudget {
   return {
     creates: maxCreates ?? Number.POSITIVE_INFINITY,
     deletes: maxDeletes ?? Number.POSITIVE_INFINITY,
-    lanes: laneRoom(maxCreatesPerLane ?? Number.POSITIVE_INFINITY),
+    lanes: newLaneBudget(maxCreatesPerLane ?? Number.POSITIVE_INFINITY),
   };
 }
 
@@ -88,12 +96,12 @@ export function fullRoom({ maxCreates, maxCreatesPerLane, maxDeletes }: Settings
  * lanes.
  * @returns the shares of the entries that do not fit completely
  */
-export function createShares(
-  entries: readonly FireEntry[],
+export function allocateCreateBudget(
+  entries: readonly FiringEntry[],
   settings: Settings,
-  remaining: Room = fullRoom(settings),
-): ReadonlyMap<Entry, Share> {
-  const shares = new Map<Entry, Share>();
+  remaining: RemainingBudget = initialBudget(settings),
+): ReadonlyMap<Entry, BudgetShare> {
+  const shares = new Map<Entry, BudgetShare>();
   for (const entry of [...entries].sort(byAge)) {
     const share = shareOf(entry, remaining, settings);
     if (share !== undefined) shares.set(entry, share);

@@ -2,8 +2,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
-import type { Reconciliation } from './reconcile.ts';
-import { diagnosticOf } from './reconcile.ts';
+import { diagnosticOf, type Reconciliation } from './reconcile.ts';
 
 /** Indexes the entries by the uids of their owners. */
 function entriesByOwner(decided: Reconciliation): ReadonlyMap<string | undefined, Entry> {

@@ -1,4 +1,4 @@
-import { deletedBy, type OrderChanges, type ScheduleChanges } from '#core/change/change-set.ts';
+import { deletedKeyIds, type OrderChanges, type ScheduleChanges } from '#core/change/change-set.ts';
 import { eventChange } from '#core/change/event.ts';
 import type {
   Driver,
@@ -10,9 +10,8 @@ import type {
   RenderTemplate,
 } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
-import type { OrderChange } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
-import { narrowed, type Observed, typeId } from '#core/model/observed.ts';
+import { type OrderChange, preconditionOf } from '#core/model/change.ts';
+import { filterListing, type Observed, typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -37,8 +36,8 @@ export interface PlannedOrder {
 
 const NOT_READ = 'it was not read';
 
-/** The default `LiveReads` for a tick without extra reads: every lookup fails. */
-export const NOTHING_LIVE: Live = {
+/** The default `Live` for a tick without extra reads: every lookup fails. */
+export const NO_LIVE_READS: Live = {
   object: () => ({ state: 'failed', reason: NOT_READ }),
   labelled: () => ({ state: 'unreadable', reason: NOT_READ }),
 };
@@ -49,13 +48,13 @@ export function driverInput(input: OrdersInput, driver: Driver): DriverInput {
   if (isSelected === undefined) return { observed, referents, settings, now };
   const orders = new Set(driver.orders.map(typeId));
   const seen = new Map(
-    [...observed].map(([id, listing]) => [id, orders.has(id) ? narrowed(listing, isSelected) : listing]),
+    [...observed].map(([id, listing]) => [id, orders.has(id) ? filterListing(listing, isSelected) : listing]),
   );
   return { observed: seen, referents, settings, now };
 }
 
 export function planOrders(input: OrdersInput): readonly PlannedOrder[] {
-  const { drivers = [], live = NOTHING_LIVE, render } = input;
+  const { drivers = [], live = NO_LIVE_READS, render } = input;
   return drivers.flatMap((driver) => {
     const seen = { ...driverInput(input, driver), live };
     const works = driver.works(render === undefined ? seen : { ...seen, render });
@@ -67,11 +66,11 @@ export function planOrders(input: OrdersInput): readonly PlannedOrder[] {
  * Drops the steps of orders that their schedule deletes in this tick. Drivers still see those orders in their
  * input.
  */
-export function withoutDeleted(
+export function skipDeletedOrders(
   planned: readonly PlannedOrder[],
   owners: readonly Pick<ScheduleChanges, 'changes'>[],
 ): readonly PlannedOrder[] {
-  const deleted = deletedBy(owners);
+  const deleted = deletedKeyIds(owners);
   if (deleted.size === 0) return planned;
   return planned.map((one) => {
     const { type, source, facts } = one.work;

@@ -1,13 +1,13 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { stillDue } from '#core/decide/still-due.ts';
+import { slotStillDue } from '#core/decide/still-due.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ProtectedByOwner, ProtectedSlots } from './retention.ts';
 
-export interface Decided {
+export interface DecidedSchedule {
   readonly changes: Pick<ScheduleChanges, 'uid'>;
   /** Undefined if no decision was possible. */
   readonly entry: Entry | undefined;
@@ -17,8 +17,8 @@ export interface Decided {
  * Returns the slots to protect from pruning. All slots of an undecided schedule are protected.
  * @param owners schedule uids; a deleted schedule protects nothing
  */
-export function protectedByOwner(
-  decided: readonly Decided[],
+export function protectedSlotsByOwner(
+  decided: readonly DecidedSchedule[],
   owners: ReadonlySet<string>,
   input: ReconcileInput,
 ): ProtectedByOwner {
@@ -66,7 +66,7 @@ function slotsOf({ decision, runs }: Entry): ProtectedSlots {
   // With an invalid expression, the due slots are unknown.
   if (decision.state === 'badTiming' || decision.state === 'never') return 'all';
   const slots = new Set<Instant>();
-  const slot = decision.state === 'fire' ? decision.owed.slot : stillDue(decision);
+  const slot = decision.state === 'fire' ? decision.owed.slot : slotStillDue(decision);
   if (slot !== undefined) slots.add(slot);
   const victims = decision.state === 'fire' ? decision.victims : [];
   const cancelled = new Set(victims.map(({ precondition }) => precondition.uid));

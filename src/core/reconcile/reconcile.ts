@@ -9,12 +9,12 @@ import { reportPlaceholder } from '#core/checks/unfilled-field.ts';
 import {
   type Draft,
   draftSchedules,
-  type Finished,
-  needingRuns,
+  runsUnreadDraft,
   type ReconcileInput as ScheduleInput,
+  type VerdictDraft,
 } from '#core/decide/draft.ts';
 import { finishHandBack } from '#core/decide/finish-hand-back.ts';
-import { isQuiet } from '#core/decide/quiet.ts';
+import { canSkipReadingRuns } from '#core/decide/quiet.ts';
 import { type Entry, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
@@ -38,9 +38,9 @@ import {
   orderChanges,
   type PlannedOrder,
   planOrders,
-  withoutDeleted,
+  skipDeletedOrders,
 } from './orders.ts';
-import { protectedByOwner } from './protected-slots.ts';
+import { protectedSlotsByOwner } from './protected-slots.ts';
 import { decideRetention } from './retention.ts';
 import { unreadLists } from './unread-lists.ts';
 import { type AdmittedSchedule, openWaitlist, type Waitlist } from './waitlist.ts';
@@ -53,7 +53,7 @@ export interface Reconciliation extends EntryList {
   readonly settleWith: (schedule: ScheduleChanges, outcomes: Outcomes) => Settlement | undefined;
   /** All orders, including finished ones, by `keyId`. */
   readonly works: ReadonlyMap<string, PlannedOrder>;
-  readonly tellsEvents: boolean;
+  readonly emitsEvents: boolean;
   /** Whether an event from `settleWith` still has to be emitted. */
   readonly isNewEvent?: (event: Change) => boolean;
   /** Returns the phase of a freshly read run or workload that is about to be deleted. */
@@ -83,11 +83,11 @@ export function reconcile(input: ReconcileInput): Reconciliation {
   const schedules = concluded.map(({ changes }) => changes);
   const decided = decideRetention({
     ...input,
-    spared: (owners) => protectedByOwner(concluded, owners, { ...input, referents }),
+    spared: (owners) => protectedSlotsByOwner(concluded, owners, { ...input, referents }),
   });
   const trimmed = trimRetention(decided.changes, schedules, input.settings);
   const { retention } = trimmed;
-  const planned = withoutDeleted(planOrders({ ...input, referents }), [...schedules, ...retention]);
+  const planned = skipDeletedOrders(planOrders({ ...input, referents }), [...schedules, ...retention]);
   const works = reportedOrderChanges(planned, input.now);
   const deletes = [...budgeted.droppedDeletes, ...trimmed.dropped];
   const diagnostics = [
@@ -130,7 +130,7 @@ export function reconcile(input: ReconcileInput): Reconciliation {
         deletes,
         conclude: admit,
       }),
-    tellsEvents: input.settings.events !== 'off',
+    emitsEvents: input.settings.events !== 'off',
     works: new Map(planned.map((one) => [keyId(keyOf(one.work.source.object)), one])),
     phaseOf: (change, fresh) => lookUp(change)?.(fresh) ?? 'unknown',
     mayPrune: (change, fresh) =>
@@ -148,13 +148,13 @@ export function reconcile(input: ReconcileInput): Reconciliation {
 
 /** Drops the events that are in the listing, or all events if they are turned off. */
 export function withoutKnownEvents(decision: Reconciliation, events: Listing): Reconciliation {
-  const { changeSet, tellsEvents } = decision;
+  const { changeSet, emitsEvents } = decision;
   const known = new Set(
     events.state === 'read' ? events.objects.map(({ object }) => keyId(keyOf(object))) : [],
   );
-  if (tellsEvents && known.size === 0) return decision;
+  if (emitsEvents && known.size === 0) return decision;
   const isNew = ({ verb, key }: Change | OrderChange): boolean =>
-    verb !== 'event' || (tellsEvents && !known.has(keyId(key)));
+    verb !== 'event' || (emitsEvents && !known.has(keyId(key)));
   const filter = <Owner extends ScheduleChanges | OrderChanges>(owner: Owner): Owner =>
     owner.changes.every(isNew) ? owner : { ...owner, changes: owner.changes.filter(isNew) };
   const [schedules, works] = [changeSet.schedules.map(filter), changeSet.works.map(filter)];
@@ -190,7 +190,7 @@ function applyCrossScheduleRules(
   };
 }
 
-function concludeVerdict(draft: Finished, now: Instant): Concluded {
+function concludeVerdict(draft: VerdictDraft, now: Instant): Concluded {
   const { source, entry, kind, verdict, findings } = draft;
   const changes = entry?.runs.length ? finishHandBack(entry, now) : NO_CHANGES;
   return { source, changes: scheduleChanges(kind, source, verdict, changes), findings, entry };
@@ -201,8 +201,8 @@ function conclude(draft: Draft, now: Instant): Concluded {
   const { source, entry } = draft;
   const { kind, schedule, decision } = entry;
   const settled = draft.settlement ?? settle(entry, plannedOutcomes(entry), now);
-  if (draft.runsUnread === true && !isQuiet(entry, settled))
-    return concludeVerdict(needingRuns(kind, source, schedule.findings), now);
+  if (draft.runsUnread === true && !canSkipReadingRuns(entry, settled))
+    return concludeVerdict(runsUnreadDraft(kind, source, schedule.findings), now);
   const settlement = withSlotRange(entry, settled, now);
   const changes = orderedChanges(entry, settlement);
   return {

@@ -1,8 +1,8 @@
 import type { RetentionChanges } from '#core/change/change-set.ts';
 import { deleteRun } from '#core/decide/delete-run.ts';
 import type { Finding, ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { statusManager } from '#core/kind/writer.ts';
-import { gapIn, listingOf, type Observed } from '#core/model/observed.ts';
+import { otherStatusManager } from '#core/kind/writer.ts';
+import { incompleteReason, listingOf, type Observed } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { compareKeys, keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
@@ -66,7 +66,7 @@ function forKind(kind: ScheduleKind, input: RetentionInput): RetentionDecision {
   for (const { source, surplus: all } of surpluses) {
     const surplus = all.filter((run) => !isProtected(run, retention, { spared, isPartial }));
     if (surplus.length === 0) continue;
-    const manager = statusManager(source.object);
+    const manager = otherStatusManager(source.object);
     if (manager === undefined) changes.push(deletes(kind, retention, source.object, surplus));
     else findings.push({ source, finding: leftTo(manager, surplus.length) });
   }
@@ -87,9 +87,13 @@ function policySurpluses(
     const { namespace = '', name, deletionTimestamp } = source.object.metadata;
     const mine = governed.get(`${namespace}/${name}`);
     // An incomplete list may lack the newest runs.
-    if (mine === undefined || deletionTimestamp !== undefined || gapIn(runs, namespace) !== undefined)
+    if (
+      mine === undefined ||
+      deletionTimestamp !== undefined ||
+      incompleteReason(runs, namespace) !== undefined
+    )
       return [];
-    if (!isSelected(source.object) || gapIn(schedules, namespace) !== undefined) return [];
+    if (!isSelected(source.object) || incompleteReason(schedules, namespace) !== undefined) return [];
     const surplus = retention.surplus(source.object, mine);
     return surplus.length === 0 ? [] : [{ source, surplus }];
   });

@@ -28,7 +28,7 @@ export function isOfShard(object: Pick<KubeObject, 'metadata'>, shard: Shard | u
 }
 
 /** Whether the order belongs to this shard. It is assigned by the name of its controller, or else by its own name. */
-export function servesOrder(order: Pick<KubeObject, 'metadata'>, shard: Shard | undefined): boolean {
+export function isOrderOfShard(order: Pick<KubeObject, 'metadata'>, shard: Shard | undefined): boolean {
   const { metadata } = order;
   const name = controllerOf(order)?.name ?? metadata.name;
   return isOfShard({ metadata: { ...metadata, name } }, shard);

@@ -2,16 +2,16 @@ import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf, uniqueTypes } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { type ListFault, listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { type ListError, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 
 /** The `why` of every diagnostic about an unreadable list. */
-export const UNREAD_WHY = 'objects that depend on an incomplete list are skipped';
+export const UNREADABLE_LIST_REASON = 'objects that depend on an incomplete list are skipped';
 
 /** Lists that failed for the same reason. */
 interface Group {
-  readonly fault: ListFault;
+  readonly fault: ListError;
   readonly types: readonly ResourceType[];
 }
 
@@ -51,7 +51,7 @@ function without(parts: readonly Feature[], types: readonly ResourceType[]): str
   const unread = new Set(types.map(typeId));
   const needing = parts.filter((part) => part.types.some((type) => unread.has(typeId(type))));
   if (needing.length === 0 || needing.length === parts.length) return '';
-  const settings = needing.map(({ id }) => `\`${fieldOf(id)}: off\``).join(' and ');
+  const settings = needing.map(({ id }) => `\`${configKeyOf(id)}: off\``).join(' and ');
   const unwanted = needing.map(({ plural }) => plural).join(' and ');
   return `; if you do not use ${unwanted}, set ${settings} in the configuration`;
 }
@@ -63,7 +63,7 @@ function diagnosticOf({ fault, types }: Group, parts: readonly Feature[]): Diagn
     code: 'ListUnreadable',
     severity: 'error',
     what: `${plurals.join(', ')} could not be read: ${fault.reason}`,
-    why: UNREAD_WHY,
+    why: UNREADABLE_LIST_REASON,
     ...(fix === undefined ? {} : { fix }),
   };
 }
@@ -79,7 +79,7 @@ function unservedRuns(observed: Observed, kinds: readonly ScheduleKind[]): reado
         code: 'ListUnreadable',
         severity: 'error',
         what: `${run.plural} are not served, but the cluster has ${resource.plural}`,
-        why: UNREAD_WHY,
+        why: UNREADABLE_LIST_REASON,
         fix: `install the CRD ${run.plural}.${run.group}`,
       },
     ];

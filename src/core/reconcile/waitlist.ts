@@ -1,13 +1,13 @@
 import type { ChangeSet, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
-import { type CheckInput, factsOf } from '#core/change/check-facts.ts';
+import { checkContextOf, type SelfCheckInput } from '#core/change/check-facts.ts';
 import { checkRetention, checkSchedule } from '#core/change/check-schedule.ts';
 import type { Entry, Settlement } from '#core/decide/settle.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
 import type { CreateChange, DeleteChange } from '#core/model/change.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { compareRemovals, type DeferredDelete, isFire, withinShare } from './budget.ts';
-import { createShares, fullRoom } from './create-shares.ts';
+import { compareRemovals, type DeferredDelete, isFire, limitToBudgetShare } from './budget.ts';
+import { allocateCreateBudget, initialBudget } from './create-shares.ts';
 
 /** A schedule that was deferred by a budget and can now fire, because budget was refunded. */
 export interface AdmittedSchedule {
@@ -37,7 +37,7 @@ export interface Waitlist {
 }
 
 interface WaitlistInput {
-  readonly input: CheckInput;
+  readonly input: SelfCheckInput;
   readonly changeSet: ChangeSet;
   /** Entries after the budgets were applied, by `keyId`. */
   readonly entries: ReadonlyMap<string, Entry>;
@@ -68,12 +68,12 @@ export function openWaitlist({
   );
   if (waiting.size + deletes.length === 0) return undefined;
   const { settings } = input;
-  const facts = factsOf(input);
+  const facts = checkContextOf(input);
   const owners = new Map([...changeSet.schedules, ...retention].map((owner) => [keyId(owner.key), owner]));
   // Charge the planned changes first.
-  const remaining = fullRoom(settings);
-  createShares(firing, settings, remaining);
-  remaining.deletes = fullRoom(settings).deletes - changeSet.counts.deletes;
+  const remaining = initialBudget(settings);
+  allocateCreateBudget(firing, settings, remaining);
+  remaining.deletes = initialBudget(settings).deletes - changeSet.counts.deletes;
   const passesSelfCheck = (owner: AdmittedDelete['owner']): boolean =>
     ('verdict' in owner ? checkSchedule(owner, changeSet.now, facts) : checkRetention(owner, facts))
       .length === 0;
@@ -87,11 +87,11 @@ export function openWaitlist({
       }
     },
     admitSchedules() {
-      const shares = createShares([...waiting.values()], settings, remaining);
+      const shares = allocateCreateBudget([...waiting.values()], settings, remaining);
       return [...waiting].flatMap(([id, entry]) => {
         const share = shares.get(entry);
         if (share?.state === 'none') return [];
-        const admitted = conclude(share === undefined ? entry : withinShare(entry, share));
+        const admitted = conclude(share === undefined ? entry : limitToBudgetShare(entry, share));
         if (!passesSelfCheck(admitted.schedule)) return [];
         waiting.delete(id);
         return [admitted];

@@ -1,5 +1,5 @@
-import { isFinished, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { isFinished, type Run } from './phase.ts';
 
 export type ConcurrencyPolicy = 'Allow' | 'Forbid' | 'Replace';
 
@@ -11,11 +11,11 @@ export type ConcurrencyPolicy = 'Allow' | 'Forbid' | 'Replace';
 export type HoldReason = 'UnknownPhase' | 'OtherRun' | 'Parked' | 'RunActive';
 
 /** Whether a due slot may fire, and which runs must be deleted first. */
-export type Gate =
+export type ConcurrencyDecision =
   | { readonly state: 'open'; readonly victims: readonly Run[] }
   | { readonly state: 'held'; readonly by: readonly Run[]; readonly reason: HoldReason };
 
-export interface GateInput {
+export interface ConcurrencyInput {
   readonly policy: ConcurrencyPolicy;
   readonly slot: Instant;
   /** The schedule's own runs. */
@@ -26,7 +26,7 @@ export interface GateInput {
   readonly replaces: 'any' | 'earlierSlots';
 }
 
-const OPEN: Gate = { state: 'open', victims: [] };
+const OPEN: ConcurrencyDecision = { state: 'open', victims: [] };
 
 /** The kind determines whether terminating runs count. */
 function unfinished(runs: readonly Run[], terminating: 'hold' | 'ignored'): readonly Run[] {
@@ -45,7 +45,7 @@ function isEarlier(run: Run, slot: Instant): boolean {
 }
 
 /** Applies the concurrency policy. A slot's own runs never hold it, so it can resume after a lost status write. */
-export function decideGate(input: GateInput): Gate {
+export function decideConcurrency(input: ConcurrencyInput): ConcurrencyDecision {
   const { policy, slot, runs, others, terminatingRuns, replaces } = input;
   if (policy === 'Allow') return OPEN;
   const active = activeRuns(runs, terminatingRuns).filter((run) => run.slot !== slot);
@@ -54,17 +54,17 @@ export function decideGate(input: GateInput): Gate {
 }
 
 /** Applies the concurrency policy to a manual run. Other manual runs also block it. */
-export function gateManualRun({
+export function manualRunBlockers({
   policy,
   runs,
   others,
   terminatingRuns,
-}: Omit<GateInput, 'slot' | 'replaces'>): readonly Run[] {
+}: Omit<ConcurrencyInput, 'slot' | 'replaces'>): readonly Run[] {
   if (policy === 'Allow') return [];
   return [...unfinished(runs, terminatingRuns), ...others];
 }
 
-function forbid(active: readonly Run[], others: readonly Run[]): Gate {
+function forbid(active: readonly Run[], others: readonly Run[]): ConcurrencyDecision {
   if (active.some(({ phase }) => phase === 'unknown'))
     return { state: 'held', by: active, reason: 'UnknownPhase' };
   if (others.length > 0) return { state: 'held', by: others, reason: 'OtherRun' };
@@ -72,7 +72,7 @@ function forbid(active: readonly Run[], others: readonly Run[]): Gate {
 }
 
 /** Hold reasons take precedence in this order: unknown phase, another owner's run, parked. */
-function replace(active: readonly Run[], others: readonly Run[]): Gate {
+function replace(active: readonly Run[], others: readonly Run[]): ConcurrencyDecision {
   const unknown = active.filter(({ phase }) => phase === 'unknown');
   if (unknown.length > 0) return { state: 'held', by: unknown, reason: 'UnknownPhase' };
   if (others.length > 0) return { state: 'held', by: others, reason: 'OtherRun' };

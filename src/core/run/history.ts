@@ -1,8 +1,8 @@
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Run, RunPhase } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { Run, RunPhase } from './phase.ts';
 
 /** Finished runs that share one limit. */
 export interface HistoryPool {
@@ -16,7 +16,7 @@ function compareAge(a: Run, b: Run): number {
 }
 
 /** Returns the oldest finished runs beyond each pool's limit, ignoring stray and terminating runs. */
-export function surplusRuns(pools: readonly HistoryPool[], runs: readonly Run[]): readonly Run[] {
+export function runsOverHistoryLimit(pools: readonly HistoryPool[], runs: readonly Run[]): readonly Run[] {
   return pools.flatMap((pool) => {
     const finished = runs.filter(
       (run) =>
@@ -31,7 +31,7 @@ export function surplusRuns(pools: readonly HistoryPool[], runs: readonly Run[])
 }
 
 /** Returns the finished runs whose TTL has expired. */
-export function outlivedRuns(runs: readonly Run[], now: Instant): readonly Run[] {
+export function runsPastTtl(runs: readonly Run[], now: Instant): readonly Run[] {
   return runs.filter((run) => !run.terminating && run.removeAt !== undefined && run.removeAt <= now);
 }
 

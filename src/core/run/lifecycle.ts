@@ -6,7 +6,7 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 export type RunEnd = 'succeeded' | 'failed';
 
 /** An object that limits how many runs are active at once. */
-export interface Pool {
+export interface ConcurrencyPool {
   readonly key: ObjectKey;
   /** The name of the field that sets the limit. */
   readonly setting: string;
@@ -16,7 +16,7 @@ export interface Pool {
 /** Describes how a run's controller makes runs wait for a pool. */
 export interface RunQueue {
   /** Undefined if no limit applies to the run. */
-  readonly poolOf: (run: KubeObject, referents: Referents) => Pool | undefined;
+  readonly poolOf: (run: KubeObject, referents: Referents) => ConcurrencyPool | undefined;
   /** Returns the run as waiting. */
   readonly parked: (run: KubeObject) => KubeObject;
   /** The time at which the run stopped waiting. */

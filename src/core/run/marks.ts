@@ -9,7 +9,7 @@ export interface NamedRun {
 }
 
 /** Returns the annotations that record a run's owner and its slot or manual origin. */
-export function runMarks(
+export function runAnnotations(
   { metadata }: KubeObject,
   slot: Instant | undefined,
 ): Readonly<Record<string, string>> {

@@ -10,14 +10,14 @@ export interface PlannedRun {
 }
 
 /** A target that cannot start now. The slot stays due. */
-export interface Blocker {
+export interface BlockedTarget {
   readonly code: 'held' | 'unreadable';
   readonly target: string;
   readonly what: string;
 }
 
 /** A skipped target. The slot completes without it. */
-export interface Omission {
+export interface OmittedTarget {
   readonly reason: string;
   readonly severity: 'error' | 'warning' | 'note';
   readonly target: string;
@@ -27,17 +27,17 @@ export interface Omission {
 export interface RunPlan {
   /** In creation order. */
   readonly runs: readonly PlannedRun[];
-  readonly blocked: readonly Blocker[];
-  readonly omitted: readonly Omission[];
+  readonly blocked: readonly BlockedTarget[];
+  readonly omitted: readonly OmittedTarget[];
 }
 
 /** A target whose run is prevented by a name conflict, a referent or a budget. */
-export type Unmet =
+export type UnmetTarget =
   | { readonly state: 'taken'; readonly target: string; readonly name: string }
   | { readonly state: 'leaving'; readonly target: string; readonly name: string }
   | { readonly state: 'deferred'; readonly target: string; readonly name: string; readonly budget: string }
-  | { readonly state: 'blocked'; readonly target: string; readonly blocker: Blocker };
+  | { readonly state: 'blocked'; readonly target: string; readonly blocker: BlockedTarget };
 
-export function oneRun(name: string, build: () => KubeObject): RunPlan {
+export function singleRunPlan(name: string, build: () => KubeObject): RunPlan {
   return { runs: [{ target: '', name, build }], blocked: [], omitted: [] };
 }

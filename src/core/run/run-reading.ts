@@ -2,7 +2,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Run } from './phase.ts';
 
 /** Finds and interprets the runs that affect one schedule. */
-export interface RunReading {
+export interface RunReader {
   /** Index keys, as produced by the kind's `runKeys`. */
   readonly ownKeys: readonly string[];
   readonly otherKeys: () => readonly string[];

@@ -1,8 +1,28 @@
 import { segmentAt, spanAt, type ZoneSpan } from '#core/time/zone-span.ts';
 import type { CronFields } from './fields.ts';
-import { countLocal, nextLocal, previousLocal } from './local-time.ts';
-import { countPeriods, firstPeriod, lastPeriod } from './period.ts';
+import { countLocalMatches, nextLocalMatch, previousLocalMatch } from './local-time.ts';
 import type { Timing } from './timing.ts';
+
+/* The slots of `@every` are the anchor plus one or more whole periods. */
+
+/** The first slot in [from, end), or Infinity. */
+function firstIntervalSlot({ anchor, period }: Timing, from: number, end: number): number {
+  const slot = anchor + Math.max(1, Math.ceil((from - anchor) / period)) * period;
+  return slot < end ? slot : Number.POSITIVE_INFINITY;
+}
+
+/** The last slot in [from, upTo], or -Infinity. */
+function lastIntervalSlot({ anchor, period }: Timing, upTo: number, from: number): number {
+  const periods = Math.floor((upTo - anchor) / period);
+  const slot = anchor + periods * period;
+  return periods >= 1 && slot >= from ? slot : Number.NEGATIVE_INFINITY;
+}
+
+/** How many slots lie in [from, end). */
+function countIntervalSlots({ anchor, period }: Timing, from: number, end: number): number {
+  const before = (instant: number) => Math.max(0, Math.ceil((instant - anchor) / period) - 1);
+  return before(end) - before(from);
+}
 
 /*
  * Instants are in seconds. Local times are minutes since 1970-01-01T00:00 on the local clock. A search walks
@@ -21,7 +41,7 @@ const REACH = 16 * 3600;
 /** The first base slot in [from, end), or Infinity. */
 export function firstBase(timing: Timing, from: number, end: number): number {
   const start = Math.max(from, timing.basesAfter + 1);
-  return timing.kind === 'every' ? firstPeriod(timing, start, end) : firstMatch(timing, start, end);
+  return timing.kind === 'every' ? firstIntervalSlot(timing, start, end) : firstMatch(timing, start, end);
 }
 
 function firstMatch(timing: Timing, from: number, end: number): number {
@@ -33,7 +53,7 @@ function firstMatch(timing: Timing, from: number, end: number): number {
     const offset = span.offsets[index] ?? 0;
     if (safe && at === span.starts[index] && missesOne(fields, span, index)) return at;
     const local = safe ? Math.max(at + offset, span.reached[index] ?? 0) : at + offset;
-    const match = nextLocal(fields, Math.ceil(local / 60), localEnd);
+    const match = nextLocalMatch(fields, Math.ceil(local / 60), localEnd);
     const stop = span.starts[index + 1] ?? span.to;
     const slot = match * 60 - offset;
     if (slot < stop) return below(slot, end);
@@ -47,9 +67,9 @@ function below(slot: number, end: number): number {
 }
 
 /** The last base slot in [from, upTo], or -Infinity. */
-export function lastBase(timing: Timing, upTo: number, from: number): number {
+export function lastBaseSlot(timing: Timing, upTo: number, from: number): number {
   const least = Math.max(from, timing.basesAfter + 1);
-  return timing.kind === 'every' ? lastPeriod(timing, upTo, least) : lastMatch(timing, upTo, least);
+  return timing.kind === 'every' ? lastIntervalSlot(timing, upTo, least) : lastMatch(timing, upTo, least);
 }
 
 function lastMatch(timing: Timing, upTo: number, from: number): number {
@@ -60,7 +80,7 @@ function lastMatch(timing: Timing, upTo: number, from: number): number {
     const index = segmentAt(span, at);
     const offset = span.offsets[index] ?? 0;
     const start = span.starts[index] ?? span.from;
-    const match = previousLocal(fields, Math.floor((at + offset) / 60), localEnd);
+    const match = previousLocalMatch(fields, Math.floor((at + offset) / 60), localEnd);
     if (match >= firstLocal(timing, span, index)) return atLeast(match * 60 - offset, from);
     if (timing.safe && missesOne(fields, span, index)) return atLeast(start, from);
     at = at - start <= 2 * REACH ? start - 1 : Math.min(start - 1, match * 60 + REACH);
@@ -73,10 +93,10 @@ function atLeast(slot: number, from: number): number {
 }
 
 /** How many base slots lie in [from, end); the count may stop at `limit`. */
-export function countBases(timing: Timing, from: number, end: number, limit: number): number {
+export function countBaseSlots(timing: Timing, from: number, end: number, limit: number): number {
   const first = Math.max(from, timing.basesAfter + 1);
   if (first >= end) return 0;
-  if (timing.kind === 'every') return countPeriods(timing, first, end);
+  if (timing.kind === 'every') return countIntervalSlots(timing, first, end);
   let count = 0;
   for (let at = first; at < end && count < limit; ) {
     const span = spanAt(timing.zone, at);
@@ -99,7 +119,7 @@ function countInSegment(
   const moved = timing.safe && from === span.starts[index] && missesOne(fields, span, index);
   // A time moved out of a gap can coincide with the next day's slot. They count as one slot.
   const start = Math.max(Math.ceil((from + offset + (moved ? 1 : 0)) / 60), firstLocal(timing, span, index));
-  return (moved ? 1 : 0) + countLocal(fields, start, Math.ceil((stop + offset) / 60));
+  return (moved ? 1 : 0) + countLocalMatches(fields, start, Math.ceil((stop + offset) / 60));
 }
 
 /** The first local minute of a segment to search. The safe rule skips minutes that already occurred. */
@@ -113,5 +133,5 @@ function missesOne(fields: CronFields, span: ZoneSpan, index: number): boolean {
   if (index === 0) return false;
   const from = Math.ceil((span.reached[index] ?? 0) / 60);
   const end = Math.ceil(((span.starts[index] ?? 0) + (span.offsets[index] ?? 0)) / 60);
-  return from < end && nextLocal(fields, from, end) < end;
+  return from < end && nextLocalMatch(fields, from, end) < end;
 }

@@ -26,7 +26,7 @@ export function skipWord(text: string, at: number): number {
   return position;
 }
 
-export function words(text: string): string[] {
+export function splitWords(text: string): string[] {
   const found: string[] = [];
   for (let at = skipBlanks(text, 0); at < text.length; ) {
     const end = skipWord(text, at);

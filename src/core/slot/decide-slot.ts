@@ -1,7 +1,7 @@
-import { firstAfter, neverFires } from '#core/slot/search.ts';
-import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { type Debt, type DueWindow, dueWindowOf, settledUpTo } from './due-window.ts';
+import { type DueWindow, dueWindowOf, handledUpTo, type SlotProgress } from './due-window.ts';
+import { firstAfter, neverFires } from './search.ts';
+import type { Timing } from './timing.ts';
 
 /** Decides when a late slot expires. */
 export interface LatenessRule {
@@ -64,13 +64,13 @@ function toleratedSeconds({
 }
 
 /** The last instant at which a slot may start, or undefined without a deadline. */
-export function wantedUntil(slot: Instant, rule: LatenessRule): Instant | undefined {
+export function slotDeadline(slot: Instant, rule: LatenessRule): Instant | undefined {
   const seconds = toleratedSeconds(rule);
   return seconds === undefined ? undefined : instant(Math.min(slot + seconds, LAST_INSTANT));
 }
 
 export function isExpired(slot: Instant, now: Instant, rule: LatenessRule): boolean {
-  const until = wantedUntil(slot, rule);
+  const until = slotDeadline(slot, rule);
   return until !== undefined && now > until;
 }
 
@@ -88,7 +88,12 @@ function expiredSlots(
 }
 
 /** Selects the latest due slot, which supersedes the older ones. A slot at or before the anchor is not due. */
-export function decideSlot(timing: Timing, debt: Debt, now: Instant, rule: LatenessRule): SlotDecision {
+export function decideSlot(
+  timing: Timing,
+  debt: SlotProgress,
+  now: Instant,
+  rule: LatenessRule,
+): SlotDecision {
   if (neverFires(timing)) return { state: 'never' };
   const idle = whenIdle(timing, debt, now);
   if (idle !== undefined) return idle;
@@ -112,10 +117,10 @@ export function decideSlot(timing: Timing, debt: Debt, now: Instant, rule: Laten
 }
 
 /** The fast path for the usual case that nothing is due. */
-function whenIdle(timing: Timing, debt: Debt, now: Instant): SlotDecision | undefined {
+function whenIdle(timing: Timing, debt: SlotProgress, now: Instant): SlotDecision | undefined {
   const { pin } = debt;
   if (pin !== undefined) return pin.at > now ? futurePin(timing, pin.at, now) : undefined;
-  const next = firstAfter(timing, settledUpTo(debt));
+  const next = firstAfter(timing, handledUpTo(debt));
   return next !== undefined && next > now ? { state: 'none', next } : undefined;
 }
 

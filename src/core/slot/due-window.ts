@@ -1,8 +1,8 @@
 import { type Instant, instant } from '#core/time/instant.ts';
 import { firstBase } from './base-slot.ts';
+import { jitterSecondsOf } from './jitter.ts';
 import { baseSlotOf, countBetween, firstAfter, latestAtOrBefore } from './search.ts';
-import { offsetOf } from './spread.ts';
-import { type Timing, unbound } from './timing.ts';
+import { type Timing, withoutLowerBound } from './timing.ts';
 
 /** The next slot, as recorded in the status. */
 export interface Pin {
@@ -14,7 +14,7 @@ export interface Pin {
 }
 
 /** The recorded progress of a schedule, which determines its due slots. */
-export interface Debt {
+export interface SlotProgress {
   /** Slots up to this time are done. */
   readonly anchor: Instant;
   readonly pin?: Pin | undefined;
@@ -52,7 +52,7 @@ function basesAfterInstant(timing: Timing, at: Instant): Timing {
 }
 
 /** Whether the instant is a slot of this timing. */
-export function isNamed(timing: Timing, at: Instant): boolean {
+export function isSlotOf(timing: Timing, at: Instant): boolean {
   return baseSlotOf(timing, at) !== undefined;
 }
 
@@ -74,23 +74,23 @@ function fromForeignPin(timing: Timing, { at, alone }: Pin): DueWindow {
 }
 
 function fromPin(timing: Timing, pin: Pin): DueWindow {
-  const named = !pin.alone && isNamed(timing, pin.at);
+  const named = !pin.alone && isSlotOf(timing, pin.at);
   return named ? fromAnchor(timing, instant(pin.at - 1)) : fromForeignPin(timing, pin);
 }
 
 /** If `at` is not a slot of this timing, it came from an earlier one, so all base slots up to it count as done. */
 function basesAfterForeignSlot(timing: Timing, at: Instant): Timing {
-  return isNamed(timing, at) ? timing : basesAfterInstant(timing, at);
+  return isSlotOf(timing, at) ? timing : basesAfterInstant(timing, at);
 }
 
 /** The time up to which slots are done, for a schedule without a pin. */
-export function settledUpTo({ anchor, proved }: Debt): Instant {
+export function handledUpTo({ anchor, proved }: SlotProgress): Instant {
   return proved === undefined ? anchor : instant(proved - 1);
 }
 
-export function dueWindowOf(timing: Timing, debt: Debt): DueWindow {
+export function dueWindowOf(timing: Timing, debt: SlotProgress): DueWindow {
   const { anchor, pin, proved } = debt;
-  if (pin === undefined) return fromAnchor(timing, settledUpTo(debt));
+  if (pin === undefined) return fromAnchor(timing, handledUpTo(debt));
   // A slot that already has a run is treated as a pin, because the timing may have changed since it ran.
   if (proved !== undefined) return fromPin(timing, { at: proved, alone: pin.at === proved && pin.alone });
   if (anchor < pin.at) return fromPin(timing, pin);
@@ -110,15 +110,15 @@ export function dueWindowOf(timing: Timing, debt: Debt): DueWindow {
  */
 export function baseCutoff(
   timing: Timing | undefined,
-  debt: Debt,
+  debt: SlotProgress,
   pin: Instant | undefined,
 ): Instant | undefined {
   if (timing?.spread === undefined || pin === undefined) return undefined;
   const { basesAfter } = dueWindowOf(timing, debt);
-  const all = unbound(timing);
+  const all = withoutLowerBound(timing);
   for (let from = pin - timing.spread.window + 1; from <= basesAfter; ) {
     const base = firstBase(all, from, basesAfter + 1);
-    if (base <= basesAfter && base + offsetOf(timing.spread, base) >= pin) return instant(basesAfter);
+    if (base <= basesAfter && base + jitterSecondsOf(timing.spread, base) >= pin) return instant(basesAfter);
     from = base + 1;
   }
   return undefined;

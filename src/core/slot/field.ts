@@ -19,9 +19,9 @@ export interface FieldSpec {
 }
 
 /** The sentinel for an invalid field. */
-export const REFUSED = 2 ** 40;
+export const INVALID_FIELD = 2 ** 40;
 /** Marks an unrestricted field (`*` or `?`), which decides how the two day fields combine. */
-export const STAR = 1 << 31;
+export const STAR_BIT = 1 << 31;
 
 /** A sentinel. It is not a valid set, because STAR implies that bit 0 is set. */
 const NOT_PLAIN = -2;
@@ -54,7 +54,7 @@ export const WEEKDAYS_TO_6: FieldSpec = { ...spec('day of week', 0, 6, 7), names
 export const WEEKDAYS_TO_7: FieldSpec = { ...WEEKDAYS_TO_6, most: 7, width: 8 };
 
 function spec(name: FieldName, min: number, max: number, width: number): FieldSpec {
-  const all = (ALL_ONES >>> (31 - width)) | STAR;
+  const all = (ALL_ONES >>> (31 - width)) | STAR_BIT;
   return { name, min, max, most: max, base: min, width, all, names: NO_NAMES };
 }
 
@@ -72,7 +72,7 @@ export function fieldBits(text: string, from: number, to: number, spec: FieldSpe
     const comma = find(text, 44, start, to);
     if (comma > start) {
       const element = elementBits(text, start, comma, spec);
-      if (element === REFUSED) return REFUSED;
+      if (element === INVALID_FIELD) return INVALID_FIELD;
       bits |= element;
     }
     start = comma + 1;
@@ -87,7 +87,7 @@ function plainBits(text: string, from: number, to: number, spec: FieldSpec): num
   if ((head === 42 || head === 63) && to - from === 1) return spec.all;
   if (head < 48 || head > 57 || tail < 0 || tail > 9) return NOT_PLAIN;
   const value = to - from === 2 ? (head - 48) * 10 + tail : head - 48;
-  if (value < spec.min || value > spec.most) return REFUSED;
+  if (value < spec.min || value > spec.most) return INVALID_FIELD;
   const bit = (value === 7 && spec.most === 7 ? 0 : value) - spec.base;
   return bit < 0 || bit >= spec.width ? 0 : 1 << bit;
 }
@@ -111,9 +111,9 @@ function elementBits(text: string, from: number, to: number, spec: FieldSpec): n
   else if (hyphen < slash) high = valueAt(text, hyphen + 1, slash, spec);
   else if (slash < to) high = Math.max(low, spec.max);
   const step = slash < to ? numberAt(text, slash + 1, to) : 1;
-  if (low < spec.min || low > high || high > spec.most || step < 1) return REFUSED;
+  if (low < spec.min || low > high || high > spec.most || step < 1) return INVALID_FIELD;
   const bits = rangeBits(low, high, step, spec);
-  return star && step === 1 ? bits | STAR : bits;
+  return star && step === 1 ? bits | STAR_BIT : bits;
 }
 
 function rangeBits(low: number, high: number, step: number, spec: FieldSpec): number {

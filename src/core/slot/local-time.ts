@@ -5,7 +5,7 @@ import { DAY_MINUTES, nextTime, previousTime, timesBefore } from './times.ts';
 /* Local times are minutes since 1970-01-01T00:00. This module ignores time zones and DST. */
 
 /** Returns the first matching minute in [from, end), or a value >= `end`. */
-export function nextLocal(fields: CronFields, from: number, end: number): number {
+export function nextLocalMatch(fields: CronFields, from: number, end: number): number {
   const day = Math.floor(from / DAY_MINUTES);
   const endDay = Math.floor(end / DAY_MINUTES) + 1;
   let next = nextDay(fields, day, endDay);
@@ -18,7 +18,7 @@ export function nextLocal(fields: CronFields, from: number, end: number): number
 }
 
 /** Returns the last matching minute in [end, from], or a value < `end`. */
-export function previousLocal(fields: CronFields, from: number, end: number): number {
+export function previousLocalMatch(fields: CronFields, from: number, end: number): number {
   const day = Math.floor(from / DAY_MINUTES);
   const endDay = Math.floor(end / DAY_MINUTES);
   let previous = previousDay(fields, day, endDay);
@@ -31,7 +31,7 @@ export function previousLocal(fields: CronFields, from: number, end: number): nu
 }
 
 /** Counts the matching minutes in [from, end). */
-export function countLocal(fields: CronFields, from: number, end: number): number {
+export function countLocalMatches(fields: CronFields, from: number, end: number): number {
   if (end <= from) return 0;
   const firstDay = Math.floor(from / DAY_MINUTES);
   const lastDay = Math.floor(end / DAY_MINUTES);

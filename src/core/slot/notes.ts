@@ -1,6 +1,6 @@
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { type Transition, transitionsBetween } from '#core/time/zone.ts';
-import { countLocal, nextLocal } from './local-time.ts';
+import { transitionsBetween, type ZoneTransition } from '#core/time/zone.ts';
+import { countLocalMatches, nextLocalMatch } from './local-time.ts';
 import type { Timing } from './timing.ts';
 
 /** The effect of a DST change on a schedule's base slots. */
@@ -24,15 +24,15 @@ export function dstNotes(timing: Timing, after: Instant, upTo: Instant): readonl
   return transitionsBetween(timing.zone, after, upTo).flatMap((change) => noteOf(timing, change) ?? []);
 }
 
-function noteOf(timing: Timing, change: Transition): DstNote | undefined {
+function noteOf(timing: Timing, change: ZoneTransition): DstNote | undefined {
   const gap = change.after > change.before;
   const [from, end] = [change.before, change.after]
     .map((offset) => Math.ceil((change.at + offset) / 60))
     .sort((a, b) => a - b);
   if (from === undefined || end === undefined) return undefined;
-  const count = countLocal(timing.fields, from, end);
+  const count = countLocalMatches(timing.fields, from, end);
   if (count === 0) return undefined;
-  const first = nextLocal(timing.fields, from, end);
+  const first = nextLocalMatch(timing.fields, from, end);
   const wall = formatInstant(instant(first * 60)).slice(0, 16);
   const passes = [change.before, change.after].map((offset) => instant(first * 60 - offset));
   const where = `${wall}${count > 1 ? ` and ${count - 1} more` : ''}`;
@@ -42,7 +42,7 @@ function noteOf(timing: Timing, change: Transition): DstNote | undefined {
 
 type Effect = Pick<DstNote, 'effect' | 'instants' | 'what'>;
 
-function gapNote(timing: Timing, change: Transition, where: string): Effect {
+function gapNote(timing: Timing, change: ZoneTransition, where: string): Effect {
   const missing = `${where} does not exist in ${timing.zone.name}`;
   if (!timing.safe) return { effect: 'skipped', instants: [], what: `${missing}: no slot` };
   return {

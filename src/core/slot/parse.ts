@@ -5,12 +5,12 @@ import {
   type FieldSpec,
   fieldBits,
   HOURS,
+  INVALID_FIELD,
   MINUTES_HIGH,
   MINUTES_LOW,
   MONTHS,
   numberAt,
-  REFUSED,
-  STAR,
+  STAR_BIT,
 } from './field.ts';
 import { ALL_DAYS, ALL_MONTHS, ALL_WEEKDAYS, type CronFields } from './fields.ts';
 
@@ -43,19 +43,19 @@ export function parseFields(
   const days = fieldBits(text, dayAt, dayEnd, DAYS);
   const months = fieldBits(text, monthAt, monthEnd, MONTHS);
   const weekdays = fieldBits(text, weekdayAt, weekdayEnd, weekdaySpec);
-  if (minutesLow === REFUSED || hours === REFUSED || days === REFUSED) return undefined;
-  if (months === REFUSED || weekdays === REFUSED) return undefined;
+  if (minutesLow === INVALID_FIELD || hours === INVALID_FIELD || days === INVALID_FIELD) return undefined;
+  if (months === INVALID_FIELD || weekdays === INVALID_FIELD) return undefined;
   // STAR is the sign bit. If neither day field has it, a day matches when either field does.
   const either = !bothDays && days >= 0 && weekdays >= 0;
   return {
-    minutesLow: minutesLow & ~STAR,
-    minutesHigh: minutesHigh & ~STAR,
-    hours: hours & ~STAR,
-    days: days & ~STAR,
-    months: months & ~STAR,
-    weekdays: weekdays & ~STAR,
+    minutesLow: minutesLow & ~STAR_BIT,
+    minutesHigh: minutesHigh & ~STAR_BIT,
+    hours: hours & ~STAR_BIT,
+    days: days & ~STAR_BIT,
+    months: months & ~STAR_BIT,
+    weekdays: weekdays & ~STAR_BIT,
     either,
-    everyDay: isEveryDay(days & ~STAR, months & ~STAR, weekdays & ~STAR, either),
+    everyDay: isEveryDay(days & ~STAR_BIT, months & ~STAR_BIT, weekdays & ~STAR_BIT, either),
     fixedTime: numberAt(text, minuteAt, minuteEnd) >= 0 && numberAt(text, hourAt, hourEnd) >= 0,
     extended,
   };

@@ -2,12 +2,12 @@ import { trimBlanks } from './blanks.ts';
 import type { Dialect } from './dialect.ts';
 import type { TimingProblem } from './problem.ts';
 
-export type Prefix =
+export type ZonePrefix =
   | { readonly kind: 'none' }
   | { readonly kind: 'zone'; readonly zone: string; readonly rest: string }
   | { readonly kind: 'refused'; readonly problem: TimingProblem };
 
-const NONE: Prefix = { kind: 'none' };
+const NONE: ZonePrefix = { kind: 'none' };
 
 const PREFIX = /^(?:CRON_)?TZ=([^ ]*)( ?)/;
 
@@ -16,7 +16,7 @@ const PREFIX = /^(?:CRON_)?TZ=([^ ]*)( ?)/;
  * without a following space is an error.
  * @param allowStored accept the prefix on an existing CronJob
  */
-export function splitPrefix(text: string, dialect: Dialect, allowStored: boolean): Prefix {
+export function splitZonePrefix(text: string, dialect: Dialect, allowStored: boolean): ZonePrefix {
   const rule = dialect.prefix;
   if (rule === 'stored' && !allowStored)
     return refused(text, 'the API server rejects any schedule that contains `TZ`', dialect);
@@ -48,7 +48,7 @@ export function hasZonePrefix(expression: string): boolean {
 }
 
 /** For a CronJob, the first sentence matches the API server's message. */
-function refused(text: string, why: string, dialect: Dialect): Prefix {
+function refused(text: string, why: string, dialect: Dialect): ZonePrefix {
   const { zoneField, prefix } = dialect;
   const what =
     prefix === 'stored'

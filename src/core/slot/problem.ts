@@ -38,7 +38,7 @@ export function unknownZone(name: string, problem: ZoneNameProblem): TimingProbl
   };
 }
 
-export function noExtension(text: string): TimingProblem {
+export function missingParserProblem(text: string): TimingProblem {
   return {
     code: 'UnsupportedSchedule',
     text,
@@ -47,7 +47,7 @@ export function noExtension(text: string): TimingProblem {
   };
 }
 
-export function wideWindow(seconds: number): TimingProblem {
+export function jitterTooWideProblem(seconds: number): TimingProblem {
   return {
     code: 'UnsupportedSchedule',
     text: formatDuration(seconds),

@@ -1,7 +1,7 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { replaceHWithBound } from './jitter.ts';
 import { firstAfter, latestAtOrBefore } from './search.ts';
-import { boundH } from './spread.ts';
-import { compileTiming, type Timing, type TimingInput, unbound } from './timing.ts';
+import { compileTiming, type Timing, type TimingInput, withoutLowerBound } from './timing.ts';
 
 /** Bounds each slot: no earlier than a slot of `first`, no later than a slot of `last` plus `reach`. */
 export interface SlotRange {
@@ -17,11 +17,11 @@ export interface SlotRange {
  * `H` and jitter depend on the uid. Returns the possible slots of an object without one, or undefined if it
  * uses neither.
  */
-export function rangeOf(input: TimingInput, timing: Timing): SlotRange | undefined {
+export function possibleSlotRange(input: TimingInput, timing: Timing): SlotRange | undefined {
   if (!timing.seeded) return undefined;
   const { jitterSeconds = 0, ...plain } = input;
   const bounds = (['first', 'last', 'all'] as const).map((bound) => {
-    const compiled = compileTiming({ ...plain, expression: boundH(input.expression, bound) });
+    const compiled = compileTiming({ ...plain, expression: replaceHWithBound(input.expression, bound) });
     return compiled.ok ? compiled.timing : undefined;
   });
   const [first, last, all] = bounds;
@@ -46,18 +46,18 @@ export function spansAfter(
 ): readonly SlotSpan[] {
   const windows: { readonly low: Instant; readonly high: Instant }[] = [];
   for (let high = firstAfter(last, now); high !== undefined; high = firstAfter(last, high)) {
-    windows.push({ low: latestAtOrBefore(unbound(first), high) ?? high, high });
+    windows.push({ low: latestAtOrBefore(withoutLowerBound(first), high) ?? high, high });
     if (windows.length > count) break;
   }
   const begun = windows[0] !== undefined && windows[0].low <= now;
-  const passed = begun ? latestAtOrBefore(unbound(all), now) : undefined;
+  const passed = begun ? latestAtOrBefore(withoutLowerBound(all), now) : undefined;
   const shift = passed === undefined || windows[0] === undefined ? undefined : passed - windows[0].low;
   return windows.slice(0, count).map(({ low, high }, index): SlotSpan => {
     const following = windows[index + 1];
     if (shift === undefined || following === undefined) {
       return { from: instant(Math.max(low, now + 1)), until: instant(high + reach) };
     }
-    const from = firstAfter(unbound(all), instant(low + shift)) ?? low;
+    const from = firstAfter(withoutLowerBound(all), instant(low + shift)) ?? low;
     return { from, until: instant(Math.min(following.low + shift, following.high) + reach) };
   });
 }

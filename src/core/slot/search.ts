@@ -1,6 +1,12 @@
 import type { Instant } from '#core/time/instant.ts';
-import { countBases, END_OF_TIME, FIRST_INSTANT, firstBase, lastBase } from './base-slot.ts';
-import { baseOfSpread, countSpread, firstSpread, lastSpread, listSpread } from './spread-search.ts';
+import { countBaseSlots, END_OF_TIME, FIRST_INSTANT, firstBase, lastBaseSlot } from './base-slot.ts';
+import {
+  baseOfJitteredSlot,
+  countSpread,
+  firstJitteredSlot,
+  lastJitteredSlot,
+  listSpread,
+} from './jitter-search.ts';
 import type { Timing } from './timing.ts';
 
 /** Whether no date can ever match the expression, such as 30 February. */
@@ -16,7 +22,7 @@ export function firstAfter(timing: Timing, after: Instant): Instant | undefined 
   const slot =
     spread === undefined
       ? firstBase(timing, Math.max(FIRST_INSTANT, after + 1), end)
-      : firstSpread(timing, spread, after, end);
+      : firstJitteredSlot(timing, spread, after, end);
   return slot < END_OF_TIME ? (slot as Instant) : undefined;
 }
 
@@ -29,7 +35,8 @@ export function latestAtOrBefore(timing: Timing, at: Instant, after?: Instant): 
   const { spread } = timing;
   const horizon = timing.kind === 'every' ? FIRST_INSTANT : at - timing.horizon;
   const from = Math.max(FIRST_INSTANT, after === undefined ? horizon : after + 1);
-  const slot = spread === undefined ? lastBase(timing, at, from) : lastSpread(timing, spread, at, from);
+  const slot =
+    spread === undefined ? lastBaseSlot(timing, at, from) : lastJitteredSlot(timing, spread, at, from);
   return slot >= from ? (slot as Instant) : undefined;
 }
 
@@ -46,7 +53,7 @@ export function countBetween(
   if (timing.never || upTo <= after) return 0;
   const { spread } = timing;
   const range = { from: Math.max(FIRST_INSTANT, after + 1), end: Math.min(END_OF_TIME, upTo + 1) };
-  if (spread === undefined) return countBases(timing, range.from, range.end, limit);
+  if (spread === undefined) return countBaseSlots(timing, range.from, range.end, limit);
   return countSpread(timing, spread, range, limit);
 }
 
@@ -75,7 +82,8 @@ export interface BaseSlot {
 export function baseSlotOf(timing: Timing, slot: Instant): BaseSlot | undefined {
   if (timing.never) return undefined;
   const { spread } = timing;
-  const base = spread === undefined ? lastBase(timing, slot, slot) : baseOfSpread(timing, spread, slot);
+  const base =
+    spread === undefined ? lastBaseSlot(timing, slot, slot) : baseOfJitteredSlot(timing, spread, slot);
   return base > Number.NEGATIVE_INFINITY && base <= slot
     ? { base: base as Instant, offsetSeconds: slot - base }
     : undefined;

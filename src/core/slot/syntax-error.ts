@@ -1,4 +1,4 @@
-import { words } from './blanks.ts';
+import { splitWords } from './blanks.ts';
 import type { Dialect } from './dialect.ts';
 import { elementError } from './element-error.ts';
 import { DAYS, type FieldSpec, HOURS, MINUTES_LOW, MONTHS, WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
@@ -6,8 +6,8 @@ import { macroError } from './macro.ts';
 import { quote, type TimingProblem } from './problem.ts';
 
 /** Explains why an expression is invalid. The text has no zone prefix, and `H` is not yet substituted. */
-export function rejectionOf(text: string, dialect: Dialect): TimingProblem {
-  const fields = words(text);
+export function cronSyntaxProblem(text: string, dialect: Dialect): TimingProblem {
+  const fields = splitWords(text);
   if (fields[0]?.startsWith('@')) return macroError(text, dialect);
   if (fields.length !== 5) return wrongCount(fields, dialect.zoneField);
   for (const [index, spec] of specsOf(dialect).entries()) {

@@ -1,20 +1,70 @@
 import { parseGoDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { openedZone, openZone, type Zone } from '#core/time/zone.ts';
+import { cachedZone, openZone, type Zone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { trimBlanks, words } from './blanks.ts';
+import { splitWords, trimBlanks } from './blanks.ts';
 import type { Dialect, DstRule } from './dialect.ts';
-import { type ExtendedDays, needsExtendedDays } from './extended-days.ts';
-import { takeExtendedDays } from './extended-elements.ts';
-import { WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
+import {
+  type ExtendedDay,
+  type ExtendedDays,
+  type ExtendedSets,
+  needsExtendedDays,
+} from './extended-days.ts';
+import { valueAt, WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
 import { type CronFields, NO_FIELDS } from './fields.ts';
+import { type JitterWindow, jitterWindowOf, substituteH } from './jitter.ts';
 import { EVERY, macroFields } from './macro.ts';
 import { neverMatches, parseFields } from './parse.ts';
-import { splitPrefix } from './prefix.ts';
-import { noExtension, type TimingProblem, tooLong, unknownZone, wideWindow } from './problem.ts';
-import { type Spread, spreadOf, substituteH } from './spread.ts';
-import { rejectionOf } from './syntax-error.ts';
+import { splitZonePrefix } from './prefix.ts';
+import {
+  jitterTooWideProblem,
+  missingParserProblem,
+  type TimingProblem,
+  tooLong,
+  unknownZone,
+} from './problem.ts';
+import { cronSyntaxProblem } from './syntax-error.ts';
 import { DAY_MINUTES, timesBefore } from './times.ts';
+
+/** An expression without its extended day elements. An emptied field becomes a comma, which is the empty set. */
+interface ExtractedDays {
+  readonly text: string;
+  readonly sets: ExtendedSets;
+}
+
+/** Extracts the extended elements. Invalid ones remain, and the main parser rejects them. */
+function takeExtendedDays(text: string, extend: ExtendedDays): ExtractedDays {
+  const fields = splitWords(text);
+  const dates: ExtendedDay[] = [];
+  const weekdays: ExtendedDay[] = [];
+  const rest = fields.map((field, index) => {
+    if (index === 2) return takeFrom(field, dates, (element) => extend('day of month', element));
+    if (index === 4) return takeFrom(field, weekdays, (element) => extend('day of week', numbered(element)));
+    return field;
+  });
+  return { text: rest.join(' '), sets: { dates, weekdays } };
+}
+
+function takeFrom(
+  field: string,
+  found: ExtendedDay[],
+  read: (element: string) => ExtendedDay | undefined,
+): string {
+  const plain = field.split(',').filter((element) => {
+    const day = /[L#]/.test(element) ? read(element) : undefined;
+    if (day !== undefined) found.push(day);
+    return day === undefined;
+  });
+  return plain.join(',') || ',';
+}
+
+/** Normalises weekdays to digits: `FRI#2` to `5#2`, `SUNL` and `7L` to `0L`. */
+function numbered(element: string): string {
+  const match = /^(.+?)(L|#.*)$/.exec(element);
+  const name = match?.[1] ?? '';
+  const value = valueAt(name, 0, name.length, WEEKDAYS_TO_7);
+  return match === null || value < 0 || value > 7 ? element : `${value % 7}${match[2] ?? ''}`;
+}
 
 export type { TimingProblem } from './problem.ts';
 
@@ -65,7 +115,7 @@ export interface Timing {
   readonly anchor: number;
   /** Base slots up to this time are ignored. */
   readonly basesAfter: number;
-  readonly spread: Spread | undefined;
+  readonly spread: JitterWindow | undefined;
   /** The slots depend on the seed, through `H` or jitter. */
   readonly seeded: boolean;
 }
@@ -93,7 +143,7 @@ export function compileTiming(input: TimingInput): CompiledTiming {
   if (expression.length > MOST_CHARACTERS) return rejected(tooLong(expression, MOST_CHARACTERS));
   const text = input.dialect.trims ? trimBlanks(expression) : expression;
   if (!text.includes('TZ')) return compileIn(input, input.zone, text, false);
-  const prefix = splitPrefix(text, input.dialect, input.allowStoredPrefix === true);
+  const prefix = splitZonePrefix(text, input.dialect, input.allowStoredPrefix === true);
   switch (prefix.kind) {
     case 'none':
       return compileIn(input, input.zone, text, false);
@@ -114,12 +164,12 @@ function compileIn(
   text: string,
   storedPrefix: boolean,
 ): CompiledTiming {
-  const zone = openedZone(zoneName) ?? firstOpening(zoneName);
+  const zone = cachedZone(zoneName) ?? firstOpening(zoneName);
   if ('what' in zone) return rejected(zone);
   const { dialect } = input;
   if (dialect.every && text.startsWith(EVERY)) {
     const period = parseGoDuration(text.slice(EVERY.length));
-    if (period === undefined) return rejected(rejectionOf(text, input.dialect));
+    if (period === undefined) return rejected(cronSyntaxProblem(text, input.dialect));
     return finish(input, { zone, resolved: text, storedPrefix, fields: NO_FIELDS, period });
   }
   const resolved = resolve(input, dialect, text);
@@ -149,21 +199,21 @@ function finish(input: TimingInput, parts: Parts): CompiledTiming {
     period,
     anchor: input.every ?? 0,
     basesAfter: input.basesAfter ?? Number.NEGATIVE_INFINITY,
-    spread: jitter > 0 ? spreadOf(input.seed ?? '', jitter) : undefined,
+    spread: jitter > 0 ? jitterWindowOf(input.seed ?? '', jitter) : undefined,
     seeded: jitter > 0 || isHashed(input),
   };
-  if (jitter > DAY && basesIn(jitter, timing) > MOST_BASES) return rejected(wideWindow(jitter));
+  if (jitter > DAY && basesIn(jitter, timing) > MOST_BASES) return rejected(jitterTooWideProblem(jitter));
   return { ok: true, timing };
 }
 
 /** Returns the timing without its lower bound, so that it includes slots from before the object was created. */
-export function unbound(timing: Timing): Timing {
+export function withoutLowerBound(timing: Timing): Timing {
   return { ...timing, basesAfter: Number.NEGATIVE_INFINITY };
 }
 
 /** Whether any field is exactly `H`. */
 function isHashed({ expression, dialect }: TimingInput): boolean {
-  return dialect.hash && expression.includes('H') && words(expression).includes('H');
+  return dialect.hash && expression.includes('H') && splitWords(expression).includes('H');
 }
 
 function firstOpening(name: string): Zone | TimingProblem {
@@ -186,14 +236,14 @@ function readFields(input: TimingInput, dialect: Dialect, text: string): CronFie
 }
 
 function whyRejected(input: TimingInput, dialect: Dialect, text: string): TimingProblem {
-  if (!dialect.extendedDays || !needsExtendedDays(text)) return rejectionOf(text, input.dialect);
-  if (input.extend === undefined) return noExtension(text);
-  return rejectionOf(takeExtendedDays(text, input.extend).text, input.dialect);
+  if (!dialect.extendedDays || !needsExtendedDays(text)) return cronSyntaxProblem(text, input.dialect);
+  if (input.extend === undefined) return missingParserProblem(text);
+  return cronSyntaxProblem(takeExtendedDays(text, input.extend).text, input.dialect);
 }
 
 /** If both day fields are restricted, a day matches when either does. This often surprises users. */
 function dayNotes(text: string, fields: CronFields): readonly TimingNote[] {
-  const [, , day = '', , weekday = ''] = words(text);
+  const [, , day = '', , weekday = ''] = splitWords(text);
   const what = `day of month \`${day}\` and day of week \`${weekday}\` are both set: the schedule fires when either matches`;
   return fields.everyDay
     ? [{ code: 'EitherDayField', what: `${what}; here that is every day` }]

@@ -1,8 +1,8 @@
 /** Matches the identity of a lock's holder: `host/boot/namespace pid random`. */
-export const HOLDER = /^(\S+) (\d{1,10}) \S+$/;
+export const LOCK_HOLDER_PATTERN = /^(\S+) (\d{1,10}) \S+$/;
 
 /** Formats a lock holder for messages. Other programs' identities are returned unchanged. */
-export function holderText(holder: string): string {
-  const [, space = '', pid] = HOLDER.exec(holder) ?? [];
+export function lockHolderText(holder: string): string {
+  const [, space = '', pid] = LOCK_HOLDER_PATTERN.exec(holder) ?? [];
   return pid === undefined ? holder : `process ${pid} on host ${space.split('/', 1).join()}`;
 }

@@ -24,7 +24,7 @@ export function openZone(name: string): Zone {
 }
 
 /** Returns the zone only if it is already cached. */
-export function openedZone(name: string): Zone | undefined {
+export function cachedZone(name: string): Zone | undefined {
   return zones.get(name);
 }
 
@@ -62,7 +62,7 @@ export function formatLocal(zone: Zone, at: Instant): string {
 }
 
 /** A change of a zone's offset; offsets are seconds east of UTC. */
-export interface Transition {
+export interface ZoneTransition {
   /** The first instant with the new offset. */
   readonly at: Instant;
   readonly before: number;
@@ -70,8 +70,8 @@ export interface Transition {
 }
 
 /** Returns the zone's offset changes in (after, upTo], in order. */
-export function transitionsBetween(zone: Zone, after: Instant, upTo: Instant): readonly Transition[] {
-  const found: Transition[] = [];
+export function transitionsBetween(zone: Zone, after: Instant, upTo: Instant): readonly ZoneTransition[] {
+  const found: ZoneTransition[] = [];
   for (let at: number = after; at < upTo; ) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);

@@ -6,12 +6,12 @@ import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '
 import type { EventDraft } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
-import { shortened } from '#core/object/label-value.ts';
+import { truncateWithHash } from '#core/object/label-value.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from './context.ts';
-import { type Built, jobSpec, podTemplate } from './job.ts';
+import { type JobBuildResult, jobSpec, podTemplate } from './job.ts';
 import { parameterSources } from './parameter-sources.ts';
 import { MODE_LABEL } from './resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
@@ -36,7 +36,7 @@ export const ALL_STRATEGIES: LabelledReference = { type: JOB_BACKUP_STRATEGY, na
 export const ALL_CLASSES: LabelledReference = { type: BACKUP_CLASS, namespace: '', labels: {} };
 
 /** Returns the read error if the strategies or BackupClasses could not be listed. */
-export function unreadDefinitions(live: Live): string | undefined {
+export function strategyOrClassReadError(live: Live): string | undefined {
   return [ALL_STRATEGIES, ALL_CLASSES].flatMap((list) => {
     const read = live.labelled(list);
     return read.state === 'read' ? [] : `${list.type.plural}: ${read.reason}`;
@@ -65,7 +65,7 @@ export function ownArtifactJobs(backup: KubeObject, mode: ArtifactMode, live: Li
 }
 
 export function artifactJobName(backup: KubeObject, suffix: string): string {
-  return shortened(backup.metadata.name, 63 - suffix.length) + suffix;
+  return truncateWithHash(backup.metadata.name, 63 - suffix.length) + suffix;
 }
 
 export function createJobStep(
@@ -90,11 +90,11 @@ export function buildArtifactJob(
   backup: KubeObject,
   task: ArtifactTask,
   { live, render, referents }: OrderInput,
-): Built {
+): JobBuildResult {
   const field = TEMPLATE_FIELDS[task.mode];
   const labels = { [MODE_LABEL]: task.mode };
   const { kind, name } = strategyRefOf(backup);
-  const unread = unreadDefinitions(live);
+  const unread = strategyOrClassReadError(live);
   if (unread !== undefined) return { ok: false, problem: unread };
   const object = strategyOf(backup, live);
   const strategy = readStrategy(object ? { state: 'found', object } : { state: 'missing' }, name);

@@ -4,7 +4,7 @@ import { BACKUP } from '#api/backups/resources.ts';
 import { verificationOf } from '#api/backups/verification.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
-import { isPartial } from '#core/model/partial-listing.ts';
+import { isPartialListing } from '#core/model/partial-listing.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import {
   ALL_CLASSES,
@@ -14,16 +14,16 @@ import {
   ownArtifactJobs,
 } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
-import { decideDeletions, deletionsOf, seenByDeletions } from './cleanup/deletion.ts';
+import { backupsToDelete, decideDeletions, lossesSeenByDeleteJobs } from './cleanup/deletion.ts';
 import { retentionWarnings } from './cleanup/warnings.ts';
 import { planBackupRelease } from './finalizers.ts';
-import { isLeaving } from './job-state.ts';
-import { decideTest, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
+import { isTerminating } from './job-state.ts';
+import { decideRestoreTest, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
 import {
   canRun,
-  decideCheck,
+  decideStorageCheck,
   jobOfCheck,
-  openChecksOf,
+  pendingStorageChecks,
   readsOfCheck,
   recordObservation,
 } from './storage-check.ts';
@@ -39,7 +39,7 @@ interface BackupReads {
 export function needsWork(backup: KubeObject): boolean {
   return (
     isJobBackup(backup) &&
-    (isLeaving(backup) ||
+    (isTerminating(backup) ||
       isMarkedDeleting(backup) ||
       recoveredStatus(backup) !== undefined ||
       verificationOf(backup).verifyingSince !== undefined)
@@ -48,9 +48,9 @@ export function needsWork(backup: KubeObject): boolean {
 
 export function backupReads(input: DriverInput): BackupReads {
   const groups = groupBackups(input);
-  const deletions = groups.flatMap(deletionsOf);
+  const deletions = groups.flatMap(backupsToDelete);
   const tests = groups.flatMap((group) => restoreTestsOf(group, input));
-  const checks = groups.flatMap((group) => openChecksOf(group, input));
+  const checks = groups.flatMap((group) => pendingStorageChecks(group, input));
   const startsJobs = deletions.length + tests.length > 0;
   return {
     first: [
@@ -74,13 +74,13 @@ function decideStorage(
   group: BackupGroup,
   input: OrderInput,
 ): readonly (readonly [KubeObject, BackupDecision])[] {
-  const checks = openChecksOf(group, input)
+  const checks = pendingStorageChecks(group, input)
     .filter((check) => canRun(check, input.live))
-    .map((check) => decideCheck(check, input));
+    .map((check) => decideStorageCheck(check, input));
   const latest = new Map<KubeObject, Observation | undefined>();
   for (const [{ object }, seen] of [
     ...checks.flatMap(({ seen = [] }) => seen),
-    ...seenByDeletions(group, input),
+    ...lossesSeenByDeleteJobs(group, input),
   ])
     latest.set(object, laterObservation(latest.get(object), seen));
   return [
@@ -113,7 +113,7 @@ export function planBackups(input: OrderInput): readonly OrderPlan[] {
       ...decideDeletions(groups, input),
       ...groups
         .flatMap((group) => restoreTestsOf(group, input))
-        .map((test) => [test.backup, decideTest(test, input)] as const),
+        .map((test) => [test.backup, decideRestoreTest(test, input)] as const),
       // These writes come last because they tolerate a changed resourceVersion, and a deletion must not.
       ...groups.flatMap((group) => decideStorage(group, input)),
     ],
@@ -121,7 +121,7 @@ export function planBackups(input: OrderInput): readonly OrderPlan[] {
   );
   const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
   // If there are too many Backups to list, only those that need attention get a plan.
-  const isLarge = isPartial(listingOf(input.observed, BACKUP));
+  const isLarge = isPartialListing(listingOf(input.observed, BACKUP));
   return objectsOf(input.observed, BACKUP)
     .filter(({ object }) => !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object))
     .map((source) => {

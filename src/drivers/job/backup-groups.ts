@@ -8,7 +8,7 @@ import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isManaged } from './finalizers.ts';
-import { isLeaving } from './job-state.ts';
+import { isTerminating } from './job-state.ts';
 
 /** The Backups of one Plan that this tick may write to. */
 export interface BackupGroup {
@@ -26,7 +26,7 @@ export function groupBackups(input: DriverInput): readonly BackupGroup[] {
   if (!isManaged(input)) return [];
   const own = objectsOf(input.observed, BACKUP)
     .map(({ object }) => object)
-    .filter((one) => isJobBackup(one) && !isLeaving(one));
+    .filter((one) => isJobBackup(one) && !isTerminating(one));
   return [...Map.groupBy(own, (one) => `${one.metadata.namespace ?? ''}/${planNameOf(one) ?? ''}`)]
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([id, backups]) => {

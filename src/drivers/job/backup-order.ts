@@ -13,16 +13,16 @@ import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import { planBlocked, planFinished, planInvalid } from './barred.ts';
-import { findJob, isLeaving, type JobState } from './job-state.ts';
-import type { Look } from './look.ts';
+import { planBlocked, planFinished, planInvalid } from './inactive-orders.ts';
+import { findJob, isTerminating, type JobState } from './job-state.ts';
 import { BACKUP_ORDER, type Order, orderOf } from './order.ts';
+import type { OrderEvaluation } from './order-evaluation.ts';
 import { orderPlan, planFailure, planPending, planUnreadable, planWaiting } from './order-plan.ts';
-import { importedBackupJob, recordedResult } from './recovery/imported.ts';
+import { planImportedBackupJob, planRecordedResult } from './recovery/imported.ts';
 import { JOB_DRIVER_GROUP } from './resources.ts';
-import { planVanished, startedFacts } from './running.ts';
-import { lookAtStart } from './start.ts';
-import { wasRecorded } from './status.ts';
+import { planDeletedJob, startedFacts } from './running.ts';
+import { evaluateStart } from './start.ts';
+import { wasJobCreated } from './status.ts';
 
 interface BackupOrder {
   readonly order: Order;
@@ -40,9 +40,9 @@ function classFact(spec: BackupJobSpec, resolution: Resolution): OrderFact {
   return { label: 'class', text: `${spec.backupClassName}${entry}` };
 }
 
-export function lookAtBackupJob(source: SourcedObject, input: DriverInput): Look {
+export function evaluateBackupJob(source: SourcedObject, input: DriverInput): OrderEvaluation {
   const order = orderOf(BACKUP_ORDER, source, input);
-  if (isLeaving(order.object)) return { at: 'rest', work: orderPlan(order, 'deleting') };
+  if (isTerminating(order.object)) return { at: 'rest', work: orderPlan(order, 'deleting') };
   const settled = planFinished(order, input);
   if (settled !== undefined) return { at: 'rest', work: settled };
   const raw = withoutNulls(order.object.spec ?? {});
@@ -56,7 +56,7 @@ export function lookAtBackupJob(source: SourcedObject, input: DriverInput): Look
 }
 
 /** An existing or recorded Job proves that this driver owns the order, regardless of the BackupClass. */
-function evaluateParsed(read: BackupOrder, input: DriverInput): Look {
+function evaluateParsed(read: BackupOrder, input: DriverInput): OrderEvaluation {
   const { order, spec, facts } = read;
 
   const job = findJob(order, input);
@@ -67,14 +67,14 @@ function evaluateParsed(read: BackupOrder, input: DriverInput): Look {
     if (blocked !== undefined) return { at: 'rest', work: blocked };
     return { at: 'job', running: { order, job: job.job, pinned, backup: spec, facts: allFacts } };
   }
-  const recorded = recordedResult(order);
+  const recorded = planRecordedResult(order);
   if (recorded !== undefined) return { at: 'rest', work: planBlocked(order, input, facts) ?? recorded };
-  if (job.state === 'missing' && wasRecorded(order))
-    return { at: 'rest', work: planBlocked(order, input, facts) ?? planVanished(order, facts) };
+  if (job.state === 'missing' && wasJobCreated(order))
+    return { at: 'rest', work: planBlocked(order, input, facts) ?? planDeletedJob(order, facts) };
   return evaluateClass(read, job, input);
 }
 
-function evaluateClass(read: BackupOrder, job: JobState, input: DriverInput): Look {
+function evaluateClass(read: BackupOrder, job: JobState, input: DriverInput): OrderEvaluation {
   const { order, spec, application } = read;
   const name = spec.backupClassName;
   const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', name), application);
@@ -123,12 +123,12 @@ function evaluateClass(read: BackupOrder, job: JobState, input: DriverInput): Lo
       return { at: 'rest', work: planFailure(order, message, { facts }) };
     }
     case 'matched': {
-      const stopped = importedBackupJob(order, input, facts) ?? heldByRestore({ ...read, facts }, input);
+      const stopped = planImportedBackupJob(order, input, facts) ?? heldByRestore({ ...read, facts }, input);
       if (stopped !== undefined) return { at: 'rest', work: stopped };
       const { strategyRef, parameters } = resolution;
       const allFacts = [...facts, referenceFact('strategy', strategyRef), ...startedFacts(order)];
       const start = { order, strategyRef, parameters, application, backup: undefined, facts: allFacts };
-      return lookAtStart(start, job, input);
+      return evaluateStart(start, job, input);
     }
   }
 }

@@ -9,13 +9,13 @@ import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { isLeaving } from './job-state.ts';
+import { isTerminating } from './job-state.ts';
 import type { Order } from './order.ts';
-import { failedEnd, rejectedEnd } from './order-plan.ts';
+import { createRejection, failedRejection } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
 import { BACKUP_REJECTED, startedAt } from './status.ts';
 
-export interface BackupSource {
+export interface NewBackupInput {
   readonly order: Order;
   readonly spec: BackupJobSpec;
   readonly pinned: PinnedStrategy;
@@ -25,7 +25,7 @@ export interface BackupSource {
   readonly notes: string;
 }
 
-function buildBackup({ order, spec, pinned, job, artifact, warnings, notes }: BackupSource): KubeObject {
+function buildBackup({ order, spec, pinned, job, artifact, warnings, notes }: NewBackupInput): KubeObject {
   const { name, namespace, uid = '' } = order;
   const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
   const annotations = {
@@ -38,7 +38,7 @@ function buildBackup({ order, spec, pinned, job, artifact, warnings, notes }: Ba
 
 function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {
   const owner = backup.metadata.annotations?.[OWNER_UID_ANNOTATION];
-  return uid !== undefined && owner === uid && !isLeaving(backup);
+  return uid !== undefined && owner === uid && !isTerminating(backup);
 }
 
 /** The state of the Backup that has the BackupJob's name. */
@@ -57,7 +57,7 @@ export function takenFinding(order: Order): Finding {
 
 export function stateOfBackup(existing: KubeObject | undefined, order: Order): BackupState {
   if (existing === undefined) return 'missing';
-  if (isLeaving(existing)) return 'leaving';
+  if (isTerminating(existing)) return 'leaving';
   if (!isOwnBackup(existing, order)) return 'taken';
   const phase = isObject(existing.status) ? existing.status.phase : undefined;
   return phase === undefined || phase === null || phase === '' ? 'withoutStatus' : 'whole';
@@ -72,7 +72,7 @@ export function takenMessage(order: Order): string {
 }
 
 /** Creates the Backup with its status, then writes the status again in case it is a subresource. */
-export function backupSteps(source: BackupSource): readonly OrderStep[] {
+export function createBackupSteps(source: NewBackupInput): readonly OrderStep[] {
   const { order } = source;
   const backup = buildBackup(source);
   const key = keyOf(backup);
@@ -83,13 +83,14 @@ export function backupSteps(source: BackupSource): readonly OrderStep[] {
       change: { verb: 'create', type: BACKUP, key, reason: 'WorkDone', object: backup },
       isWanted: (existing) => isOwnBackup(existing, order),
       refused: (cause, kind) =>
-        rejectedEnd(
+        createRejection(
           order,
           { reason: BACKUP_REJECTED, message: `creating Backup ${order.name} was rejected: ${cause}` },
           kind,
           since,
         ),
-      taken: (existing) => (isLeaving(existing) ? undefined : failedEnd(order, takenMessage(order))),
+      taken: (existing) =>
+        isTerminating(existing) ? undefined : failedRejection(order, takenMessage(order)),
     },
     {
       verb: 'apply',

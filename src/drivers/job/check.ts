@@ -10,7 +10,7 @@ import { typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { nameFindings } from './barred.ts';
+import { nameFindings } from './inactive-orders.ts';
 import { BACKUP_ORDER, RESTORE_ORDER } from './order.ts';
 import { JOB_BACKUP_STRATEGY } from './resources.ts';
 import { strategyFindings } from './strategy.ts';

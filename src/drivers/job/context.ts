@@ -66,8 +66,8 @@ export function templateContext(
     Application: isObject(application) ? application : {},
     Parameters: parameters,
     Release: { Name: application.metadata.name, Namespace: order.namespace },
-    Mode: order.sort.mode,
-    [order.sort.contextName]: {
+    Mode: order.kindInfo.mode,
+    [order.kindInfo.contextName]: {
       Name: order.name,
       Namespace: order.namespace,
       UID: order.uid ?? '',
@@ -98,7 +98,10 @@ export function artifactLines(backups: readonly RestorePoint[], depth?: 'content
 export function replacementContext(replacements: readonly RestorePoint[], isLastCopy: boolean): JsonObject {
   const [first] = replacements;
   return {
-    ...(first && { ...backupContext(sourceOf(first.object)), Parameters: recordedParameters(first.object) }),
+    ...(first && {
+      ...backupContext(sourceOf(first.object)),
+      Parameters: recordedParameters(first.object),
+    }),
     Artifacts: artifactLines(replacements, isLastCopy ? 'content' : undefined),
   };
 }

@@ -1,6 +1,6 @@
 import { lossText } from '#api/backups/artifact-state.ts';
 import { isJobBackup, recoveredStatus } from '#api/backups/backup-status.ts';
-import { BACKUP_FINALIZERS, carriedFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
+import { BACKUP_FINALIZERS, matchingFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
 import { isOpenOrder } from '#api/backups/open-restores.ts';
 import { applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_JOB } from '#api/backups/resources.ts';
@@ -12,7 +12,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { findJob, isLeaving } from './job-state.ts';
+import { findJob, isTerminating } from './job-state.ts';
 import type { Order } from './order.ts';
 import { orderPlan } from './order-plan.ts';
 import { DRIVER_ID } from './resources.ts';
@@ -36,8 +36,8 @@ function isOurRestore(order: Order, input: DriverInput): boolean {
 }
 
 /** Removes the finalizer from a terminating RestoreJob. This driver needs no cleanup. */
-export function restoreRelease(order: Order, input: DriverInput): OrderPlan {
-  const carried = carriedFinalizers(order.object, RESTORE_FINALIZERS);
+export function planRestoreRelease(order: Order, input: DriverInput): OrderPlan {
+  const carried = matchingFinalizers(order.object, RESTORE_FINALIZERS);
   if (carried.length === 0 || !isManaged(input) || !isOurRestore(order, input))
     return orderPlan(order, 'deleting');
   const detail = `removing finalizer ${carried.join(', ')}`;
@@ -52,7 +52,10 @@ function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFa
   const { uri, verification, warnings, notes, imported } = point;
   const loss = lossText(point);
   return [
-    { label: 'application', text: referenceText(applicationOf(looseReference(fields.applicationRef))) },
+    {
+      label: 'application',
+      text: referenceText(applicationOf(looseReference(fields.applicationRef))),
+    },
     { label: 'strategy', text: referenceText(looseReference(fields.strategyRef)) },
     ...(taken === undefined ? [] : [{ label: 'taken', text: taken }]),
     ...(uri === undefined ? [] : [{ label: 'artifact', text: uri }]),
@@ -68,14 +71,14 @@ function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFa
 /** Removes the finalizers from a terminating Backup. */
 export function planBackupRelease(source: SourcedObject, input: DriverInput): OrderPlan {
   const { object } = source;
-  const carried = isLeaving(object) ? carriedFinalizers(object, BACKUP_FINALIZERS) : [];
+  const carried = isTerminating(object) ? matchingFinalizers(object, BACKUP_FINALIZERS) : [];
   const ours = isJobBackup(object);
   const base = { type: BACKUP, source, events: [], findings: [], facts: backupFacts(object, input) };
   if (carried.length > 0 && ours && isManaged(input)) {
     const detail = `removing finalizers ${carried.join(', ')}; the stored data is kept`;
     return { ...base, state: 'releasing', detail, steps: releaseSteps(carried) };
   }
-  const state = isLeaving(object) ? 'deleting' : ours ? 'finished' : 'foreign';
+  const state = isTerminating(object) ? 'deleting' : ours ? 'finished' : 'foreign';
   return { ...base, state, steps: state === 'finished' ? statusRepair(object, input) : [] };
 }
 

@@ -1,4 +1,4 @@
-import { absentApplication, absentClass } from '#api/backups/absent.ts';
+import { absentApplication, backupClassFindings } from '#api/backups/absent.ts';
 import { BackupSpec } from '#api/backups/backup.ts';
 import { BackupClassSpec, mistypedParameters } from '#api/backups/backup-class.ts';
 import { BackupJobSpec } from '#api/backups/backup-job.ts';
@@ -70,7 +70,7 @@ function backupJobFindings({ spec, namespace, referents }: ReferenceInput): read
   if (!parsed.success) return [];
   const path = ['spec', 'applicationRef'];
   return [
-    ...absentClass(parsed.data, referents),
+    ...backupClassFindings(parsed.data, referents),
     ...absentApplication(parsed.data.applicationRef, { namespace, path, referents }),
   ];
 }
@@ -84,7 +84,11 @@ function targetFindings(
   const found = referents.find(BACKUP, namespace, backupName);
   const spec = found.state === 'found' && isObject(found.object.spec) ? found.object.spec : {};
   const application = targetOf(looseReference(spec['applicationRef']), target);
-  return absentApplication(application, { namespace, path: ['spec', 'targetApplicationRef'], referents });
+  return absentApplication(application, {
+    namespace,
+    path: ['spec', 'targetApplicationRef'],
+    referents,
+  });
 }
 
 function restoreJobFindings(read: ReferenceInput): readonly Finding[] {
@@ -114,7 +118,7 @@ const FOLLOW: ReadonlyMap<string, (read: ReferenceInput) => readonly Finding[]> 
 ]);
 
 /** Checks an object's references and test-renders its templates. */
-export function followObject(object: KubeObject, input: FollowInput): readonly Finding[] {
+export function checkReferences(object: KubeObject, input: FollowInput): readonly Finding[] {
   const key = keyOf(object);
   const id = typeId(key);
   if (id === typeId(JOB_BACKUP_STRATEGY))

@@ -8,30 +8,30 @@ import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { backupReads, needsWork, planBackups } from './backup-decisions.ts';
-import { lookAtBackupJob } from './backup-order.ts';
+import { evaluateBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
-import { finishedRestore, surplusRestores } from './cleanup/restore-history.ts';
+import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
-import { followObject } from './follow.ts';
+import { checkReferences } from './follow.ts';
 import { causeReads } from './job-cause.ts';
-import { isLeaving } from './job-state.ts';
-import type { Look } from './look.ts';
+import { isTerminating } from './job-state.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
+import type { OrderEvaluation } from './order-evaluation.ts';
 import { plansOf } from './plans.ts';
 import { podsOf } from './pod-reports.ts';
-import { withRecord } from './recovery/record.ts';
+import { withRecordSteps } from './recovery/record.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
-import { lookAtRestoreJob } from './restore-order.ts';
+import { evaluateRestoreJob } from './restore-order.ts';
 import { hintedBackup } from './restore-test.ts';
-import { planRunning, wantsPods } from './running.ts';
+import { needsJobPods, planRunning } from './running.ts';
 import { applicationReference, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
 
-function evaluateOrders(input: DriverInput): readonly Look[] {
+function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
   const { observed } = input;
   return [
-    ...objectsOf(observed, BACKUP_JOB).map((source) => lookAtBackupJob(source, input)),
-    ...objectsOf(observed, RESTORE_JOB).map((source) => lookAtRestoreJob(source, input)),
+    ...objectsOf(observed, BACKUP_JOB).map((source) => evaluateBackupJob(source, input)),
+    ...objectsOf(observed, RESTORE_JOB).map((source) => evaluateRestoreJob(source, input)),
   ];
 }
 
@@ -39,7 +39,7 @@ function evaluateOrders(input: DriverInput): readonly Look[] {
 function lookups(observed: Observed): readonly Lookup[] {
   return [BACKUP_ORDER, RESTORE_ORDER].flatMap(({ type, jobSuffix }) =>
     objectsOf(observed, type).flatMap(({ object }) => {
-      if (!isOpenOrder(object) && !isLeaving(object)) return [];
+      if (!isOpenOrder(object) && !isTerminating(object)) return [];
       const { namespace = '', name } = object.metadata;
       return [
         { type: JOB, namespace, name: name + jobSuffix },
@@ -64,7 +64,7 @@ function wants(input: DriverInput): Wants {
     labelled: [
       ...backups.first,
       ...evaluations.flatMap((evaluation) =>
-        evaluation.at === 'job' && wantsPods(evaluation.running, input)
+        evaluation.at === 'job' && needsJobPods(evaluation.running, input)
           ? [podsOf(evaluation.running.order)]
           : [],
       ),
@@ -79,7 +79,7 @@ function wants(input: DriverInput): Wants {
   };
 }
 
-function finish(evaluation: Look, input: OrderInput): OrderPlan {
+function finish(evaluation: OrderEvaluation, input: OrderInput): OrderPlan {
   switch (evaluation.at) {
     case 'rest':
       return evaluation.work;
@@ -105,8 +105,8 @@ function works(input: OrderInput): readonly OrderPlan[] {
     const isRestore = work.type === RESTORE_JOB;
     const order = orderOf(isRestore ? RESTORE_ORDER : BACKUP_ORDER, work.source, input);
     return isRestore && work.state === 'finished' && work.steps.length === 0
-      ? finishedRestore(order, work, surplus.has(order.object), input)
-      : withRecord(order, work, input);
+      ? planFinishedRestore(order, work, surplus.has(order.object), input)
+      : withRecordSteps(order, work, input);
   });
   return [...orders, ...planBackups(input)];
 }
@@ -134,7 +134,7 @@ export const JOB_DRIVER: Driver = {
   openIn,
   schedulesOf: plansOf,
   creates: [JOB, BACKUP],
-  mayEnd: (object, order, verb) => (verb === 'release' ? isLeaving(object) : mayDelete(object, order)),
+  mayEnd: (object, order, verb) => (verb === 'release' ? isTerminating(object) : mayDelete(object, order)),
   checkExpiry,
   knownFields: {
     ...KNOWN_FIELDS,
@@ -145,7 +145,7 @@ export const JOB_DRIVER: Driver = {
   },
   check: checkObject,
   checkChange: () => [],
-  follow: followObject,
+  follow: checkReferences,
   wants,
   works,
   loadTemplates: async () => {

@@ -1,13 +1,13 @@
 import { CAUSE_ANNOTATION } from '#api/backups/annotations.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
-import { eventsFor, isSuspect, isWorking, troubleOf } from '#api/job-trouble.ts';
+import { diagnoseJob, hasRunningContainer, isJobStalled, warningEventReads } from '#api/job-trouble.ts';
 import { causeText } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { isLeaving } from './job-state.ts';
+import { isTerminating } from './job-state.ts';
 import { failureOf, ownPods, podsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 
@@ -16,16 +16,16 @@ function podsOfJob({ metadata: { name, namespace = '' } }: KubeObject): Labelled
 }
 
 /** Undefined if the pods were not read. */
-export function readPods(job: KubeObject, live: Live): readonly KubeObject[] | undefined {
+export function readJobPods(job: KubeObject, live: Live): readonly KubeObject[] | undefined {
   const read = live.labelled(podsOfJob(job));
   return read.state === 'read' ? ownPods(read.objects, job) : undefined;
 }
 
 /** Returns the reads needed to diagnose a failed or stalled Job: first its pods, then possibly events. */
 export function causeReads(job: KubeObject, now: Instant, live: Live): readonly LabelledReference[] {
-  if (jobPhase(job) !== 'failed' && !isSuspect(job, now)) return [];
-  const pods = readPods(job, live);
-  return pods === undefined ? [podsOfJob(job)] : eventsFor(job, pods);
+  if (jobPhase(job) !== 'failed' && !isJobStalled(job, now)) return [];
+  const pods = readJobPods(job, live);
+  return pods === undefined ? [podsOfJob(job)] : warningEventReads(job, pods);
 }
 
 /** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
@@ -43,19 +43,19 @@ export function currentCause(
   { live, now }: OrderInput,
 ): string | undefined {
   // Keep the stored cause while the pods are being deleted, because their status no longer shows it.
-  if (stored && (isLeaving(job) || isConditionTrue(job.status, 'FailureTarget'))) return stored;
-  if (!isSuspect(job, now)) return undefined;
-  const pods = readPods(job, live);
+  if (stored && (isTerminating(job) || isConditionTrue(job.status, 'FailureTarget'))) return stored;
+  if (!isJobStalled(job, now)) return undefined;
+  const pods = readJobPods(job, live);
   if (pods === undefined) return stored;
-  const cause = troubleOf(job, pods, live);
-  if (cause === undefined) return pods.some(isWorking) ? undefined : stored;
+  const cause = diagnoseJob(job, pods, live);
+  if (cause === undefined) return pods.some(hasRunningContainer) ? undefined : stored;
   return stored && normalizedCause(stored) === normalizedCause(causeText(cause)) ? stored : causeText(cause);
 }
 
 /** Describes a failed Job. If its pods are gone, it uses the stored cause and events. */
 export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
-  const pods = readPods(job, live) ?? [];
-  return failureOf(pods, job, stored ?? (pods.length === 0 ? troubleOf(job, pods, live)?.text : undefined));
+  const pods = readJobPods(job, live) ?? [];
+  return failureOf(pods, job, stored ?? (pods.length === 0 ? diagnoseJob(job, pods, live)?.text : undefined));
 }
 
 /**
@@ -71,7 +71,7 @@ export function causeOnBackup({ metadata }: KubeObject, job: KubeObject): string
  * Tracks an unfinished Job of a Backup. The cause is stored in an annotation, because the Backup has no condition
  * for it.
  */
-export function followBackupJob(
+export function trackArtifactJob(
   backup: KubeObject,
   job: KubeObject,
   input: OrderInput,

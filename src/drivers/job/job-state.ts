@@ -6,18 +6,18 @@ import { isControlledBy } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
-import { type Pinned, readPinned } from './pinned.ts';
+import { type PinnedStrategyResult, readPinnedStrategy } from './pinned.ts';
 
 export type JobState =
   | { readonly state: 'missing' }
-  | { readonly state: 'own'; readonly job: KubeObject; readonly pinned: Pinned }
+  | { readonly state: 'own'; readonly job: KubeObject; readonly pinned: PinnedStrategyResult }
   /** The Job has another owner, possibly an earlier order with the same name. */
   | { readonly state: 'taken'; readonly job: KubeObject }
   /** The Job has another owner and is terminating, so the name will become available. */
   | { readonly state: 'leaving'; readonly job: KubeObject }
   | { readonly state: 'unreadable'; readonly reason: string };
 
-export function isLeaving({ metadata }: KubeObject): boolean {
+export function isTerminating({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
@@ -25,8 +25,8 @@ export function findJob({ uid, namespace, jobName }: Order, { referents }: Drive
   const found = referents.find(JOB, namespace, jobName);
   if (found.state !== 'found') return found;
   const { object: job } = found;
-  if (isControlledBy(job, uid)) return { state: 'own', job, pinned: readPinned(job) };
-  return { state: isLeaving(job) ? 'leaving' : 'taken', job };
+  if (isControlledBy(job, uid)) return { state: 'own', job, pinned: readPinnedStrategy(job) };
+  return { state: isTerminating(job) ? 'leaving' : 'taken', job };
 }
 
 /** Returns the time at which a finished Job ended, if its status has one. */

@@ -7,12 +7,12 @@ import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Order } from './order.ts';
-import { type PinnedStrategy, pinnedText } from './pinned.ts';
+import { type PinnedStrategy, pinnedStrategyJson } from './pinned.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
 import { renderValue } from './templates/render-template.ts';
 
-export interface JobSource {
+export interface JobBuildInput {
   readonly order: Order;
   readonly strategyRef: TypedReference & { readonly apiGroup: string };
   readonly strategy: JobBackupStrategySpec;
@@ -20,7 +20,7 @@ export interface JobSource {
   readonly render: ReturnType<RenderTemplate>;
 }
 
-export type Built =
+export type JobBuildResult =
   | { readonly ok: true; readonly job: KubeObject }
   /** `problem` includes the field path. */
   | { readonly ok: false; readonly problem: string };
@@ -56,16 +56,16 @@ export function jobSpec(strategy: JobBackupStrategySpec, template: JsonObject): 
 function annotationsOf({ object, uid = '' }: Order, pinned: PinnedStrategy): Record<string, string> {
   const slot = object.metadata.annotations?.[SLOT_ANNOTATION];
   return {
-    [PINNED_STRATEGY_ANNOTATION]: pinnedText(pinned),
+    [PINNED_STRATEGY_ANNOTATION]: pinnedStrategyJson(pinned),
     [OWNER_UID_ANNOTATION]: uid,
     ...(slot === undefined ? {} : { [SLOT_ANNOTATION]: slot }),
   };
 }
 
 /** Returns the field name and value of the pod template to use. */
-function templateOf({ order, strategy }: JobSource): readonly ['template' | 'restoreTemplate', Json] {
+function templateOf({ order, strategy }: JobBuildInput): readonly ['template' | 'restoreTemplate', Json] {
   const { template, restoreTemplate } = strategy;
-  return order.sort.mode === 'restore' && restoreTemplate !== undefined
+  return order.kindInfo.mode === 'restore' && restoreTemplate !== undefined
     ? ['restoreTemplate', restoreTemplate as Json]
     : ['template', template as Json];
 }
@@ -75,8 +75,9 @@ type Uri =
   | { readonly ok: false; readonly problem: string };
 
 /** Only backups have an artifact. */
-function artifactUri({ order, strategy, render }: JobSource): Uri {
-  if (strategy.artifact === undefined || order.sort.mode === 'restore') return { ok: true, uri: undefined };
+function artifactUri({ order, strategy, render }: JobBuildInput): Uri {
+  if (strategy.artifact === undefined || order.kindInfo.mode === 'restore')
+    return { ok: true, uri: undefined };
   const rendered = renderValue(strategy.artifact.uri, ['spec', 'artifact', 'uri'], render);
   if (!rendered.ok) return rendered;
   const uri = typeof rendered.value === 'string' ? rendered.value.trim() : '';
@@ -85,7 +86,7 @@ function artifactUri({ order, strategy, render }: JobSource): Uri {
     : { ok: true, uri };
 }
 
-export function buildJob(source: JobSource): Built {
+export function buildJob(source: JobBuildInput): JobBuildResult {
   const { order, strategyRef, strategy, parameters, render } = source;
   const [field, template] = templateOf(source);
   const rendered = renderValue(template, ['spec', field], render);
@@ -97,7 +98,7 @@ export function buildJob(source: JobSource): Built {
     parameters: { ...parameters },
     ...(artifact.uri === undefined ? {} : { artifact: { uri: artifact.uri } }),
   };
-  const labels = { [MODE_LABEL]: order.sort.mode, [order.sort.label]: order.name };
+  const labels = { [MODE_LABEL]: order.kindInfo.mode, [order.kindInfo.label]: order.name };
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
     kind: JOB.kind,

@@ -21,7 +21,11 @@ interface PlanDetails {
   readonly events?: readonly EventDraft[];
 }
 
-export function orderPlan({ sort, source }: Order, state: OrderState, details: PlanDetails = {}): OrderPlan {
+export function orderPlan(
+  { kindInfo: sort, source }: Order,
+  state: OrderState,
+  details: PlanDetails = {},
+): OrderPlan {
   const {
     outcome,
     reason,
@@ -49,12 +53,17 @@ export function planUnreadable(order: Order, detail: string, facts: readonly Ord
   return orderPlan(order, 'unreadable', { detail, facts });
 }
 
-export function eventOf({ sort }: Order, type: EventDraft['type'], reason: string, note: string): EventDraft {
+export function eventOf(
+  { kindInfo: sort }: Order,
+  type: EventDraft['type'],
+  reason: string,
+  note: string,
+): EventDraft {
   return { type, reason, action: sort.action, note, identity: sort.mode };
 }
 
 /** A missing prerequisite, as a condition reason and message. */
-export interface Lack {
+export interface MissingPrerequisite {
   readonly reason: string;
   readonly message: string;
   readonly facts?: readonly OrderFact[];
@@ -65,7 +74,7 @@ function planMissingPrerequisite(
   order: Order,
   state: 'pending' | 'waiting',
   draft: StatusDraft,
-  lack: Lack,
+  lack: MissingPrerequisite,
 ): OrderPlan {
   const { reason, message, facts, findings } = lack;
   const isNew = readyReason(order) !== reason;
@@ -83,7 +92,7 @@ function planMissingPrerequisite(
  * Handles an order that cannot start yet. A started order eventually times out. A pending order waits
  * indefinitely unless `since` gives the start of its timeout.
  */
-export function planPending(order: Order, lack: Lack, since?: Instant): OrderPlan {
+export function planPending(order: Order, lack: MissingPrerequisite, since?: Instant): OrderPlan {
   const { reason, message } = lack;
   if (startedAt(order) !== undefined) return planWaiting(order, lack);
   const until = since === undefined ? undefined : instant(since + WAIT_SECONDS);
@@ -99,7 +108,7 @@ export function planPending(order: Order, lack: Lack, since?: Instant): OrderPla
 }
 
 /** Handles a started order with a missing prerequisite. */
-export function planWaiting(order: Order, lack: Lack): OrderPlan {
+export function planWaiting(order: Order, lack: MissingPrerequisite): OrderPlan {
   const { reason, message } = lack;
   const start = startedAt(order) ?? order.now;
   const until = instant(start + WAIT_SECONDS);
@@ -133,11 +142,14 @@ function futureFindings(
   ];
 }
 
-function givenUp({ reason, message }: Lack): string {
+function givenUp({ reason, message }: MissingPrerequisite): string {
   return `${reason}: ${message}, for more than ${WAIT_SECONDS / 60} minutes`;
 }
 
-function untilFacts({ reason, facts = [] }: Lack, until: Instant | undefined): readonly OrderFact[] {
+function untilFacts(
+  { reason, facts = [] }: MissingPrerequisite,
+  until: Instant | undefined,
+): readonly OrderFact[] {
   const text = until === undefined ? `${reason}, no timeout` : `${reason}, until ${formatInstant(until)}`;
   return [...facts, { label: 'awaits', text }];
 }
@@ -147,7 +159,7 @@ function failedStatus(order: Order, message: string, at: Instant): StatusDraft {
     phase: 'Failed',
     completedAt: at,
     message,
-    condition: { status: 'False', reason: order.sort.failed, message },
+    condition: { status: 'False', reason: order.kindInfo.failed, message },
   };
 }
 
@@ -166,22 +178,22 @@ export function planFailure(
 ): OrderPlan {
   const { at = order.now, facts, findings } = more;
   return orderPlan(order, 'failed', {
-    reason: order.sort.failed,
+    reason: order.kindInfo.failed,
     detail: message,
     ...(facts === undefined ? {} : { facts }),
     ...(findings === undefined ? {} : { findings }),
     steps: statusSteps(order, statusOf(order, failedStatus(order, message, at))),
-    events: [eventOf(order, 'Warning', order.sort.failed, message)],
+    events: [eventOf(order, 'Warning', order.kindInfo.failed, message)],
   });
 }
 
 /** Fails an order after a permanently rejected write or a name conflict. */
-export function failedEnd(order: Order, message: string): OrderEnd {
+export function failedRejection(order: Order, message: string): OrderEnd {
   return {
     status: statusOf(order, failedStatus(order, message, order.now)),
-    event: eventOf(order, 'Warning', order.sort.failed, message),
+    event: eventOf(order, 'Warning', order.kindInfo.failed, message),
     state: 'failed',
-    reason: order.sort.failed,
+    reason: order.kindInfo.failed,
     detail: message,
   };
 }
@@ -191,16 +203,16 @@ export function failedEnd(order: Order, message: string): OrderEnd {
  * retried until the deadline, and at least once.
  * @param since the time from which the deadline counts
  */
-export function rejectedEnd(
+export function createRejection(
   order: Order,
-  { reason, message }: Lack,
+  { reason, message }: MissingPrerequisite,
   kind: 'forbidden' | 'invalid',
   since: Instant,
 ): OrderEnd {
-  if (kind === 'invalid') return failedEnd(order, message);
+  if (kind === 'invalid') return failedRejection(order, message);
   const until = instant(since + WAIT_SECONDS);
   if (order.now > until && readyReason(order) === reason)
-    return failedEnd(order, givenUp({ reason, message }));
+    return failedRejection(order, givenUp({ reason, message }));
   const detail = `${message}; retrying until ${formatInstant(until)}`;
   return {
     status: statusOf(order, { phase: 'Running', condition: { status: 'False', reason, message: detail } }),

@@ -8,7 +8,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { BACKUP_JOB_LABEL, RESTORE_JOB_LABEL } from './resources.ts';
 
 /** The differences between BackupJobs and RestoreJobs. */
-export interface OrderSort {
+export interface OrderKindInfo {
   readonly type: ResourceType;
   readonly mode: 'backup' | 'restore';
   /** The template variable that holds the object. */
@@ -24,7 +24,7 @@ export interface OrderSort {
   readonly statusFields: readonly string[];
 }
 
-export const BACKUP_ORDER: OrderSort = {
+export const BACKUP_ORDER: OrderKindInfo = {
   type: BACKUP_JOB,
   mode: 'backup',
   contextName: 'BackupJob',
@@ -38,7 +38,7 @@ export const BACKUP_ORDER: OrderSort = {
   statusFields: ['phase', 'startedAt', 'completedAt', 'message', 'backupRef', 'conditions'],
 };
 
-export const RESTORE_ORDER: OrderSort = {
+export const RESTORE_ORDER: OrderKindInfo = {
   type: RESTORE_JOB,
   mode: 'restore',
   contextName: 'RestoreJob',
@@ -53,7 +53,7 @@ export const RESTORE_ORDER: OrderSort = {
 };
 
 export interface Order {
-  readonly sort: OrderSort;
+  readonly kindInfo: OrderKindInfo;
   readonly source: SourcedObject;
   readonly object: KubeObject;
   readonly name: string;
@@ -65,12 +65,12 @@ export interface Order {
   readonly now: Instant;
 }
 
-export function orderOf(sort: OrderSort, source: SourcedObject, { now }: DriverInput): Order {
+export function orderOf(sort: OrderKindInfo, source: SourcedObject, { now }: DriverInput): Order {
   const { object } = source;
   const { name, namespace = '', uid } = object.metadata;
   const status = isObject(object.status) ? object.status : {};
   return {
-    sort,
+    kindInfo: sort,
     source,
     object,
     name,

@@ -77,7 +77,7 @@ function strategyText({ ref, byClass }: UsedStrategy): string {
 
 /** Describes the restore target. Returns undefined if it depends on a Backup that no longer exists. */
 export function targetText(order: Order, input: DriverInput): string | undefined {
-  if (order.sort.mode === 'backup') return undefined;
+  if (order.kindInfo.mode === 'backup') return undefined;
   const taken = backupSpec(order, input)?.applicationRef;
   const target = specOf(order).targetApplicationRef;
   if (!isObject(taken) && !isObject(target)) return undefined;
@@ -91,7 +91,7 @@ function applicationText(order: Order): string | undefined {
 }
 
 /** Describes a finished order, whose Job may already be deleted. */
-export function pastFacts(order: Order, input: DriverInput): readonly OrderFact[] {
+export function finishedOrderFacts(order: Order, input: DriverInput): readonly OrderFact[] {
   const { status, jobName } = order;
   const ran = strategyOf(order, input);
   return [

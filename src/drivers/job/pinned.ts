@@ -14,17 +14,17 @@ const PinnedStrategy = z.object({
 /** The inputs of a Job, recorded so that later edits to the BackupClass or strategy do not affect it. */
 export type PinnedStrategy = z.infer<typeof PinnedStrategy>;
 
-export type Pinned =
+export type PinnedStrategyResult =
   | { readonly state: 'read'; readonly strategy: PinnedStrategy }
   | { readonly state: 'absent' }
   /** The annotation is corrupt. */
   | { readonly state: 'garbage' };
 
-export function pinnedText(strategy: PinnedStrategy): string {
+export function pinnedStrategyJson(strategy: PinnedStrategy): string {
   return canonicalJson(strategy);
 }
 
-export function readPinned(job: KubeObject): Pinned {
+export function readPinnedStrategy(job: KubeObject): PinnedStrategyResult {
   const text = job.metadata.annotations?.[PINNED_STRATEGY_ANNOTATION];
   if (text === undefined) return { state: 'absent' };
   const parsed = PinnedStrategy.safeParse(parseJson(text));

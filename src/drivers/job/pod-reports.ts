@@ -91,14 +91,18 @@ export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): 
 }
 
 /** Returns a storage check's report: one letter per artifact, the initial of its state. */
-export function artifactLettersOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
+export function storageCheckReportOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
   return successMessages(pods, job)
     .map((message) => CheckReport.safeParse(reportIn(message)).data)
     .find(Boolean)?.artifacts;
 }
 
 /** Joins the lines that start with this word and a colon. Empty if there are none. */
-export function linesOf(word: 'warning' | 'note', pods: readonly KubeObject[], job: KubeObject): string {
+export function reportedLines(
+  word: 'warning' | 'note',
+  pods: readonly KubeObject[],
+  job: KubeObject,
+): string {
   return successMessages(pods, job)
     .flatMap((message) => message.split('\n'))
     .filter((line) => line.startsWith(`${word}: `))

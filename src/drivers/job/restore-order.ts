@@ -12,19 +12,19 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { planBlocked, planFinished, planInvalid } from './barred.ts';
 import { sourceOf } from './context.ts';
-import { restoreRelease } from './finalizers.ts';
-import { findJob, isLeaving, type JobState } from './job-state.ts';
-import type { Look } from './look.ts';
+import { planRestoreRelease } from './finalizers.ts';
+import { planBlocked, planFinished, planInvalid } from './inactive-orders.ts';
+import { findJob, isTerminating, type JobState } from './job-state.ts';
 import { BACKUP_ORDER, type Order, orderOf, RESTORE_ORDER } from './order.ts';
+import type { OrderEvaluation } from './order-evaluation.ts';
 import { orderPlan, planFailure, planPending, planUnreadable } from './order-plan.ts';
 import { targetText } from './past-facts.ts';
-import { heldRestore, recordedResult } from './recovery/imported.ts';
+import { planHeldRestore, planRecordedResult } from './recovery/imported.ts';
 import { JOB_DRIVER_GROUP } from './resources.ts';
-import { planVanished, startedFacts } from './running.ts';
-import { lookAtStart } from './start.ts';
-import { wasRecorded } from './status.ts';
+import { planDeletedJob, startedFacts } from './running.ts';
+import { evaluateStart } from './start.ts';
+import { wasJobCreated } from './status.ts';
 
 interface RestoreOrder {
   readonly order: Order;
@@ -32,9 +32,9 @@ interface RestoreOrder {
   readonly facts: readonly OrderFact[];
 }
 
-export function lookAtRestoreJob(source: SourcedObject, input: DriverInput): Look {
+export function evaluateRestoreJob(source: SourcedObject, input: DriverInput): OrderEvaluation {
   const order = orderOf(RESTORE_ORDER, source, input);
-  if (isLeaving(order.object)) return { at: 'rest', work: restoreRelease(order, input) };
+  if (isTerminating(order.object)) return { at: 'rest', work: planRestoreRelease(order, input) };
   const settled = planFinished(order, input);
   if (settled !== undefined) return { at: 'rest', work: settled };
   const raw = withoutNulls(order.object.spec ?? {});
@@ -47,7 +47,7 @@ export function lookAtRestoreJob(source: SourcedObject, input: DriverInput): Loo
 }
 
 /** An existing or recorded Job proves that this driver owns the order, regardless of the Backup. */
-function evaluateParsed(read: RestoreOrder, input: DriverInput): Look {
+function evaluateParsed(read: RestoreOrder, input: DriverInput): OrderEvaluation {
   const { order, facts } = read;
   const job = findJob(order, input);
   if (job.state === 'own' && job.pinned.state === 'read') {
@@ -65,10 +65,12 @@ function evaluateParsed(read: RestoreOrder, input: DriverInput): Look {
     return { at: 'job', running: { order, job: job.job, pinned, backup: undefined, facts: allFacts } };
   }
   const stopped =
-    job.state === 'unreadable' ? undefined : (recordedResult(order) ?? heldRestore(order, input, facts));
+    job.state === 'unreadable'
+      ? undefined
+      : (planRecordedResult(order) ?? planHeldRestore(order, input, facts));
   if (stopped !== undefined) return { at: 'rest', work: planBlocked(order, input, facts) ?? stopped };
-  if (job.state === 'missing' && wasRecorded(order))
-    return { at: 'rest', work: planBlocked(order, input, facts) ?? planVanished(order, facts) };
+  if (job.state === 'missing' && wasJobCreated(order))
+    return { at: 'rest', work: planBlocked(order, input, facts) ?? planDeletedJob(order, facts) };
   const found = input.referents.find(BACKUP, order.namespace, read.spec.backupRef.name);
   if (found.state === 'unreadable')
     return { at: 'rest', work: planUnreadable(order, `backups: ${found.reason}`, facts) };
@@ -81,7 +83,7 @@ function notReady(
   { order, spec, facts }: RestoreOrder,
   job: JobState,
   { input, what }: { readonly input: DriverInput; readonly what: string },
-): Look {
+): OrderEvaluation {
   const blocked = planBlocked(order, input, facts);
   if (blocked !== undefined) return { at: 'rest', work: blocked };
   if (job.state === 'unreadable')
@@ -99,7 +101,7 @@ function evaluateBackup(
   read: RestoreOrder,
   job: JobState,
   { backup, input }: { readonly backup: KubeObject; readonly input: DriverInput },
-): Look {
+): OrderEvaluation {
   const { order, spec } = read;
   const { apiGroup = '', kind, name } = looseReference(member(backup, 'strategyRef'));
   const strategyRef = { apiGroup, kind, name };
@@ -121,7 +123,7 @@ function evaluateBackup(
   if (phase === 'Failed') {
     return { at: 'rest', work: planFailure(order, `Backup ${backupName} has failed`, { facts }) };
   }
-  if (isLeaving(backup)) return notReady({ ...read, facts }, job, { input, what: 'is being deleted' });
+  if (isTerminating(backup)) return notReady({ ...read, facts }, job, { input, what: 'is being deleted' });
   if (phase !== 'Ready') {
     const what =
       phase === ''
@@ -147,7 +149,7 @@ function evaluateBackup(
     backup: sourceOf(backup),
     facts: [...facts, { label: 'target', text: referenceText(application) }, ...startedFacts(order)],
   };
-  return lookAtStart(start, job, input);
+  return evaluateStart(start, job, input);
 }
 
 /**

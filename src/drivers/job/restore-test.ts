@@ -31,10 +31,10 @@ import {
   buildArtifactJob,
   createJobStep,
   ownArtifactJobs,
-  unreadDefinitions,
+  strategyOrClassReadError,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
-import { causeOnBackup, failureCause, followBackupJob, readPods } from './job-cause.ts';
+import { causeOnBackup, failureCause, readJobPods, trackArtifactJob } from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
 import { podsOf, restoreSecondsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
@@ -137,7 +137,7 @@ function recordResult(
 
 function startTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const { backup, jobName: name, check = '' } = test;
-  const unread = unreadDefinitions(input.live);
+  const unread = strategyOrClassReadError(input.live);
   if (unread !== undefined) return { state: 'unreadable', detail: unread };
   const [variables, overrides] = [{ Verify: { Check: check } }, testParameters(backup, test.requestedAt)];
   const built = buildArtifactJob(
@@ -157,7 +157,7 @@ function startTest(test: RestoreTest, input: OrderInput): BackupDecision {
   };
 }
 
-export function decideTest(test: RestoreTest, input: OrderInput): BackupDecision {
+export function decideRestoreTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const { backup, jobName } = test;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'verify'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
@@ -170,7 +170,7 @@ export function decideTest(test: RestoreTest, input: OrderInput): BackupDecision
       message: failureCause(job, causeOnBackup(backup, job), input.live),
     });
   if (phase !== 'succeeded') {
-    const { cause, steps } = followBackupJob(backup, job, input);
+    const { cause, steps } = trackArtifactJob(backup, job, input);
     const detail = `Job ${jobName} tests the restore${cause ? `, but has no ready pod: ${cause}` : ''}`;
     const events =
       cause && steps.length > 0 ? [testEvent(test, 'Warning', 'VerificationBlocked', detail)] : [];
@@ -180,6 +180,6 @@ export function decideTest(test: RestoreTest, input: OrderInput): BackupDecision
   const start = timeOf(readTime(job.status, 'startTime')) ?? test.requestedAt;
   return recordResult(test, end, {
     result: 'Passed',
-    restoreSeconds: restoreSecondsOf(readPods(job, input.live) ?? [], job) ?? Math.max(0, end - start),
+    restoreSeconds: restoreSecondsOf(readJobPods(job, input.live) ?? [], job) ?? Math.max(0, end - start),
   });
 }

@@ -1,20 +1,20 @@
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
-import { jobPhase, oddJobPart } from '#api/job-phase.ts';
-import { isSuspect } from '#api/job-trouble.ts';
+import { jobPhase, malformedJobStatus } from '#api/job-phase.ts';
+import { isJobStalled } from '#api/job-trouble.ts';
 import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { backupSteps, stateOfBackup, takenFinding, takenMessage } from './backup.ts';
+import { createBackupSteps, stateOfBackup, takenFinding, takenMessage } from './backup.ts';
 import { currentCause, failureCause } from './job-cause.ts';
-import { isLeaving, jobEnd } from './job-state.ts';
+import { isTerminating, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { artifactOf, linesOf, podsOf, wasInterrupted } from './pod-reports.ts';
+import { artifactOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -23,11 +23,11 @@ import {
   statusOf,
   statusSteps,
   storedCause,
-  wasRecorded,
+  wasJobCreated,
 } from './status.ts';
 
 /** An order whose Job exists. The Job alone determines the outcome. */
-export interface Running {
+export interface RunningOrder {
   readonly order: Order;
   readonly job: KubeObject;
   readonly pinned: PinnedStrategy;
@@ -40,7 +40,7 @@ function statusOfJob({ status }: KubeObject): JsonObject {
   return isObject(status) ? status : {};
 }
 
-function jobFact({ job }: Running, text: string): OrderFact {
+function jobFact({ job }: RunningOrder, text: string): OrderFact {
   return { label: 'job', text: `${job.metadata.name}, ${text}` };
 }
 
@@ -48,19 +48,19 @@ function jobFact({ job }: Running, text: string): OrderFact {
 const TRANSITIONAL_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'] as const;
 
 function stageOf(job: KubeObject): string {
-  if (isLeaving(job)) return 'being deleted';
+  if (isTerminating(job)) return 'being deleted';
   const status = statusOfJob(job);
   return TRANSITIONAL_CONDITIONS.find((type) => isConditionTrue(status, type)) ?? 'running';
 }
 
-function unreadPods({ order, job }: Running, { live, now }: OrderInput): readonly OrderFact[] {
+function unreadPods({ order, job }: RunningOrder, { live, now }: OrderInput): readonly OrderFact[] {
   const pods = live.labelled(podsOf(order));
-  if (pods.state === 'read' || !isSuspect(job, now)) return [];
+  if (pods.state === 'read' || !isJobStalled(job, now)) return [];
   return [{ label: 'pods', text: `none is ready, and they could not be read: ${pods.reason}` }];
 }
 
 /** Plans the status of an order whose Job is unfinished. Only the strategy's activeDeadlineSeconds can time it out. */
-function stillRunning(running: Running, input: OrderInput): OrderPlan {
+function stillRunning(running: RunningOrder, input: OrderInput): OrderPlan {
   const { order, job, facts } = running;
   const isSuspended = isConditionTrue(statusOfJob(job), 'Suspended');
   const stored = storedCause(order);
@@ -85,15 +85,17 @@ function stillRunning(running: Running, input: OrderInput): OrderPlan {
     ],
     steps: statusSteps(order, status),
     events: [
-      ...(wasRecorded(order) ? [] : [eventOf(order, 'Normal', order.sort.started, createdMessage(order))]),
+      ...(wasJobCreated(order)
+        ? []
+        : [eventOf(order, 'Normal', order.kindInfo.started, createdMessage(order))]),
       ...(cause && cause !== stored ? [eventOf(order, 'Warning', 'PodNotReady', message)] : []),
     ],
   });
 }
 
-function oddJob(running: Running): OrderPlan {
+function oddJob(running: RunningOrder): OrderPlan {
   const { order, job, facts } = running;
-  const odd = oddJobPart(job) ?? 'an unknown status';
+  const odd = malformedJobStatus(job) ?? 'an unknown status';
   const what = `Job ${job.metadata.name} has ${odd}, so its state is unknown`;
   return orderPlan(order, 'running', {
     detail: what,
@@ -109,7 +111,7 @@ interface Done {
   readonly warnings?: string;
 }
 
-function succeeded(running: Running, { steps, backup, warnings, ...done }: Done): OrderPlan {
+function succeeded(running: RunningOrder, { steps, backup, warnings, ...done }: Done): OrderPlan {
   const message = warnings ? `${done.message}; warning: ${warnings}` : done.message;
   const { order, facts } = running;
   const status = statusOf(order, {
@@ -118,22 +120,25 @@ function succeeded(running: Running, { steps, backup, warnings, ...done }: Done)
     completedAt: jobEnd(running.job, 'Complete') ?? order.now,
     ...(backup === undefined ? {} : { backup }),
     ...(warnings && { message }),
-    condition: { status: 'True', reason: order.sort.completed, message },
+    condition: { status: 'True', reason: order.kindInfo.completed, message },
   });
   return orderPlan(order, 'succeeded', {
-    reason: order.sort.completed,
+    reason: order.kindInfo.completed,
     detail: message,
     facts: [...facts, jobFact(running, 'complete')],
     steps: [...steps, ...statusSteps(order, status)],
     findings: warnings
       ? [{ code: 'BackupWarning', severity: 'warning', path: ['metadata', 'name'], what: warnings }]
       : [],
-    events: [eventOf(order, 'Normal', order.sort.completed, message)],
+    events: [eventOf(order, 'Normal', order.kindInfo.completed, message)],
   });
 }
 
 /** Whether to read a complete Job's pods for their termination messages. Not needed once a Backup has recorded them. */
-export function wantsPods({ order, job, pinned, backup }: Running, { referents }: DriverInput): boolean {
+export function needsJobPods(
+  { order, job, pinned, backup }: RunningOrder,
+  { referents }: DriverInput,
+): boolean {
   if (jobPhase(job) !== 'succeeded') return false;
   if (backup === undefined) return true;
   if (pinned.artifact === undefined) return false;
@@ -144,13 +149,13 @@ export function wantsPods({ order, job, pinned, backup }: Running, { referents }
 }
 
 /** Returns no pods if they could not be read, so that a failed read does not delay the result. */
-function knownPods({ order }: Running, { live }: OrderInput): readonly KubeObject[] {
+function knownPods({ order }: RunningOrder, { live }: OrderInput): readonly KubeObject[] {
   const pods = live.labelled(podsOf(order));
   return pods.state === 'read' ? pods.objects : [];
 }
 
 /** Creates the Backup before the BackupJob's status references it. */
-function completeBackup(running: Running, spec: BackupJobSpec, input: OrderInput): OrderPlan {
+function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: OrderInput): OrderPlan {
   const { order, job, pinned, facts } = running;
   const { name } = order;
   const found = input.referents.find(BACKUP, order.namespace, name);
@@ -176,22 +181,22 @@ function completeBackup(running: Running, spec: BackupJobSpec, input: OrderInput
         return planUnreadable(order, `pods: ${read.reason}`, facts);
       const pods = knownPods(running, input);
       const artifact = pinned.artifact && artifactOf(pinned.artifact.uri, pods, job);
-      const warnings = linesOf('warning', pods, job);
-      const steps = backupSteps({
+      const warnings = reportedLines('warning', pods, job);
+      const steps = createBackupSteps({
         order,
         spec,
         pinned,
         job,
         artifact,
         warnings,
-        notes: linesOf('note', pods, job),
+        notes: reportedLines('note', pods, job),
       });
       return succeeded(running, { steps, message, warnings, backup: name });
     }
   }
 }
 
-function failureText(running: Running, input: OrderInput): string {
+function failureText(running: RunningOrder, input: OrderInput): string {
   const { order, job, backup } = running;
   const message = failureCause(job, storedCause(order), input.live);
   if (backup !== undefined || !wasInterrupted(knownPods(running, input), job)) return message;
@@ -200,7 +205,7 @@ function failureText(running: Running, input: OrderInput): string {
   return causeText({ ...cause, text });
 }
 
-export function planRunning(running: Running, input: OrderInput): OrderPlan {
+export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan {
   const { order, job, facts, backup } = running;
   switch (jobPhase(job)) {
     case 'succeeded':
@@ -208,7 +213,7 @@ export function planRunning(running: Running, input: OrderInput): OrderPlan {
       return succeeded(running, {
         steps: [],
         message: `Job ${job.metadata.name} is complete`,
-        warnings: linesOf('warning', knownPods(running, input), job),
+        warnings: reportedLines('warning', knownPods(running, input), job),
       });
     case 'failed':
       return planFailure(order, failureText(running, input), {
@@ -225,10 +230,12 @@ export function planRunning(running: Running, input: OrderInput): OrderPlan {
 }
 
 /** Fails an order whose recorded Job no longer exists. */
-export function planVanished(order: Order, facts: readonly OrderFact[]): OrderPlan {
+export function planDeletedJob(order: Order, facts: readonly OrderFact[]): OrderPlan {
   const message = `Job ${order.jobName} was deleted before its result was recorded and will not be recreated`;
   const cause = storedCause(order);
-  return planFailure(order, cause ? `${message}; before that, ${splitLogs(cause).text}` : message, { facts });
+  return planFailure(order, cause ? `${message}; before that, ${splitLogs(cause).text}` : message, {
+    facts,
+  });
 }
 
 export function startedFacts(order: Order): readonly OrderFact[] {

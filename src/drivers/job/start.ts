@@ -9,26 +9,26 @@ import { isControlledBy } from '#core/object/owner.ts';
 import { stateOfBackup, takenFinding, takenMessage } from './backup.ts';
 import { templateContext } from './context.ts';
 import { buildJob } from './job.ts';
-import { isLeaving, type JobState } from './job-state.ts';
-import type { Look, ReadyStart, Start } from './look.ts';
+import { isTerminating, type JobState } from './job-state.ts';
 import type { Order } from './order.ts';
+import type { OrderEvaluation, ResolvedOrder, StartableOrder } from './order-evaluation.ts';
 import {
+  createRejection,
   eventOf,
-  failedEnd,
+  failedRejection,
   orderPlan,
   planFailure,
   planUnreadable,
   planWaiting,
-  rejectedEnd,
 } from './order-plan.ts';
 import { parameterSources } from './parameter-sources.ts';
 import { cozystackWarnings } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import {
-  afterStatus,
   createdMessage,
   JOB_CREATED,
   JOB_REJECTED,
+  orderWithStatus,
   readyReason,
   startedAt,
   statusOf,
@@ -40,7 +40,7 @@ function conflictMessage({ jobName }: Order): string {
   return `NameConflict: Job ${jobName} already exists and has a different owner`;
 }
 
-function nameConflict({ order, facts }: Start): OrderPlan {
+function nameConflict({ order, facts }: ResolvedOrder): OrderPlan {
   return planFailure(order, conflictMessage(order), {
     facts,
     findings: [
@@ -48,21 +48,21 @@ function nameConflict({ order, facts }: Start): OrderPlan {
         code: 'NameTaken',
         severity: 'error',
         path: ['metadata', 'name'],
-        what: `Job ${order.jobName} exists, and ${order.sort.type.kind} ${order.name} does not control it`,
+        what: `Job ${order.jobName} exists, and ${order.kindInfo.type.kind} ${order.name} does not control it`,
         why: 'Minutehand does not adopt existing Jobs',
-        fix: `delete the Job and recreate the ${order.sort.type.kind}, or use a different name`,
+        fix: `delete the Job and recreate the ${order.kindInfo.type.kind}, or use a different name`,
       },
     ],
   });
 }
 
 /** Fails an order whose Job has a corrupt pinned-strategy annotation. */
-function garbledJob({ order, facts }: Start): OrderPlan {
+function garbledJob({ order, facts }: ResolvedOrder): OrderPlan {
   const what = `the annotation ${PINNED_STRATEGY_ANNOTATION} of Job ${order.jobName} cannot be read`;
   return planFailure(order, `${what}, so its strategy is unknown`, { facts });
 }
 
-function unknownKind({ order, strategyRef, facts }: Start): OrderPlan {
+function unknownKind({ order, strategyRef, facts }: ResolvedOrder): OrderPlan {
   const { kind, name } = strategyRef;
   const supported = JOB_BACKUP_STRATEGY.kind;
   const message = `strategy ${kind} ${name} of ${JOB_DRIVER_GROUP} is not supported; supported kinds: ${supported}`;
@@ -70,14 +70,17 @@ function unknownKind({ order, strategyRef, facts }: Start): OrderPlan {
 }
 
 /** Checks for an older Backup with this name before the Job starts, because the pod would overwrite its data. */
-function backupInTheWay(start: Start, { referents }: DriverInput): OrderPlan | undefined {
+function backupInTheWay(start: ResolvedOrder, { referents }: DriverInput): OrderPlan | undefined {
   const { order, facts } = start;
-  if (order.sort.mode === 'restore') return undefined;
+  if (order.kindInfo.mode === 'restore') return undefined;
   const found = referents.find(BACKUP, order.namespace, order.name);
   if (found.state === 'unreadable') return planUnreadable(order, `backups: ${found.reason}`, facts);
   switch (stateOfBackup(found.state === 'found' ? found.object : undefined, order)) {
     case 'taken':
-      return planFailure(order, takenMessage(order), { facts, findings: [takenFinding(order)] });
+      return planFailure(order, takenMessage(order), {
+        facts,
+        findings: [takenFinding(order)],
+      });
     case 'leaving': {
       const message = `waiting for the existing Backup ${order.name} to be deleted`;
       return planWaiting(order, { reason: 'NameConflict', message, facts });
@@ -90,7 +93,7 @@ function backupInTheWay(start: Start, { referents }: DriverInput): OrderPlan | u
 }
 
 /** Checks the preconditions that need no live reads. */
-export function lookAtStart(start: Start, job: JobState, input: DriverInput): Look {
+export function evaluateStart(start: ResolvedOrder, job: JobState, input: DriverInput): OrderEvaluation {
   const { order, strategyRef, facts } = start;
   if (strategyRef.kind !== JOB_BACKUP_STRATEGY.kind) return { at: 'rest', work: unknownKind(start) };
   switch (job.state) {
@@ -124,7 +127,11 @@ export function lookAtStart(start: Start, job: JobState, input: DriverInput): Lo
 }
 
 /** Completes a restore's recorded parameters from the BackupClass, and applies its overrides. */
-function withParameters(start: ReadyStart, strategy: KubeObject, { referents }: DriverInput): Look {
+function withParameters(
+  start: StartableOrder,
+  strategy: KubeObject,
+  { referents }: DriverInput,
+): OrderEvaluation {
   const { order, restore, facts } = start;
   if (restore === undefined) return { at: 'start', start };
   const sources = parameterSources(restore.backup, strategy, referents);
@@ -134,7 +141,7 @@ function withParameters(start: ReadyStart, strategy: KubeObject, { referents }: 
   return { at: 'start', start: { ...start, parameters: effectiveParameters(sources, restore.overrides) } };
 }
 
-export function applicationReference({ order, application }: Start): LiveReference {
+export function applicationReference({ order, application }: ResolvedOrder): LiveReference {
   const { apiGroup: group, kind, name } = application;
   return { group, kind, namespace: order.namespace, name };
 }
@@ -150,7 +157,7 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
   });
   // A retry leaves the reason for the rejection visible.
   const isRetry = readyReason(order) === JOB_REJECTED && startedAt(order) !== undefined;
-  const started = isRetry ? order : afterStatus(order, starting);
+  const started = isRetry ? order : orderWithStatus(order, starting);
   const created = statusOf(started, {
     phase: 'Running',
     condition: { status: 'False', reason: JOB_CREATED, message: createdMessage(order) },
@@ -160,21 +167,22 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
     {
       verb: 'create',
       change: { verb: 'create', type: JOB, key: keyOf(job), reason: 'WorkStarted', object: job },
-      isWanted: (existing) => isControlledBy(existing, order.uid) && !isLeaving(existing),
+      isWanted: (existing) => isControlledBy(existing, order.uid) && !isTerminating(existing),
       refused: (cause, kind) =>
-        rejectedEnd(
+        createRejection(
           started,
           { reason: JOB_REJECTED, message: `creating Job ${jobName} was rejected: ${cause}` },
           kind,
           at,
         ),
-      taken: (existing) => (isLeaving(existing) ? undefined : failedEnd(started, conflictMessage(order))),
+      taken: (existing) =>
+        isTerminating(existing) ? undefined : failedRejection(started, conflictMessage(order)),
     },
     ...statusSteps(started, created),
   ];
 }
 
-export function planStart(start: ReadyStart, { live, render, referents }: OrderInput): OrderPlan {
+export function planStart(start: StartableOrder, { live, render, referents }: OrderInput): OrderPlan {
   const { order, application, facts, strategyRef, strategy, parameters, backup } = start;
   const found = live.object(applicationReference(start));
   switch (found.state) {
@@ -195,7 +203,7 @@ export function planStart(start: ReadyStart, { live, render, referents }: OrderI
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context) });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });
-  const reason = order.sort.started;
+  const reason = order.kindInfo.started;
   return orderPlan(order, 'started', {
     reason,
     detail: createdMessage(order),

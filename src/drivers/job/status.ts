@@ -4,7 +4,7 @@ import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { readTime, spellTime, timeOf } from '#core/object/time-field.ts';
+import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
 
@@ -43,20 +43,20 @@ export function statusOf(order: Order, draft: StatusDraft): JsonObject {
   const observed = generation === undefined ? {} : { observedGeneration: generation };
   return definedFields({
     phase: draft.phase,
-    startedAt: spellTime(draft.startedAt ?? startedAt(order), readTime(status, 'startedAt')),
-    completedAt: spellTime(draft.completedAt, readTime(status, 'completedAt')),
+    startedAt: formatTimeField(draft.startedAt ?? startedAt(order), readTime(status, 'startedAt')),
+    completedAt: formatTimeField(draft.completedAt, readTime(status, 'completedAt')),
     message: draft.message,
     backupRef: draft.backup === undefined ? undefined : { name: draft.backup },
     conditions: withCondition(status, { type: READY, ...draft.condition, ...observed }, now),
   });
 }
 
-export function afterStatus(order: Order, fields: JsonObject): Order {
-  const kept = Object.entries(order.status).filter(([field]) => !order.sort.statusFields.includes(field));
+export function orderWithStatus(order: Order, fields: JsonObject): Order {
+  const kept = Object.entries(order.status).filter(([field]) => !order.kindInfo.statusFields.includes(field));
   return { ...order, status: { ...Object.fromEntries(kept), ...fields } };
 }
 
-function ownedFields({ sort, status }: Order): JsonObject {
+function ownedFields({ kindInfo: sort, status }: Order): JsonObject {
   return definedFields(Object.fromEntries(sort.statusFields.map((field) => [field, status[field]])));
 }
 
@@ -69,7 +69,7 @@ export function statusSteps(order: Order, fields: JsonObject): readonly OrderSte
       verb: 'apply',
       change: {
         verb: 'apply',
-        type: order.sort.type,
+        type: order.kindInfo.type,
         key: keyOf(order.object),
         reason: 'StatusChanged',
         precondition: preconditionOf(order.object),
@@ -99,7 +99,7 @@ export function storedCause(order: Order): string | undefined {
 }
 
 /** Whether the status records that the Job existed. If so, it is never recreated. */
-export function wasRecorded(order: Order): boolean {
+export function wasJobCreated(order: Order): boolean {
   const condition = conditionOf(order.status, READY);
   if (!isObject(condition) || typeof condition.message !== 'string') return false;
   if (condition.reason === BACKUP_REJECTED) return true;

@@ -28,13 +28,13 @@ import {
   createJobStep,
   ownArtifactJobs,
   strategyOf,
-  unreadDefinitions,
+  strategyOrClassReadError,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
 import { artifactLines } from './context.ts';
-import { failureCause, readPods } from './job-cause.ts';
+import { failureCause, readJobPods } from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
-import { artifactLettersOf, podsOf } from './pod-reports.ts';
+import { podsOf, storageCheckReportOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 import { CHECKED_BACKUPS_ANNOTATION } from './resources.ts';
 
@@ -80,7 +80,7 @@ function checksOfStorage(
 }
 
 /** The checks of a Plan's kept Backups, whether or not their strategy can run one. */
-export function openChecksOf(
+export function pendingStorageChecks(
   { plan, ready, expired }: BackupGroup,
   input: DriverInput,
 ): readonly OpenCheck[] {
@@ -149,7 +149,7 @@ function failed(
 
 function start(check: OpenCheck, input: OrderInput): CheckProgress {
   const { owner, backups, request, jobName: name } = check;
-  if (unreadDefinitions(input.live) !== undefined) return { decisions: [] };
+  if (strategyOrClassReadError(input.live) !== undefined) return { decisions: [] };
   const built = buildArtifactJob(
     owner.object,
     {
@@ -181,11 +181,11 @@ function start(check: OpenCheck, input: OrderInput): CheckProgress {
 
 function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): CheckProgress {
   const { owner, backups, request } = check;
-  const pods = readPods(job, live);
+  const pods = readJobPods(job, live);
   if (pods === undefined) return { decisions: [] };
   const completedAt = jobEnd(job, 'Complete') ?? now;
   const names = job.metadata.annotations?.[CHECKED_BACKUPS_ANNOTATION]?.split(',') ?? [];
-  const states = [...(artifactLettersOf(pods, job) ?? '')].flatMap(
+  const states = [...(storageCheckReportOf(pods, job) ?? '')].flatMap(
     (letter) => ARTIFACT_STATES.find((state) => state[0] === letter) ?? [],
   );
   if (states.length !== names.length)
@@ -217,7 +217,7 @@ function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): C
   };
 }
 
-export function decideCheck(check: OpenCheck, input: OrderInput): CheckProgress {
+export function decideStorageCheck(check: OpenCheck, input: OrderInput): CheckProgress {
   const { live, now } = input;
   if (live.labelled(artifactJobsOf(check.owner.object, 'check')).state !== 'read') return { decisions: [] };
   const job = jobOfCheck(check, live);

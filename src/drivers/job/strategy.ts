@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
-import { lifetimeWarnings } from '#core/checks/spec-warnings.ts';
+import { shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -73,6 +73,6 @@ export function strategyFindings(object: KubeObject): readonly Finding[] {
   const spec = isObject(object.spec) ? object.spec : {};
   return [
     ...templateRuleFindings(spec),
-    ...lifetimeWarnings(parsed.spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
+    ...shortTtlWarnings(parsed.spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
   ];
 }

@@ -1,24 +1,24 @@
-import type { Pass } from './pass.ts';
-import { type Count, countPods } from './pods/count-pods.ts';
-import { type Managed, managePods } from './pods/manage-pods.ts';
+import type { JobPass } from './pass.ts';
+import { countPods, type PodCountResult } from './pods/count-pods.ts';
+import { managePods, type PodAdjustments } from './pods/manage-pods.ts';
 import type { Pod } from './pods/pod.ts';
 import { tallyOf } from './pods/tally.ts';
 import { completion, type Verdict, verdictOf } from './verdict.ts';
 
 /** The decisions of one pass for a Job and its pods. */
 export interface PassDecisions {
-  readonly managed: Managed;
+  readonly managed: PodAdjustments;
   /** Pods deleted because the Job's outcome is decided. They keep the finalizer until they are counted. */
   readonly stopped: readonly Pod[];
   readonly verdict: Verdict | undefined;
-  readonly count: Count;
+  readonly count: PodCountResult;
   /** Pod counts after this pass. */
   readonly active: number;
   readonly ready: number;
   readonly terminating: number;
 }
 
-const UNMANAGED: Managed = { removals: [], creates: [] };
+const UNMANAGED: PodAdjustments = { removals: [], creates: [] };
 
 function countReady(pods: readonly Pod[]): number {
   return pods.filter(({ ready }) => ready).length;
@@ -31,7 +31,7 @@ type FindCause = () => string | undefined;
  * record.
  */
 function withCause(
-  { spec }: Pass,
+  { spec }: JobPass,
   verdict: Verdict | undefined,
   findCause: FindCause | undefined,
 ): Verdict | undefined {
@@ -43,7 +43,7 @@ function withCause(
 
 /** Tallies the pods, decides the outcome, adjusts the number of pods and counts the finished ones. */
 export function decidePass(
-  pass: Pass,
+  pass: JobPass,
   takenNames: ReadonlySet<string>,
   findCause?: FindCause,
 ): PassDecisions {

@@ -3,9 +3,9 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { validateJob } from './check.ts';
 import { decidePass, type PassDecisions } from './decide-pass.ts';
-import type { Evaluation, EvaluationInput, EvaluationState, JobStep, Requeue } from './evaluation.ts';
+import type { EvaluationInput, EvaluationState, JobEvaluation, JobStep, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
-import { isTrue, openPass, ownPods, type Pass } from './pass.ts';
+import { hasJobCondition, type JobPass, newJobPass, ownPods } from './pass.ts';
 import { backoffText } from './pods/backoff.ts';
 import { BACKOFF_ANNOTATION, BUILT_IN_CONTROLLER } from './resources.ts';
 import { endEvents, podEvents, suspensionEvent, unknownModeEvent } from './status/events.ts';
@@ -22,7 +22,7 @@ interface ReadJob {
   readonly status: JobStatus;
 }
 
-function resting({ job }: EvaluationInput, state: EvaluationState): Evaluation {
+function resting({ job }: EvaluationInput, state: EvaluationState): JobEvaluation {
   return {
     state,
     status: isObject(job.status) ? job.status : {},
@@ -35,7 +35,7 @@ function resting({ job }: EvaluationInput, state: EvaluationState): Evaluation {
 }
 
 /** Cleans up a finished Job: removes leftover pod finalizers, and deletes the Job after its TTL. */
-function finishedJob(input: EvaluationInput, { spec, status }: ReadJob): Evaluation {
+function finishedJob(input: EvaluationInput, { spec, status }: ReadJob): JobEvaluation {
   const { job, pods, now } = input;
   const left = ownPods(job, pods).filter(({ tracked }) => tracked);
   const isGoing = job.metadata.deletionTimestamp !== undefined;
@@ -54,36 +54,36 @@ function requeueAfter(seconds: number | undefined, reason: Requeue['reason']): r
   return seconds === undefined ? [] : [{ seconds: Math.max(1, seconds), reason }];
 }
 
-function waitsOf(pass: Pass, { managed, verdict }: PassDecisions, after: JobStatus): readonly Requeue[] {
+function waitsOf(pass: JobPass, { managed, verdict }: PassDecisions, after: JobStatus): readonly Requeue[] {
   return verdict === undefined
     ? [...requeueAfter(secondsToDeadline(pass), 'deadline'), ...requeueAfter(managed.delaySeconds, 'backoff')]
     : requeueAfter(secondsToLive(pass.spec, after, pass.now), 'ttl');
 }
 
-function waiting(waits: readonly Requeue[]): Pick<Evaluation, 'waits' | 'requeue'> {
+function waiting(waits: readonly Requeue[]): Pick<JobEvaluation, 'waits' | 'requeue'> {
   const sorted = [...waits].sort((a, b) => a.seconds - b.seconds);
   const [requeue] = sorted;
   return { waits: sorted, ...(requeue === undefined ? {} : { requeue }) };
 }
 
-function eventsOf(pass: Pass, decisions: PassDecisions, after: JobStatus): readonly EventDraft[] {
+function eventsOf(pass: JobPass, decisions: PassDecisions, after: JobStatus): readonly EventDraft[] {
   const { managed, stopped, verdict } = decisions;
   const pods = podEvents(managed.creates, [...managed.removals, ...stopped]);
   if (verdict !== undefined)
     return isFinished(after) ? [...pods, ...endEvents(verdict, pass.spec, after)] : pods;
-  const isFlipped = isTrue(after, 'Suspended') !== isTrue(pass.status, 'Suspended');
+  const isFlipped = hasJobCondition(after, 'Suspended') !== hasJobCondition(pass.status, 'Suspended');
   return isFlipped ? [...pods, suspensionEvent(pass.spec.suspended, pass.now)] : pods;
 }
 
-function stateOf({ spec }: Pass, { verdict }: PassDecisions, after: JobStatus): EvaluationState {
+function stateOf({ spec }: JobPass, { verdict }: PassDecisions, after: JobStatus): EvaluationState {
   if (isFinished(after)) return 'finished';
   if (verdict !== undefined) return 'ending';
   return spec.suspended ? 'suspended' : 'active';
 }
 
-function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): Evaluation {
+function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): JobEvaluation {
   const { job, pods, now, takenNames = new Set() } = input;
-  const pass = openPass({ job, pods, now, spec, status });
+  const pass = newJobPass({ job, pods, now, spec, status });
   const decisions = decidePass(pass, takenNames, input.findCause);
   const { managed, stopped, verdict, count } = decisions;
   const next = nextStatus(pass, decisions);
@@ -109,7 +109,7 @@ function unreadableFields(job: KubeObject, problems: readonly Finding[]): readon
  * Computes the ordered writes of one pass over a Job. If the process crashes after any write, the next pass
  * reaches the same counts.
  */
-export function evaluateJob(input: EvaluationInput): Evaluation {
+export function evaluateJob(input: EvaluationInput): JobEvaluation {
   const { job, settings } = input;
   const problems: Finding[] = [];
   const read = { spec: readJobSpec(job, problems), status: readJobStatus(job, problems) };

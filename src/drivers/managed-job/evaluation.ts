@@ -54,7 +54,7 @@ export interface Requeue {
   readonly reason: 'deadline' | 'backoff' | 'ttl';
 }
 
-export interface Evaluation {
+export interface JobEvaluation {
   readonly state: EvaluationState;
   /** The errors that caused `invalid` or `unknownMode`, most specific first. */
   readonly findings: readonly Finding[];

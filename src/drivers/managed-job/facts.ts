@@ -1,10 +1,10 @@
-import type { Cause } from '#core/decide/pod-cause.ts';
+import type { PodCause } from '#core/decide/pod-cause.ts';
 import type { OrderFact } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { counted } from '#core/text/counted.ts';
+import { countWithNoun } from '#core/text/counted.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import type { Evaluation, Requeue } from './evaluation.ts';
+import type { JobEvaluation, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { readBackoff } from './pods/backoff.ts';
 
@@ -12,7 +12,7 @@ function fact(label: string, text: string | undefined): readonly OrderFact[] {
   return text === undefined || text === '' ? [] : [{ label, text }];
 }
 
-export function causeFacts(cause: Cause | undefined): readonly OrderFact[] {
+export function causeFacts(cause: PodCause | undefined): readonly OrderFact[] {
   return [...fact('cause', cause?.text), ...fact('logs', cause?.logs)];
 }
 
@@ -38,10 +38,10 @@ function limitsText(spec: JobSpec): string {
   return [
     backoffLimitPerIndex === undefined
       ? `back-off limit ${backoffLimit}`
-      : `${counted(backoffLimitPerIndex, 'retry', 'retries')} for each index`,
+      : `${countWithNoun(backoffLimitPerIndex, 'retry', 'retries')} for each index`,
     ...(maxFailedIndexes === undefined
       ? []
-      : [`at most ${counted(maxFailedIndexes, 'failed index', 'failed indexes')}`]),
+      : [`at most ${countWithNoun(maxFailedIndexes, 'failed index', 'failed indexes')}`]),
     ...(activeDeadlineSeconds === undefined ? [] : [`${activeDeadlineSeconds} s from the start`]),
   ].join(', ');
 }
@@ -68,7 +68,7 @@ function timeOfWait(waits: readonly Requeue[], reason: Requeue['reason'], now: I
   return wait === undefined ? undefined : formatInstant(instant(now + wait.seconds));
 }
 
-function createdNames({ steps }: Evaluation): readonly string[] {
+function createdNames({ steps }: JobEvaluation): readonly string[] {
   return steps.flatMap((step) =>
     step.verb === 'create' ? step.pods.map(({ metadata }) => metadata.name) : [],
   );
@@ -83,13 +83,13 @@ function namesText(names: readonly string[]): string {
 
 function seriesText(backoff: string | undefined): string {
   const { failures } = readBackoff(backoff);
-  return failures > 0 ? ` after ${counted(failures, 'failure')} in a row` : '';
+  return failures > 0 ? ` after ${countWithNoun(failures, 'failure')} in a row` : '';
 }
 
 function nextPodText(
   job: KubeObject,
   spec: JobSpec,
-  evaluation: Evaluation,
+  evaluation: JobEvaluation,
   now: Instant,
 ): string | undefined {
   const { state, status, waits, backoff } = evaluation;
@@ -102,18 +102,19 @@ function nextPodText(
   const delayed = timeOfWait(waits, 'backoff', now);
   if (delayed !== undefined) return `not before ${delayed}, the back-off${seriesText(backoff)}`;
   const stopping = numberIn(status, 'terminating');
-  if (spec.replacesFailedOnly && stopping > 0) return `after ${counted(stopping, 'terminating pod')} failed`;
+  if (spec.replacesFailedOnly && stopping > 0)
+    return `after ${countWithNoun(stopping, 'terminating pod')} failed`;
   const active = numberIn(status, 'active');
   const left = (spec.completions ?? 0) - numberIn(status, 'succeeded');
   if (spec.completions === undefined && numberIn(status, 'succeeded') > 0)
     return 'none: one pod has succeeded';
   if (spec.completions !== undefined && left <= active) return 'only if one of the active pods fails';
-  return `when one of ${counted(active, 'active pod')} ends`;
+  return `when one of ${countWithNoun(active, 'active pod')} ends`;
 }
 
 function awaitsText(
   spec: JobSpec,
-  { state, status, waits, steps }: Evaluation,
+  { state, status, waits, steps }: JobEvaluation,
   now: Instant,
 ): string | undefined {
   const stopping = numberIn(status, 'terminating');
@@ -124,11 +125,11 @@ function awaitsText(
       if (steps.some(({ verb }) => verb === 'deleteJob')) return 'deletion, because its TTL has expired';
       return living === undefined ? undefined : `the end of its time to live, ${living}`;
     case 'ending':
-      return `${counted(active + stopping, 'pod')} to stop`;
+      return `${countWithNoun(active + stopping, 'pod')} to stop`;
     case 'suspended':
       return 'spec.suspend: false';
     case 'active':
-      if (active > 0) return `the end of ${counted(active, 'active pod')}`;
+      if (active > 0) return `the end of ${countWithNoun(active, 'active pod')}`;
       return spec.parallelism === 0 ? 'spec.parallelism above 0' : undefined;
     case 'skipped':
     case 'invalid':
@@ -153,7 +154,7 @@ function ruleText(reason: string | undefined, message: string | undefined): stri
   return `${field === undefined ? reason : `${field}, ${reason}`}: ${message ?? ''}`;
 }
 
-export interface Decided {
+export interface OutcomeReason {
   readonly reason: string | undefined;
   readonly message: string | undefined;
 }
@@ -161,8 +162,8 @@ export interface Decided {
 /** Summarises a Job after this pass, for `explain`. */
 export function jobFacts(
   job: KubeObject,
-  evaluation: Evaluation,
-  { reason, message }: Decided,
+  evaluation: JobEvaluation,
+  { reason, message }: OutcomeReason,
   now: Instant,
 ): readonly OrderFact[] {
   const spec = readJobSpec(job, []);

@@ -1,4 +1,4 @@
-import { eventsFor, isSuspect } from '#api/job-trouble.ts';
+import { isJobStalled, warningEventReads } from '#api/job-trouble.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type {
   Driver,
@@ -15,12 +15,12 @@ import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { checkJob, checkJobChange } from './check.ts';
-import { nearManagerFindings, planMisspelledManager } from './near-manager.ts';
+import { misspelledManagerFindings, planMisspelledManager } from './near-manager.ts';
 import { planObserved } from './observed.ts';
-import { isManagedHere, planJob, planUnreadable } from './order-plan.ts';
-import { PLAY } from './play.ts';
+import { isManagedJob, planJob, planUnreadable } from './order-plan.ts';
+import { POD_SIMULATOR } from './pod-simulator.ts';
 import { planOrphans } from './pods/orphans.ts';
-import { isOver, readPod } from './pods/pod.ts';
+import { isPodFinished, readPod } from './pods/pod.ts';
 import { DRIVER_ID, MANAGED_LABEL, MANAGED_LABEL_VALUE, TRACKING_FINALIZER } from './resources.ts';
 import { hasEnded } from './ttl.ts';
 
@@ -46,13 +46,13 @@ function byJob(pods: readonly KubeObject[]): ReadonlyMap<string | undefined, rea
 
 function wants(input: DriverInput): Wants {
   const suspects = allJobsOf(input).filter(
-    ({ object }) => isManagedHere(object) && isSuspect(object, input.now),
+    ({ object }) => isManagedJob(object) && isJobStalled(object, input.now),
   );
   const followUp = (live: Live): readonly LabelledReference[] => {
     const pods = live.labelled(PODS);
     if (suspects.length === 0 || pods.state !== 'read') return [];
     const own = byJob(pods.objects);
-    return suspects.flatMap(({ object }) => eventsFor(object, own.get(object.metadata.uid) ?? []));
+    return suspects.flatMap(({ object }) => warningEventReads(object, own.get(object.metadata.uid) ?? []));
   };
   return { templates: false, objects: [], labelled: isManaging(input) ? [PODS] : [], followUp };
 }
@@ -63,7 +63,7 @@ function works(input: OrderInput): readonly OrderPlan[] {
 }
 
 function planManagedJobs(all: readonly SourcedObject[], input: OrderInput): readonly OrderPlan[] {
-  const jobs = all.filter(({ object }) => isManagedHere(object));
+  const jobs = all.filter(({ object }) => isManagedJob(object));
   if (!isManaging(input)) return jobs.map((source) => planObserved(source));
   const pods = input.live.labelled(PODS);
   if (pods.state === 'unreadable') return jobs.map((source) => planUnreadable(source, pods.reason));
@@ -83,12 +83,12 @@ function mayEnd(object: KubeObject, order: KubeObject, verb: 'delete' | 'release
   if (verb === 'release') {
     const isTracked = object.metadata.finalizers?.includes(TRACKING_FINALIZER) === true;
     const isMarked = object.metadata.annotations?.[OWNER_UID_ANNOTATION] !== undefined;
-    return object.kind === POD.kind && isTracked && (isOrder ? isMarked : isManagedHere(order));
+    return object.kind === POD.kind && isTracked && (isOrder ? isMarked : isManagedJob(order));
   }
-  if (!isManagedHere(order)) return false;
+  if (!isManagedJob(order)) return false;
   if (isOrder)
     return isObject(order.spec) && order.spec.ttlSecondsAfterFinished !== undefined && hasEnded(order);
-  return !isOver(readPod(object));
+  return !isPodFinished(readPod(object));
 }
 
 /** Reconciles Jobs that name it in `spec.managedBy`. */
@@ -104,10 +104,10 @@ export const MANAGED_JOBS: Driver = {
   creates: [POD],
   mayEnd,
   knownFields: {},
-  check: (object) => [...checkJob(object), ...nearManagerFindings(object)],
+  check: (object) => [...checkJob(object), ...misspelledManagerFindings(object)],
   checkChange: checkJobChange,
   follow: () => [],
   wants,
   works,
-  play: PLAY,
+  play: POD_SIMULATOR,
 };

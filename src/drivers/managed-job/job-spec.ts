@@ -3,13 +3,13 @@ import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import {
   type FieldReader,
+  invalidFieldFinding,
   readFlag,
+  readNestedObject,
   readNumber,
   readNumbers,
-  readPart,
-  readParts,
+  readObjectList,
   readString,
-  unreadable,
 } from './reading.ts';
 import { LARGEST_INT32 } from './resources.ts';
 
@@ -56,13 +56,13 @@ const DEFAULT_BACKOFF_LIMIT = 6;
 
 function readFailureRule(rule: FieldReader): FailureRule {
   const action = readString(rule, 'action') ?? '';
-  const conditions = readParts(rule, 'onPodConditions').map((pattern) => ({
+  const conditions = readObjectList(rule, 'onPodConditions').map((pattern) => ({
     type: readString(pattern, 'type') ?? '',
     // An empty status is defaulted, too.
     status: readString(pattern, 'status') || 'True',
   }));
   if (!isObject(rule.value.onExitCodes)) return { action, conditions };
-  const codes = readPart(rule, 'onExitCodes');
+  const codes = readNestedObject(rule, 'onExitCodes');
   const exitCodes = {
     containerName: readString(codes, 'containerName'),
     operator: readString(codes, 'operator') ?? '',
@@ -84,15 +84,15 @@ function readCompletions(spec: FieldReader): Pick<JobSpec, 'completions' | 'para
  */
 export function readJobSpec(job: KubeObject, problems: Finding[]): JobSpec {
   const whole: FieldReader = { value: { spec: job.spec ?? null }, path: '', problems };
-  const spec: FieldReader = { ...readPart(whole, 'spec'), path: 'spec' };
-  const template = readPart(spec, 'template');
+  const spec: FieldReader = { ...readNestedObject(whole, 'spec'), path: 'spec' };
+  const template = readNestedObject(spec, 'template');
   const backoffLimitPerIndex = readNumber(spec, 'backoffLimitPerIndex');
   const completionMode = readString(spec, 'completionMode') ?? 'NonIndexed';
   const counts = readCompletions(spec);
   const hasFailurePolicy = isObject(spec.value.podFailurePolicy);
   const defaultLimit = backoffLimitPerIndex === undefined ? DEFAULT_BACKOFF_LIMIT : LARGEST_INT32;
   if (completionMode === 'Indexed' && counts.completions === undefined)
-    problems.push(unreadable('spec.completions', 'is required when the completion mode is Indexed'));
+    problems.push(invalidFieldFinding('spec.completions', 'is required when the completion mode is Indexed'));
   return {
     ...counts,
     completionMode,
@@ -105,14 +105,14 @@ export function readJobSpec(job: KubeObject, problems: Finding[]): JobSpec {
     suspended: readFlag(spec, 'suspend') ?? false,
     replacesFailedOnly: hasFailurePolicy || readString(spec, 'podReplacementPolicy') === 'Failed',
     failureRules: hasFailurePolicy
-      ? readParts(readPart(spec, 'podFailurePolicy'), 'rules').map(readFailureRule)
+      ? readObjectList(readNestedObject(spec, 'podFailurePolicy'), 'rules').map(readFailureRule)
       : undefined,
-    successRules: readParts(readPart(spec, 'successPolicy'), 'rules').map((rule) => ({
+    successRules: readObjectList(readNestedObject(spec, 'successPolicy'), 'rules').map((rule) => ({
       indexes: readString(rule, 'succeededIndexes'),
       count: readNumber(rule, 'succeededCount'),
     })),
     manualSelector: readFlag(spec, 'manualSelector') ?? false,
-    restartPolicy: readString(readPart(template, 'spec'), 'restartPolicy') ?? '',
+    restartPolicy: readString(readNestedObject(template, 'spec'), 'restartPolicy') ?? '',
     template: template.value,
   };
 }

@@ -1,4 +1,4 @@
-import { isSuspect, troubleOf } from '#api/job-trouble.ts';
+import { diagnoseJob, isJobStalled } from '#api/job-trouble.ts';
 import { MANAGED_BY } from '#api/managed-by.ts';
 import { JOB } from '#api/resources.ts';
 import { jobCause } from '#core/decide/pod-cause.ts';
@@ -10,18 +10,20 @@ import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { validateJob } from './check.ts';
 import { evaluateJob } from './evaluate.ts';
-import type { Evaluation } from './evaluation.ts';
-import { causeFacts, type Decided, jobFacts, recordedFacts } from './facts.ts';
+import type { JobEvaluation } from './evaluation.ts';
+import { causeFacts, jobFacts, type OutcomeReason, recordedFacts } from './facts.ts';
 import { orderSteps } from './order-steps.ts';
-import { gatheredEvents } from './status/events.ts';
+import { combinePodEvents } from './status/events.ts';
 import type { Verdict } from './verdict.ts';
 
-export function isManagedHere({ kind, spec }: KubeObject): boolean {
+export function isManagedJob({ kind, spec }: KubeObject): boolean {
   return kind === JOB.kind && textMember(spec, 'managedBy') === MANAGED_BY;
 }
 
 /** How a finished Job ended, by its conditions. */
-export function endOf(status: Json | undefined): Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
+export function finishedJobOutcome(
+  status: Json | undefined,
+): Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
   const outcome = isConditionTrue(status, 'Complete') ? 'succeeded' : 'failed';
   const condition = conditionOf(status, outcome === 'succeeded' ? 'Complete' : 'Failed');
   const reason = textMember(condition, 'reason');
@@ -37,8 +39,8 @@ interface JobState extends Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
   readonly state: OrderState;
 }
 
-function finishedState({ status, verdict }: Evaluation): JobState {
-  const end = endOf(status);
+function finishedState({ status, verdict }: JobEvaluation): JobState {
+  const end = finishedJobOutcome(status);
   if (verdict === undefined) return { ...end, state: 'finished' };
   // The Job finishes in this pass.
   return { state: end.outcome ?? 'failed', ...reasonOf(verdict) };
@@ -48,7 +50,7 @@ function reasonOf({ reason, message }: Verdict): Pick<OrderPlan, 'reason' | 'det
   return { reason, detail: message };
 }
 
-function unfinishedState(job: KubeObject, { state, steps }: Evaluation): JobState {
+function unfinishedState(job: KubeObject, { state, steps }: JobEvaluation): JobState {
   if (job.metadata.deletionTimestamp !== undefined)
     return { state: steps.length > 0 ? 'releasing' : 'deleting', detail: 'its pods are counted' };
   if (state === 'suspended') return { state: 'suspended', reason: 'JobSuspended' };
@@ -65,7 +67,7 @@ export function rejectedState(job: KubeObject): (JobState & Pick<OrderPlan, 'fin
   return findings.length === 0 ? undefined : { ...invalidState(findings), findings };
 }
 
-function jobStateOf(job: KubeObject, evaluation: Evaluation): JobState {
+function jobStateOf(job: KubeObject, evaluation: JobEvaluation): JobState {
   const { state, verdict } = evaluation;
   switch (state) {
     case 'skipped':
@@ -92,10 +94,10 @@ function isStarting({ status }: KubeObject): boolean {
   return textMember(status, 'startTime') === undefined;
 }
 
-function decidedBy({ verdict, state, status }: Evaluation): Decided {
+function decidedBy({ verdict, state, status }: JobEvaluation): OutcomeReason {
   if (verdict !== undefined) return { reason: verdict.reason, message: verdict.message };
   if (state !== 'finished') return { reason: undefined, message: undefined };
-  const { reason, detail } = endOf(status);
+  const { reason, detail } = finishedJobOutcome(status);
   return { reason, message: detail };
 }
 
@@ -106,7 +108,9 @@ export function planJob(
 ): OrderPlan {
   const { object: job } = source;
   const cause =
-    isSuspect(job, now) || isConditionTrue(job.status, 'Failed') ? troubleOf(job, pods, live) : undefined;
+    isJobStalled(job, now) || isConditionTrue(job.status, 'Failed')
+      ? diagnoseJob(job, pods, live)
+      : undefined;
   // A restarted container can be ready again when the Job reaches its limit.
   const findCause = () => (cause ?? jobCause(job.metadata.name, pods, []))?.text;
   const evaluation = evaluateJob({ job, pods, now, findCause, settings: { managedBy: MANAGED_BY } });
@@ -116,7 +120,7 @@ export function planJob(
     ...jobStateOf(job, evaluation),
     turns: evaluation.waits.map(({ seconds, reason }) => ({ at: instant(now + seconds), reason })),
     steps: orderSteps(job, evaluation),
-    events: gatheredEvents(evaluation.events),
+    events: combinePodEvents(evaluation.events),
     findings: evaluation.findings,
     facts: [...causeFacts(cause), ...jobFacts(job, evaluation, decidedBy(evaluation), now)],
   };

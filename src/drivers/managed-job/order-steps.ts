@@ -1,16 +1,15 @@
 import { JOB, POD } from '#api/resources.ts';
 import type { OrderStep, PartStep } from '#core/kind/driver.ts';
-import type { OrderDeleteReason } from '#core/model/change.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import { type OrderDeleteReason, preconditionOf } from '#core/model/change.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
-import type { Evaluation, JobStep } from './evaluation.ts';
-import { isOver, readPod } from './pods/pod.ts';
+import type { JobEvaluation, JobStep } from './evaluation.ts';
+import { isPodFinished, readPod } from './pods/pod.ts';
 import { BACKOFF_ANNOTATION, TRACKING_FINALIZER } from './resources.ts';
 import { failedCreateEvent } from './status/events.ts';
-import { withoutCreated } from './status/job-status.ts';
+import { withoutUncreatedPods } from './status/job-status.ts';
 
 type StatusStep = Extract<JobStep, { readonly verb: 'status' }>;
 
@@ -27,7 +26,7 @@ function addStep({ metadata: { uid } }: KubeObject, pod: KubeObject, batch: numb
 
 /** A pod that finished after it was read must be counted, not discarded. */
 function isUnfinished(pod: KubeObject): boolean {
-  return !isOver(readPod(pod));
+  return !isPodFinished(readPod(pod));
 }
 
 function freeStep(pod: KubeObject, isDropped: boolean): PartStep {
@@ -68,7 +67,7 @@ function statusStep(job: KubeObject, { status, backoff }: StatusStep, before: Js
       before,
       annotations: { [BACKOFF_ANNOTATION]: backoff ?? null },
     },
-    without: (missing) => withoutCreated(status, missing),
+    without: (missing) => withoutUncreatedPods(status, missing),
   };
 }
 
@@ -86,7 +85,7 @@ function deleteJobStep(job: KubeObject): OrderStep {
   };
 }
 
-function deleteReason({ state, verdict }: Evaluation): OrderDeleteReason {
+function deleteReason({ state, verdict }: JobEvaluation): OrderDeleteReason {
   if (verdict !== undefined) return 'WorkEnded';
   return state === 'suspended' ? 'WorkSuspended' : 'WorkSurplus';
 }
@@ -111,12 +110,12 @@ function statusOf({ status }: KubeObject): JsonObject {
 }
 
 /** Always writes the status after creates, because a failed create changes the active count. */
-function withStatus({ steps, status, backoff }: Evaluation): readonly JobStep[] {
+function withStatus({ steps, status, backoff }: JobEvaluation): readonly JobStep[] {
   const isOpen = steps.some(({ verb }) => verb === 'create') && !steps.some(isStatus);
   return isOpen ? [...steps, { verb: 'status', status, backoff }] : steps;
 }
 
-export function orderSteps(job: KubeObject, evaluation: Evaluation): readonly OrderStep[] {
+export function orderSteps(job: KubeObject, evaluation: JobEvaluation): readonly OrderStep[] {
   const steps = withStatus(evaluation);
   const dropped = droppedPods(steps);
   const reason = deleteReason(evaluation);

@@ -5,12 +5,12 @@ import { isControlledBy } from '#core/object/owner.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { JobSpec } from './job-spec.ts';
 import { type Backoff, readBackoff } from './pods/backoff.ts';
-import { isOver, type Pod, readPod } from './pods/pod.ts';
+import { isPodFinished, type Pod, readPod } from './pods/pod.ts';
 import { BACKOFF_ANNOTATION } from './resources.ts';
 import type { JobStatus } from './status/job-status.ts';
 
 /** A Job with its pods grouped by state. */
-export interface Pass {
+export interface JobPass {
   readonly job: KubeObject;
   readonly spec: JobSpec;
   readonly status: JobStatus;
@@ -28,7 +28,7 @@ export interface Pass {
   readonly isMet: boolean;
 }
 
-export interface PassSource {
+export interface JobPassInput {
   readonly job: KubeObject;
   readonly pods: readonly KubeObject[];
   readonly now: Instant;
@@ -44,9 +44,9 @@ export function ownPods(job: KubeObject, pods: readonly KubeObject[]): readonly 
     .sort((a, b) => compareText(a.name, b.name));
 }
 
-export function openPass({ job, pods, now, spec, status }: PassSource): Pass {
+export function newJobPass({ job, pods, now, spec, status }: JobPassInput): JobPass {
   const own = ownPods(job, pods);
-  const unfinished = own.filter((pod) => !isOver(pod));
+  const unfinished = own.filter((pod) => !isPodFinished(pod));
   return {
     job,
     spec,
@@ -59,7 +59,7 @@ export function openPass({ job, pods, now, spec, status }: PassSource): Pass {
     uncountedSucceeded: new Set(status.uncounted.succeeded),
     uncountedFailed: new Set(status.uncounted.failed),
     backoff: readBackoff(job.metadata.annotations?.[BACKOFF_ANNOTATION]),
-    isMet: isTrue(status, 'SuccessCriteriaMet'),
+    isMet: hasJobCondition(status, 'SuccessCriteriaMet'),
   };
 }
 
@@ -67,18 +67,18 @@ export function openPass({ job, pods, now, spec, status }: PassSource): Pass {
  * Whether the pod counts as failed. A pod that is terminating after SuccessCriteriaMet does not: an earlier
  * tick deleted it because the Job succeeded.
  */
-export function isFailed({ spec, isMet }: Pass, { phase, deleting }: Pod): boolean {
+export function isFailedPod({ spec, isMet }: JobPass, { phase, deleting }: Pod): boolean {
   if (isMet && deleting) return false;
   return phase === 'Failed' || (!spec.replacesFailedOnly && deleting && phase !== 'Succeeded');
 }
 
 /** In an Indexed Job, only pods with an index below `completions` count. */
-export function isCountable({ spec }: Pass, { index }: Pod): boolean {
+export function isCountablePod({ spec }: JobPass, { index }: Pod): boolean {
   return !spec.indexed || (index !== undefined && index < (spec.completions ?? 0));
 }
 
 /** Whether the pod is neither counted nor listed in uncountedTerminatedPods. */
-export function isNew({ uncountedSucceeded, uncountedFailed }: Pass, { tracked, uid }: Pod): boolean {
+export function isNew({ uncountedSucceeded, uncountedFailed }: JobPass, { tracked, uid }: Pod): boolean {
   return tracked && !uncountedSucceeded.has(uid) && !uncountedFailed.has(uid);
 }
 
@@ -86,6 +86,6 @@ export function conditionOfType({ conditions }: JobStatus, type: string): JsonOb
   return conditionOf({ conditions }, type);
 }
 
-export function isTrue({ conditions }: JobStatus, type: string): boolean {
+export function hasJobCondition({ conditions }: JobStatus, type: string): boolean {
   return isConditionTrue({ conditions }, type);
 }

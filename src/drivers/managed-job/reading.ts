@@ -22,13 +22,13 @@ function fieldPath(text: string): FieldPath {
  * Builds the finding for an invalid field.
  * @param field the dotted path that starts the message
  */
-export function unreadable(field: string, rest: string): Finding {
+export function invalidFieldFinding(field: string, rest: string): Finding {
   return { code: 'InvalidField', severity: 'error', path: fieldPath(field), what: `${field} ${rest}` };
 }
 
 function wrong(reading: FieldReader, key: string, wanted: string): undefined {
   const shown = JSON.stringify(reading.value[key] ?? null).slice(0, MOST_SHOWN);
-  reading.problems.push(unreadable(`${reading.path}.${key}`, `is ${shown}, not ${wanted}`));
+  reading.problems.push(invalidFieldFinding(`${reading.path}.${key}`, `is ${shown}, not ${wanted}`));
 }
 
 function present(reading: FieldReader, key: string): Json | undefined {
@@ -55,14 +55,14 @@ export function readFlag(reading: FieldReader, key: string): boolean | undefined
   return wrong(reading, key, 'true or false');
 }
 
-export function readMoment(reading: FieldReader, key: string): TimeField {
+export function readTimestamp(reading: FieldReader, key: string): TimeField {
   const field = readTime(reading.value, key);
   if (field.state === 'garbage') wrong(reading, key, 'a time');
   return field;
 }
 
 /** An absent object is read as an empty one. */
-export function readPart(reading: FieldReader, key: string): FieldReader {
+export function readNestedObject(reading: FieldReader, key: string): FieldReader {
   const value = present(reading, key);
   if (value !== undefined && !isObject(value)) wrong(reading, key, 'an object');
   return {
@@ -73,12 +73,12 @@ export function readPart(reading: FieldReader, key: string): FieldReader {
 }
 
 /** The objects of a list; an absent list has none. */
-export function readParts(reading: FieldReader, key: string): readonly FieldReader[] {
+export function readObjectList(reading: FieldReader, key: string): readonly FieldReader[] {
   const value = present(reading, key);
   if (value !== undefined && !Array.isArray(value)) wrong(reading, key, 'a list');
   const { path, problems } = reading;
   return (Array.isArray(value) ? value : []).map((item: Json, at) => {
-    if (!isObject(item)) problems.push(unreadable(`${path}.${key}[${at}]`, 'is not an object'));
+    if (!isObject(item)) problems.push(invalidFieldFinding(`${path}.${key}[${at}]`, 'is not an object'));
     return { value: isObject(item) ? item : {}, path: `${path}.${key}[${at}]`, problems };
   });
 }

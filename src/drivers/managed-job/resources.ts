@@ -16,7 +16,7 @@ export const OLD_CONTROLLER_UID_LABEL = 'controller-uid';
 export const OLD_JOB_NAME_LABEL = 'job-name';
 
 /** The key of both the annotation and the label that hold a pod's completion index. */
-export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
+export const COMPLETION_INDEX_KEY = 'batch.kubernetes.io/job-completion-index';
 export const INDEX_FAILURES_ANNOTATION = 'batch.kubernetes.io/job-index-failure-count';
 export const INDEX_IGNORED_FAILURES_ANNOTATION = 'batch.kubernetes.io/job-index-ignored-failure-count';
 export const COMPLETION_INDEX_VARIABLE = 'JOB_COMPLETION_INDEX';
@@ -27,4 +27,4 @@ export const BACKOFF_ANNOTATION = 'minutehand.dev/backoff';
 export const LARGEST_INT32 = 2_147_483_647;
 
 /** The per-pass limit on each of pod creations, deletions and counted pods. */
-export const MOST_PER_PASS = 500;
+export const MAX_PODS_PER_PASS = 500;

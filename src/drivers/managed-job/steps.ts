@@ -1,9 +1,9 @@
 import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { JobStep } from './evaluation.ts';
-import type { Pass } from './pass.ts';
+import type { JobPass } from './pass.ts';
 import { type Backoff, backoffText } from './pods/backoff.ts';
-import type { Managed } from './pods/manage-pods.ts';
+import type { PodAdjustments } from './pods/manage-pods.ts';
 import type { Pod } from './pods/pod.ts';
 import { type JobStatus, statusJson } from './status/job-status.ts';
 import type { NextStatus } from './status/next-status.ts';
@@ -43,8 +43,8 @@ function change(from: Written, to: Written): readonly JobStep[] {
 }
 
 interface StepsInput {
-  readonly pass: Pass;
-  readonly managed: Managed;
+  readonly pass: JobPass;
+  readonly managed: PodAdjustments;
   /** Pods deleted because the Job's outcome is decided. */
   readonly stopped: readonly Pod[];
   /** Pods whose finalizer can be removed. */

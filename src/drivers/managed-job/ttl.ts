@@ -2,12 +2,12 @@ import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { JobSpec } from './job-spec.ts';
-import { conditionOfType, isTrue } from './pass.ts';
+import { conditionOfType, hasJobCondition } from './pass.ts';
 import { ceilingInstant } from './pods/pod.ts';
 import { type JobStatus, readJobStatus } from './status/job-status.ts';
 
 export function isFinished(status: JobStatus): boolean {
-  return isTrue(status, 'Complete') || isTrue(status, 'Failed');
+  return hasJobCondition(status, 'Complete') || hasJobCondition(status, 'Failed');
 }
 
 export function hasEnded(job: KubeObject): boolean {
@@ -21,7 +21,7 @@ export function secondsToLive(
   now: Instant,
 ): number | undefined {
   if (ttlSecondsAfterFinished === undefined || !isFinished(status)) return undefined;
-  const terminal = isTrue(status, 'Complete') ? 'Complete' : 'Failed';
+  const terminal = hasJobCondition(status, 'Complete') ? 'Complete' : 'Failed';
   const finished = ceilingInstant(textMember(conditionOfType(status, terminal), 'lastTransitionTime'));
   return finished === undefined ? undefined : finished + ttlSecondsAfterFinished - now;
 }

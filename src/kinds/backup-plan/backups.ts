@@ -7,23 +7,23 @@ import {
 } from '#api/backups/reference.ts';
 import { BACKUP_CLASS } from '#api/backups/resources.ts';
 import {
-  absence,
+  type BackupCaveat,
   type BackupRules,
   CLAIM,
   DATA_TYPES,
   type Inventory,
   keyIn,
-  type Reservation,
+  missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 
-function classCaveat(name: string, application: Application, inventory: Inventory): Reservation {
+function classCaveat(name: string, application: Application, inventory: Inventory): BackupCaveat {
   const { state } = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', name), application);
   if (state === 'matched') return {};
-  if (state === 'missing') return absence(`BackupClass ${name}`, inventory);
+  if (state === 'missing') return missingObjectCaveat(`BackupClass ${name}`, inventory);
   return { obstacle: `BackupClass ${name} has no usable strategy for ${application.kind}` };
 }
 
@@ -36,7 +36,7 @@ function belongsTo(
   return label('group') === apiGroup && label('kind') === kind && label('name') === name;
 }
 
-export const PLAN_RULES: BackupRules = {
+export const PLAN_BACKUP_RULES: BackupRules = {
   types: [BACKUP_CLASS],
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));

@@ -3,7 +3,7 @@ import { BACKUP_JOB } from '#api/backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { type NamedRun, runMarks } from '#core/run/marks.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { PlanSpec } from './schema.ts';
 
@@ -23,7 +23,7 @@ export function buildRun(plan: KubeObject, spec: PlanSpec, run: NamedRun): KubeO
     metadata: {
       name: run.name,
       ...(namespace === undefined ? {} : { namespace }),
-      annotations: runMarks(plan, run.slot),
+      annotations: runAnnotations(plan, run.slot),
       ownerReferences: [controllerReference(plan)],
     },
     spec: {

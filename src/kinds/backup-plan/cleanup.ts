@@ -17,7 +17,7 @@ import type { Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { PlanSpec } from './schema.ts';
 
-export function historyOf({
+export function historyPoolsOf({
   successfulHistoryLimit,
   failedHistoryLimit,
 }: PlanSettings): readonly HistoryPool[] {
@@ -32,7 +32,7 @@ export function historyOf({
  * Returns a test for whether a BackupJob can be pruned. It cannot if it owns its Backup, which would be deleted
  * too.
  */
-export function prunableTest(referents: Referents, namespace: string): (run: Run) => boolean {
+export function prunableRunFilter(referents: Referents, namespace: string): (run: Run) => boolean {
   const backups = backupsIn(referents, namespace);
   if (backups === undefined) return () => false;
   return ({ phase, object: { metadata } }) => {

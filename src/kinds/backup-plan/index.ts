@@ -1,4 +1,4 @@
-import { absentApplication, absentClass, classProblem } from '#api/backups/absent.ts';
+import { absentApplication, backupClassFindings, classProblem } from '#api/backups/absent.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts';
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
@@ -19,19 +19,19 @@ import { LAST_SCHEDULE_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annot
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { controlledRuns, controllerKeys } from '#core/object/owner.ts';
+import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
 import { manualName } from '#core/run/manual-name.ts';
-import { oneRun } from '#core/run/plan.ts';
+import { singleRunPlan } from '#core/run/plan.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
-import { PLAN_RULES } from './backups.ts';
+import { PLAN_BACKUP_RULES } from './backups.ts';
 import { buildRun, runName } from './build.ts';
-import { forecastRetention, historyOf, prunableTest } from './cleanup.ts';
+import { forecastRetention, historyPoolsOf, prunableRunFilter } from './cleanup.ts';
 import { lifecycle } from './lifecycle.ts';
 import { phaseOf, readRun } from './observe.ts';
 import { restoreEvidence } from './restore-evidence.ts';
 import { RESULT_ANNOTATIONS, recordedResults } from './results.ts';
 import { PlanSchedule, PlanSpec } from './schema.ts';
-import { moveAnchor, STATUS_FIELDS, settlePlan } from './status.ts';
+import { computePlanStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
 import { timingOf } from './timing.ts';
 
 /** The look-back window for a Plan whose creation time is unknown. */
@@ -119,7 +119,7 @@ function scheduleOf(
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,
-    history: historyOf(own),
+    history: historyPoolsOf(own),
     recordedSuccess: results.success,
     recordedFailures: results.failures,
     ...(own.retention && {
@@ -130,7 +130,7 @@ function scheduleOf(
       { group: BACKUP_CLASS.group, kind: BACKUP_CLASS.kind, namespace: '', name: spec.backupClassName },
     ],
     absent: () => [
-      ...absentClass(spec, referents),
+      ...backupClassFindings(spec, referents),
       ...absentApplication(spec.applicationRef, {
         namespace,
         path: ['spec', 'applicationRef'],
@@ -140,21 +140,21 @@ function scheduleOf(
     misconfiguration: () => classProblem(spec, referents),
     restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
     readRun: (run) => readRun(run, object),
-    judged: () => (historyOf(own).length === 0 ? () => true : prunableTest(referents, namespace)),
+    judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),
     isRunName: (run, slot) => run === runName(name, slot),
     blocker: () => restoreBlocker(referents, namespace, applicationOf(spec.applicationRef)),
     planRuns: (slot) => {
       const run = runName(name, slot);
-      return oneRun(run, () => buildRun(object, spec, { name: run, slot }));
+      return singleRunPlan(run, () => buildRun(object, spec, { name: run, slot }));
     },
     manualRuns: (at) => {
       const run = manualName(name, at, MAX_BACKUP_JOB_NAME);
-      return oneRun(run, () => buildRun(object, spec, { name: run, slot: undefined }));
+      return singleRunPlan(run, () => buildRun(object, spec, { name: run, slot: undefined }));
     },
-    settle: (input) => settlePlan(object, input),
+    settle: (input) => computePlanStatus(object, input),
     foretell: () => [],
     moveAnchor,
-    ...controlledRuns(object),
+    ...controlledRunLookup(object),
     ...(deadline === undefined ? {} : { deadlineSeconds: deadline }),
   };
 }
@@ -203,6 +203,6 @@ export const backupPlan: ScheduleKind = {
   runKeys: controllerKeys,
   phaseOf,
   lifecycle,
-  backups: PLAN_RULES,
+  backups: PLAN_BACKUP_RULES,
   open: openPlan,
 };

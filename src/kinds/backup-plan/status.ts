@@ -3,7 +3,7 @@ import type { VerdictCode } from '#core/model/verdict.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { conditionOf, withCondition } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { readTime, spellTime, timeOf } from '#core/object/time-field.ts';
+import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
 import { RESULT_ANNOTATIONS, resultFields } from './results.ts';
@@ -180,11 +180,11 @@ function conditionsOf(plan: KubeObject, trouble: Outcome['trouble'], now: Instan
 
 function anchorField(status: KubeObject['status'], settled: Instant | undefined): JsonObject {
   const before = readTime(status, ANCHOR);
-  const text = spellTime(settled ?? timeOf(before), before);
+  const text = formatTimeField(settled ?? timeOf(before), before);
   return text === undefined ? {} : { [ANCHOR]: text };
 }
 
-export function settlePlan(plan: KubeObject, input: SettleInput): Settled {
+export function computePlanStatus(plan: KubeObject, input: SettleInput): Settled {
   const outcome = outcomeOf(plan, input);
   const { event, finding, code, reason } = outcome;
   return {

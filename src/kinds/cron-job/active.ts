@@ -4,22 +4,22 @@ import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 
 /** An entry of `status.active`. */
-export interface Tracked {
+export interface ActiveJobRef {
   readonly name: string;
   readonly uid?: string;
   readonly entry: JsonObject;
 }
 
-export function trackedJobs(cronJob: KubeObject): readonly Tracked[] {
+export function activeJobRefs(cronJob: KubeObject): readonly ActiveJobRef[] {
   const active = isObject(cronJob.status) ? cronJob.status.active : undefined;
   if (!Array.isArray(active)) return [];
-  return active.flatMap((entry): Tracked[] => {
+  return active.flatMap((entry): ActiveJobRef[] => {
     if (!isObject(entry) || typeof entry.name !== 'string') return [];
     return [{ name: entry.name, entry, ...(typeof entry.uid === 'string' ? { uid: entry.uid } : {}) }];
   });
 }
 
-export function isTracked(run: Run, tracked: readonly Tracked[]): boolean {
+export function isListedAsActive(run: Run, tracked: readonly ActiveJobRef[]): boolean {
   const { name, uid } = run.object.metadata;
   return tracked.some((one) => one.name === name && (one.uid === undefined || one.uid === uid));
 }
@@ -36,7 +36,7 @@ function reference(job: KubeObject): JsonObject {
   };
 }
 
-function entryFor(job: KubeObject, tracked: readonly Tracked[]): JsonObject {
+function entryFor(job: KubeObject, tracked: readonly ActiveJobRef[]): JsonObject {
   const same = tracked.find((one) => one.name === job.metadata.name && one.uid === job.metadata.uid);
   return same?.entry ?? reference(job);
 }
@@ -60,8 +60,8 @@ function isReplaced(run: Run, { decision, outcomes }: SettleInput): boolean {
  * Derives `status.active` from the unfinished scheduled Jobs, which repairs a lost status write. Existing
  * entries come first.
  */
-export function activeEntries(cronJob: KubeObject, input: SettleInput): readonly Json[] {
-  const tracked = trackedJobs(cronJob);
+export function computeActiveJobs(cronJob: KubeObject, input: SettleInput): readonly Json[] {
+  const tracked = activeJobRefs(cronJob);
   const running = input.runs.filter((run) => !run.manual && !isFinished(run) && !isReplaced(run, input));
   const position = (run: Run): number => tracked.findIndex((one) => one.name === run.object.metadata.name);
   const kept = running.filter((run) => position(run) >= 0).sort((a, b) => position(a) - position(b));

@@ -25,7 +25,7 @@ const DEADLINES = [
   ['jobTemplate', 'spec', 'template', 'spec', 'activeDeadlineSeconds'],
 ];
 
-export function advice({ object, concurrency, timing }: Schedule): readonly Finding[] {
+export function cronJobAdvice({ object, concurrency, timing }: Schedule): readonly Finding[] {
   const isSet = (path: readonly string[]): boolean => (valueAt(object.spec ?? {}, path) ?? null) !== null;
   const needsZone = !/^(?:@every|(?:CRON_)?TZ=)/.test(timing.expression);
   return [

@@ -3,9 +3,9 @@ import { isObject, textMembers } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { runMarks } from '#core/run/marks.ts';
+import { runAnnotations } from '#core/run/marks.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { formatLocal, openedZone, openZone } from '#core/time/zone.ts';
+import { cachedZone, formatLocal, openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { INSTANTIATE, SCHEDULED_TIMESTAMP } from './resources.ts';
 
@@ -23,7 +23,7 @@ function templateOf(cronJob: KubeObject): JsonObject {
 function scheduledTimestamp({ spec }: KubeObject, slot: Instant): string {
   const name = isObject(spec) ? spec.timeZone : undefined;
   if (typeof name !== 'string') return formatInstant(slot);
-  const zone = openedZone(name) ?? (zoneNameProblem(name) === undefined ? openZone(name) : undefined);
+  const zone = cachedZone(name) ?? (zoneNameProblem(name) === undefined ? openZone(name) : undefined);
   return zone === undefined ? formatInstant(slot) : formatLocal(zone, slot);
 }
 
@@ -31,7 +31,7 @@ export function buildRun(cronJob: KubeObject, slot: Instant): KubeObject {
   return jobOf(cronJob, runName(cronJob.metadata.name, slot), (given) => ({
     ...given,
     [SCHEDULED_TIMESTAMP]: scheduledTimestamp(cronJob, slot),
-    ...runMarks(cronJob, slot),
+    ...runAnnotations(cronJob, slot),
   }));
 }
 
@@ -43,7 +43,7 @@ export function buildManualRun(cronJob: KubeObject, name: string): KubeObject {
   return jobOf(cronJob, name, (given) => ({
     [INSTANTIATE]: 'manual',
     ...given,
-    ...runMarks(cronJob, undefined),
+    ...runAnnotations(cronJob, undefined),
   }));
 }
 

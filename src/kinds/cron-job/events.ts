@@ -7,7 +7,7 @@ import { isFinished, type Run } from '#core/run/phase.ts';
 import { countBetween } from '#core/slot/search.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { isTracked, type Tracked, trackedJobs } from './active.ts';
+import { type ActiveJobRef, activeJobRefs, isListedAsActive } from './active.ts';
 
 /** The built-in controller's threshold for TooManyMissedTimes. */
 const MANY = 100;
@@ -64,17 +64,17 @@ function refOf({ object }: Run): JobRef {
   return { name, ...(uid === undefined ? {} : { uid }) };
 }
 
-function jobEvents(input: SettleInput, tracked: readonly Tracked[]): EventDraft[] {
+function jobEvents(input: SettleInput, tracked: readonly ActiveJobRef[]): EventDraft[] {
   const events: EventDraft[] = [];
   for (const run of input.runs) {
     if (removalOf(input, run)?.state === 'deleted') continue;
     const job = refOf(run);
     const { name } = job;
-    if (isFinished(run) && isTracked(run, tracked)) {
+    if (isFinished(run) && isListedAsActive(run, tracked)) {
       events.push(
         about(job, 'Normal', 'SawCompletedJob', `Saw completed job: ${name}, condition: ${run.phaseText}`),
       );
-    } else if (!isFinished(run) && run.manual && !isTracked(run, tracked)) {
+    } else if (!isFinished(run) && run.manual && !isListedAsActive(run, tracked)) {
       events.push(
         about(
           job,
@@ -211,7 +211,7 @@ export function cronJobEvents(
     deleteEvents(refOf(run), removalOf(input, run) ?? { state: 'deleted' }),
   );
   const { decision } = input;
-  const events = [...history, ...jobEvents(input, trackedJobs(cronJob))];
+  const events = [...history, ...jobEvents(input, activeJobRefs(cronJob))];
   if (storedPrefix(decision)) events.push(prefixEvent(cronJob));
   if (missedMany(decision, window) && 'owed' in decision && decision.owed !== undefined) {
     events.push(

@@ -1,5 +1,4 @@
-import type { Issue } from '#api/issue.ts';
-import { issueFinding } from '#api/issue.ts';
+import { type Issue, issueFinding } from '#api/issue.ts';
 import type { JobContext } from '#api/job-name.ts';
 import { checkJobTemplate } from '#api/job-template.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -11,13 +10,13 @@ export const MAX_RUN_NAME = 63;
 const RUN_SUFFIX = 9;
 
 /** Whether the name is too long for the Job's timestamp suffix. */
-export function leavesNoRoom(name: string): boolean {
+export function isTooLongForJobName(name: string): boolean {
   return name.length + RUN_SUFFIX > MAX_RUN_NAME;
 }
 
 /** Describes a sample Job for validation. A name that is too long is reported separately. */
 function jobContext(name: string): JobContext {
-  if (leavesNoRoom(name)) return {};
+  if (isTooLongForJobName(name)) return {};
   return { jobName: `${name}-`.padEnd(name.length + RUN_SUFFIX, '0'), shownName: `${name}-MINUTES` };
 }
 
@@ -29,7 +28,7 @@ export function nameFindings(name: string): Finding[] {
       severity: 'error',
       path: ['metadata', 'name'],
       what: `metadata.name has ${name.length} characters: must be no more than ${MAX_NAME} characters`,
-      why: leavesNoRoom(name)
+      why: isTooLongForJobName(name)
         ? `the names of its Jobs would exceed ${MAX_RUN_NAME} characters`
         : 'the API server rejects this name on create, but an existing CronJob still works',
       fix: `shorten the name by ${name.length - MAX_NAME}`,

@@ -1,29 +1,29 @@
-import { hostNameRoom } from '#api/job-name.ts';
+import { hostNameSuffixLength } from '#api/job-name.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { managerWarnings } from '#api/managed-by.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { JOB } from '#api/resources.ts';
 import { zodFindings } from '#api/zod-findings.ts';
-import { deadlineWarnings, lifetimeWarnings } from '#core/checks/spec-warnings.ts';
+import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { controlledRuns, controllerKeys } from '#core/object/owner.ts';
+import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { manualName } from '#core/run/manual-name.ts';
-import { oneRun } from '#core/run/plan.ts';
-import { advice } from './advice.ts';
+import { singleRunPlan } from '#core/run/plan.ts';
+import { cronJobAdvice } from './advice.ts';
 import { buildManualRun, buildRun, runName } from './build.ts';
 import { forecastWarnings } from './estimate.ts';
-import { leavesNoRoom, MAX_RUN_NAME, nameFindings, templateFindings } from './findings.ts';
+import { isTooLongForJobName, MAX_RUN_NAME, nameFindings, templateFindings } from './findings.ts';
 import { lifecycle } from './lifecycle.ts';
 import { readRun } from './observe.ts';
 import { CRON_JOB } from './resources.ts';
 import { CronJobBody, CronJobSpec, DEFAULTS } from './schema.ts';
-import { moveAnchor, STATUS_FIELDS, settleCronJob } from './status.ts';
+import { computeCronJobStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
 import { timingOf } from './timing.ts';
 
 const ID = 'cron-job';
@@ -37,7 +37,7 @@ function warnings(spec: JsonObject, parsed: CronJobSpec, settings: Settings): Fi
   return [
     // The grace period does not apply in observe mode, because the built-in controller has none.
     ...deadlineWarnings(parsed.startingDeadlineSeconds, isManaged(settings) ? settings.graceSeconds : 0),
-    ...lifetimeWarnings(template.ttlSecondsAfterFinished, path),
+    ...shortTtlWarnings(template.ttlSecondsAfterFinished, path),
     ...managerWarnings(template, path.slice(0, -1)),
   ];
 }
@@ -103,7 +103,7 @@ function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened
     const timing = timingFields(spec);
     return { state: 'invalid', findings, ...(timing === undefined ? {} : { timing: readable(timing) }) };
   }
-  if (leavesNoRoom(object.metadata.name) || template.blocking || anchor.unreadable) {
+  if (isTooLongForJobName(object.metadata.name) || template.blocking || anchor.unreadable) {
     return { state: 'invalid', findings: errors, timing: readable(parsed.data) };
   }
   const findings = [
@@ -151,16 +151,16 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleCont
     recordedSuccess: timeOf(readTime(object.status, 'lastSuccessfulTime')),
     judged: () => () => true,
     isRunName: (name, slot) => name === runName(object.metadata.name, slot),
-    planRuns: (slot) => oneRun(runName(object.metadata.name, slot), () => buildRun(object, slot)),
+    planRuns: (slot) => singleRunPlan(runName(object.metadata.name, slot), () => buildRun(object, slot)),
     manualRuns: (at) => {
-      const reserved = hostNameRoom(jobSpecOf(specOf(object)));
+      const reserved = hostNameSuffixLength(jobSpecOf(specOf(object)));
       const name = manualName(object.metadata.name, at, MAX_RUN_NAME - reserved);
-      return oneRun(name, () => buildManualRun(object, name));
+      return singleRunPlan(name, () => buildManualRun(object, name));
     },
-    settle: (input) => settleCronJob(object, input, { anchor: anchor.at, now: input.now, seconds }),
+    settle: (input) => computeCronJobStatus(object, input, { anchor: anchor.at, now: input.now, seconds }),
     foretell: (decision, now) => forecastWarnings(decision, { anchor: anchor.at, now, seconds: deadline }),
     moveAnchor,
-    ...controlledRuns(object),
+    ...controlledRunLookup(object),
     ...(deadline === undefined ? {} : { deadlineSeconds: deadline }),
   };
 }
@@ -172,7 +172,7 @@ export const cronJob: ScheduleKind = {
   jobSuffix: '',
   // The OpenAPI schema lists the fields.
   knownFields: {},
-  advice,
+  advice: cronJobAdvice,
   defaults: {
     '/spec/suspend': false,
     '/spec/concurrencyPolicy': 'Allow',

@@ -1,4 +1,4 @@
-import { jobPhase, oddJobPart } from '#api/job-phase.ts';
+import { jobPhase, malformedJobStatus } from '#api/job-phase.ts';
 import { MANUAL_ANNOTATION, OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
@@ -20,7 +20,7 @@ function phaseText(job: KubeObject, phase: RunPhase): string {
       return 'Active';
     case 'inert':
     case 'unknown':
-      return oddJobPart(job) ?? 'unknown';
+      return malformedJobStatus(job) ?? 'unknown';
   }
 }
 

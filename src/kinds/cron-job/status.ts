@@ -7,7 +7,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Run } from '#core/run/phase.ts';
 import { type Instant, later } from '#core/time/instant.ts';
-import { activeEntries, startedJob } from './active.ts';
+import { computeActiveJobs, startedJob } from './active.ts';
 import { cronJobEvents, type MissedWindow } from './events.ts';
 
 export const STATUS_FIELDS = ['active', 'lastScheduleTime', 'lastSuccessfulTime'];
@@ -99,9 +99,9 @@ function findings(input: SettleInput): readonly Finding[] {
   ];
 }
 
-export function settleCronJob(cronJob: KubeObject, input: SettleInput, window: MissedWindow): Settled {
+export function computeCronJobStatus(cronJob: KubeObject, input: SettleInput, window: MissedWindow): Settled {
   const { status } = cronJob;
-  const active = activeEntries(cronJob, input);
+  const active = computeActiveJobs(cronJob, input);
   const success = lastSuccess(input.runs, timeOf(readTime(status, 'lastSuccessfulTime')));
   return {
     status: {

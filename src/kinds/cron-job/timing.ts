@@ -2,8 +2,7 @@ import type { Settings } from '#core/kind/kind.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { DstRule } from '#core/slot/dialect.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
+import { DIALECTS, type DstRule } from '#core/slot/dialect.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { CronJobSpec } from './schema.ts';
 

@@ -4,7 +4,7 @@ import { labelValue } from '#core/object/label-value.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { type NamedRun, runMarks } from '#core/run/marks.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { CLUSTER_LABEL, DEFRAG, POLICY_LABEL } from './resources.ts';
 
@@ -32,7 +32,7 @@ export function buildRun(policy: KubeObject, cluster: string, run: NamedRun): Ku
       ...(namespace === undefined ? {} : { namespace }),
       labels: { [POLICY_LABEL]: name, [CLUSTER_LABEL]: label },
       annotations: {
-        ...runMarks(policy, run.slot),
+        ...runAnnotations(policy, run.slot),
         ...(label === cluster ? {} : { [FULL_NAME_ANNOTATION]: cluster }),
       },
       ownerReferences: [controllerReference(policy)],

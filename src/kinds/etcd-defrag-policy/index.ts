@@ -1,17 +1,17 @@
 import { dnsSubdomainProblem } from '#api/metadata.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { zodFindings } from '#api/zod-findings.ts';
-import { deadlineWarnings, lifetimeWarnings } from '#core/checks/spec-warnings.ts';
+import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import { anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
-import { controlledRuns, controllerKeys } from '#core/object/owner.ts';
+import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { manualName } from '#core/run/manual-name.ts';
-import { oneRun } from '#core/run/plan.ts';
+import { singleRunPlan } from '#core/run/plan.ts';
 import { ADVICE } from './advice.ts';
 import { buildRun, runName } from './build.ts';
 import { lifecycle } from './lifecycle.ts';
@@ -19,7 +19,7 @@ import { phaseOf, readRun } from './observe.ts';
 import { DEFRAG, POLICY, POLICY_LABEL } from './resources.ts';
 import { ruleFindings } from './rule.ts';
 import { ClusterRef, DefragRule, PolicySpec } from './schema.ts';
-import { moveAnchor, STATUS_FIELDS, settlePolicy } from './status.ts';
+import { computeDefragPolicyStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
 import { timingOf } from './timing.ts';
 
 /** A run name adds a hyphen and ten digits, and must be a valid label value. */
@@ -43,7 +43,7 @@ function nameFindings(name: string): Finding[] {
 function warnings(spec: PolicySpec, { graceSeconds }: Settings): Finding[] {
   return [
     ...deadlineWarnings(spec.startingDeadlineSeconds, graceSeconds),
-    ...lifetimeWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
+    ...shortTtlWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
   ];
 }
 
@@ -126,16 +126,16 @@ function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: ReturnType<typ
     isRunName: (name, slot) => name === runName(object.metadata.name, slot),
     planRuns: (slot) => {
       const name = runName(object.metadata.name, slot);
-      return oneRun(name, () => buildRun(object, spec.clusterRef.name, { name, slot }));
+      return singleRunPlan(name, () => buildRun(object, spec.clusterRef.name, { name, slot }));
     },
     manualRuns: (at) => {
       const name = manualName(object.metadata.name, at, MAX_RUN_NAME);
-      return oneRun(name, () => buildRun(object, spec.clusterRef.name, { name, slot: undefined }));
+      return singleRunPlan(name, () => buildRun(object, spec.clusterRef.name, { name, slot: undefined }));
     },
-    settle: (input) => settlePolicy(object, input),
+    settle: (input) => computeDefragPolicyStatus(object, input),
     foretell: () => [],
     moveAnchor,
-    ...controlledRuns(object),
+    ...controlledRunLookup(object),
     ...(spec.startingDeadlineSeconds === undefined ? {} : { deadlineSeconds: spec.startingDeadlineSeconds }),
   };
 }

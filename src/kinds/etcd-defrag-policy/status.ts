@@ -149,7 +149,7 @@ function lastSuccess(runs: readonly Run[], stored: Instant | undefined): Instant
     .reduce(later, stored);
 }
 
-export function settlePolicy(policy: KubeObject, input: SettleInput): Settled {
+export function computeDefragPolicyStatus(policy: KubeObject, input: SettleInput): Settled {
   const { status } = policy;
   const outcome = outcomeOf(input);
   const success = lastSuccess(input.runs, timeOf(readTime(status, 'lastSuccessfulTime')));

@@ -11,7 +11,7 @@ const MOST_NAMED = 3;
  * Whether a volume's labels select this RecurringJob or one of its groups. Longhorn adds the `default` group
  * itself.
  */
-export function isSelected(labels: Readonly<Record<string, string>>, job: KubeObject): boolean {
+export function isVolumeInJob(labels: Readonly<Record<string, string>>, job: KubeObject): boolean {
   const groups = fieldsAt(job, 'spec.groups[]').map(
     ({ value }) => `recurring-job-group.longhorn.io/${value}`,
   );
@@ -40,7 +40,7 @@ export function checkLonghornVolumes(schedule: ForecastSchedule): ForecastSchedu
     const volumes = referents.inNamespace(VOLUME, object.metadata.namespace ?? '');
     if (volumes.state !== 'read')
       return { reason: 'Unreadable', message: `its volumes could not be read: ${volumes.reason}` };
-    const selected = volumes.objects.filter(({ metadata }) => isSelected(metadata.labels ?? {}, object));
+    const selected = volumes.objects.filter(({ metadata }) => isVolumeInJob(metadata.labels ?? {}, object));
     if (selected.length + runs.length === 0)
       return {
         reason: 'TargetSkipped',

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { TRANSLATORS } from '#api/forecast/dialects.ts';
 import type { ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import type { Finding } from '#core/kind/kind.ts';
-import { words } from '#core/slot/blanks.ts';
+import { splitWords } from '#core/slot/blanks.ts';
 import { quote } from '#core/slot/problem.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 
@@ -19,7 +19,7 @@ function checkEach(check: (trigger: Trigger) => Omit<Finding, 'path'> | undefine
 }
 
 export const warnAboutFiveFields: Rule = checkEach(({ written, seconds }) => {
-  const fields = words(written);
+  const fields = splitWords(written);
   if (seconds === undefined || fields.length !== 5) return undefined;
   const isHourly = /^\d+ \d+ \* \* \*$/.test(fields.join(' '));
   return {

@@ -1,32 +1,32 @@
 import { readLabelSelector } from '#api/label-selector.ts';
 import {
-  absence,
+  type BackupCaveat,
   type BackupRules,
   type BackupSource,
   CLAIM,
-  type Declared,
   type Inventory,
   isUncertain,
   keyIn,
+  type ManifestLookup,
+  missingObjectCaveat,
   type Requirements,
-  type Reservation,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { membersOf } from './fan-out.ts';
-import { findRepository, type Policy, whyUnusable } from './policy.ts';
+import { snapshotTargetsOf } from './fan-out.ts';
+import { findRepository, type Policy, whyPolicyUnusable } from './policy.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
-import { type Target, targetsOf } from './targets.ts';
+import { type TargetPolicy, targetPoliciesOf } from './targets.ts';
 
 /** Checks the policy's repositories. One usable repository is enough. */
-function repositoryCaveat({ name, repositories }: Policy, inventory: Inventory): Reservation {
-  const all = repositories.map((repository): Reservation => {
+function repositoryCaveat({ name, repositories }: Policy, inventory: Inventory): BackupCaveat {
+  const all = repositories.map((repository): BackupCaveat => {
     const found = findRepository(inventory.referents, repository);
     const what = `${repository.kind} ${repository.name}`;
-    if (found.state !== 'found') return absence(what, inventory);
+    if (found.state !== 'found') return missingObjectCaveat(what, inventory);
     const { spec } = found.object;
     return memberAt(spec, 'suspend') === true || memberAt(spec, 'mode') === 'ReadOnly'
       ? { obstacle: `${what} is suspended or read-only` }
@@ -39,13 +39,13 @@ function repositoryCaveat({ name, repositories }: Policy, inventory: Inventory):
 function policySources(policy: Policy, inventory: Inventory): readonly BackupSource[] {
   const { name, namespace, spec, object } = policy;
   const { sources = [] } = spec;
-  const { omitted } = membersOf(inventory.referents, policy);
+  const { omitted } = snapshotTargetsOf(inventory.referents, policy);
   const obstacle = spec.suspend
     ? `SnapshotPolicy ${name} is suspended`
     : omitted?.severity === 'error' && omitted.what;
   const shared = obstacle ? { obstacle } : repositoryCaveat(policy, inventory);
   const hasSelector = sources.some(({ pvcSelector }) => pvcSelector !== undefined);
-  const unused: Reservation = hasSelector
+  const unused: BackupCaveat = hasSelector
     ? { doubt: 'the Kopiur operator skips a pvc source next to a pvcSelector' }
     : { obstacle: `SnapshotPolicy ${name} backs up only its first source` };
   const named = sources.flatMap(({ pvc }, index) =>
@@ -77,14 +77,14 @@ function policySources(policy: Policy, inventory: Inventory): readonly BackupSou
 }
 
 function targetSources(
-  { name, found }: Target,
+  { name, found }: TargetPolicy,
   namespace: string,
   inventory: Inventory,
 ): readonly BackupSource[] {
   if (found.state === 'found') return policySources(found.policy, inventory);
   if (found.state === 'missing') return [{ key: keyIn(POLICY, namespace, name), isNamed: true }];
   const spec = inventory.find(POLICY, namespace, name)?.spec;
-  const problem = { [isUncertain(spec) ? 'doubt' : 'obstacle']: whyUnusable(name, found) };
+  const problem = { [isUncertain(spec) ? 'doubt' : 'obstacle']: whyPolicyUnusable(name, found) };
   return [memberAt(spec, 'sources')].flat().flatMap((source) => {
     const claim = textMember(memberAt(source, 'pvc'), 'name');
     return claim ? { key: keyIn(CLAIM, namespace, claim), isNamed: true, ...problem } : [];
@@ -92,7 +92,10 @@ function targetSources(
 }
 
 /** `sources` reports a missing policy or repository, so only the repositories' Secrets are checked here. */
-function requirements({ metadata: { namespace }, spec }: KubeObject, { ofKind }: Declared): Requirements {
+function requirements(
+  { metadata: { namespace }, spec }: KubeObject,
+  { ofKind }: ManifestLookup,
+): Requirements {
   const policy = textMember(memberAt(spec, 'policyRef'), 'name');
   const policies = ofKind(POLICY.kind).filter(
     ({ metadata }) => metadata.namespace === namespace && metadata.name === (policy ?? metadata.name),
@@ -104,7 +107,7 @@ function requirements({ metadata: { namespace }, spec }: KubeObject, { ofKind }:
     ),
     ...ofKind(CLUSTER_REPOSITORY.kind),
   ].filter(({ metadata }) => values.has(metadata.name));
-  return { repositories: { parts: repositories.map((one) => toPart(one)) } };
+  return { repositories: { parts: repositories.map((one) => toDependency(one)) } };
 }
 
 export const SNAPSHOT_RULES: BackupRules = {
@@ -116,7 +119,7 @@ export const SNAPSHOT_RULES: BackupRules = {
     const selector = memberAt(spec, 'policySelector');
     const isVague = isUncertain(selector);
     const aim = policy === undefined ? readLabelSelector(isVague ? {} : selector, []) : { policy };
-    const targets = targetsOf(inventory.referents, namespace, aim);
+    const targets = targetPoliciesOf(inventory.referents, namespace, aim);
     return (targets.form === 'unknown' ? [] : targets.targets)
       .flatMap((target) => targetSources(target, namespace, inventory))
       .map((source) => (isVague ? { ...source, doubt: 'its selector has an unknown variable' } : source));

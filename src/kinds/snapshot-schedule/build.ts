@@ -2,7 +2,7 @@ import { FULL_NAME_ANNOTATION } from '#core/object/annotations.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { type NamedRun, runMarks } from '#core/run/marks.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { Policy, PolicyRepository } from './policy.ts';
 import {
   GROUP_LABEL,
@@ -17,7 +17,7 @@ function repositorySpec({ kind, name, namespace }: PolicyRepository): JsonObject
   return { kind, name, ...(namespace === '' ? {} : { namespace }) };
 }
 
-function specOf(policy: Policy, { claim, repository, group }: Member): JsonObject {
+function specOf(policy: Policy, { claim, repository, group }: SnapshotTarget): JsonObject {
   const { defaultDeletionPolicy } = policy.spec;
   return {
     policyRef: { name: policy.name },
@@ -50,7 +50,7 @@ function fullNames(names: readonly string[]): Readonly<Record<string, string>> {
 export function buildSnapshot(
   schedule: KubeObject,
   policy: Policy,
-  run: NamedRun & { readonly member: Member },
+  run: NamedRun & { readonly member: SnapshotTarget },
 ): KubeObject {
   const { name, namespace } = schedule.metadata;
   return {
@@ -67,7 +67,7 @@ export function buildSnapshot(
         ...(run.member.group === undefined ? {} : { [GROUP_LABEL]: run.member.group }),
       },
       annotations: {
-        ...runMarks(schedule, run.slot),
+        ...runAnnotations(schedule, run.slot),
         ...fullNames(run.slot === undefined ? [policy.name] : [name, policy.name]),
       },
     },
@@ -76,15 +76,15 @@ export function buildSnapshot(
 }
 
 /** One Snapshot of a policy. */
-export interface Member {
-  readonly claim: Claim | undefined;
+export interface SnapshotTarget {
+  readonly claim: SelectedClaim | undefined;
   /** The name of the shared VolumeGroupSnapshot. */
   readonly group: string | undefined;
   /** Set if the policy uses `repositories`, even with one entry. */
   readonly repository: PolicyRepository | undefined;
 }
 
-export interface Claim {
+export interface SelectedClaim {
   readonly sourceIndex: number;
   readonly namespace: string;
   readonly name: string;

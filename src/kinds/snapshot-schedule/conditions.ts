@@ -6,7 +6,7 @@ import type { Run } from '#core/run/phase.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { blockersOf } from './blockers.ts';
-import type { Effective } from './defaults.ts';
+import type { EffectiveTiming } from './defaults.ts';
 
 type Draft = Omit<ConditionDraft, 'observedGeneration'>;
 
@@ -83,7 +83,7 @@ function readiness(input: ConditionInput): readonly Draft[] {
 }
 
 /** The condition is unchanged while the referents are unreadable. */
-function ambiguity({ degraded, zoneIsOwn, zoneCandidates }: Effective): readonly Draft[] {
+function ambiguity({ degraded, zoneIsOwn, zoneCandidates }: EffectiveTiming): readonly Draft[] {
   if (degraded !== undefined && !zoneIsOwn) return [];
   if (zoneCandidates === undefined) {
     const message = 'the time zone is not ambiguous';
@@ -196,7 +196,7 @@ export interface ConditionInput {
   readonly suspended: boolean;
   /** The schedule is suspended, or has been invalid since it was suspended. */
   readonly paused: boolean;
-  readonly effective: Effective;
+  readonly effective: EffectiveTiming;
   /** A referent that blocked an earlier slot and is still missing. */
   readonly stillMissing: string | undefined;
   readonly targetsKnown: boolean;
@@ -230,7 +230,7 @@ function withDrafts(schedule: KubeObject, drafts: readonly Draft[], now: Instant
 }
 
 /** Whether the condition already had this value before the tick. */
-export function wasRecorded(
+export function hadCondition(
   { status }: KubeObject,
   type: string,
   value: 'True' | 'False',

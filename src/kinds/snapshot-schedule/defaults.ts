@@ -3,11 +3,11 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { findRepository, type PolicyRepository, whyUnusable } from './policy.ts';
+import { findRepository, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
 import { isSuspended, type Targets } from './targets.ts';
 
 /** A schedule's effective time zone and jitter, with their origins. */
-export interface Effective {
+export interface EffectiveTiming {
   readonly zone: string;
   /** The schedule sets its own time zone. */
   readonly zoneIsOwn: boolean;
@@ -25,7 +25,7 @@ export interface Effective {
 }
 
 /** Values from the schedule's spec and its pin. */
-export interface OwnValues {
+export interface OwnTiming {
   readonly timezone?: string | undefined;
   readonly jitter?: string | undefined;
   readonly recorded: { readonly timezone?: string | undefined; readonly jitter?: string | undefined };
@@ -60,7 +60,7 @@ function entriesOf(referents: Referents, aim: Targets): Entries {
   const entries: Entry[] = [];
   for (const target of aim.targets) {
     if (target.found.state !== 'found')
-      return { degraded: whyUnusable(target.name, target.found) ?? target.name };
+      return { degraded: whyPolicyUnusable(target.name, target.found) ?? target.name };
     // A suspended policy still supplies defaults through policyRef, but not through a selector.
     if (aim.form === 'selector' && isSuspended(target)) continue;
     const own = target.found.policy.repositories.map((repository) => entryOf(referents, repository));
@@ -79,7 +79,7 @@ function inheritedFrom({ kind, name }: PolicyRepository): string {
   return `inherited from scheduleDefaults of ${kind} ${name}`;
 }
 
-type Zone = Pick<Effective, 'zone' | 'zoneFrom' | 'zoneCandidates'>;
+type Zone = Pick<EffectiveTiming, 'zone' | 'zoneFrom' | 'zoneCandidates'>;
 
 /** Compares zones by name. A missing or invalid zone counts as UTC. */
 function inheritedZone(entries: readonly Entry[]): Zone {
@@ -93,9 +93,9 @@ function inheritedZone(entries: readonly Entry[]): Zone {
   return source === undefined ? { zone } : { zone, zoneFrom: inheritedFrom(source.repository) };
 }
 
-type Jitter = Pick<Effective, 'jitter' | 'jitterSeconds' | 'jitterFrom' | 'jitterCandidates'>;
+type Jitter = Pick<EffectiveTiming, 'jitter' | 'jitterSeconds' | 'jitterFrom' | 'jitterCandidates'>;
 
-function windowOf(text: string): Pick<Effective, 'jitter' | 'jitterSeconds'> {
+function windowOf(text: string): Pick<EffectiveTiming, 'jitter' | 'jitterSeconds'> {
   return { jitter: text.trim(), jitterSeconds: parseDuration(text) ?? 0 };
 }
 
@@ -125,7 +125,7 @@ function inheritedJitter(entries: readonly Entry[]): Jitter {
 
 const KEPT = 'last recorded value, because the repository defaults cannot be read';
 
-function zoneOf({ timezone, recorded }: OwnValues, found: Entries): Zone {
+function zoneOf({ timezone, recorded }: OwnTiming, found: Entries): Zone {
   if (timezone !== undefined) return { zone: timezone };
   if ('entries' in found) return inheritedZone(found.entries);
   return recorded.timezone === undefined
@@ -133,14 +133,14 @@ function zoneOf({ timezone, recorded }: OwnValues, found: Entries): Zone {
     : { zone: recorded.timezone, zoneFrom: KEPT };
 }
 
-function jitterOf({ jitter, recorded }: OwnValues, found: Entries): Jitter {
+function jitterOf({ jitter, recorded }: OwnTiming, found: Entries): Jitter {
   if (jitter !== undefined) return windowOf(jitter);
   if ('entries' in found) return inheritedJitter(found.entries);
   return recorded.jitter === undefined ? NO_JITTER : { ...windowOf(recorded.jitter), jitterFrom: KEPT };
 }
 
 /** Resolves the zone and jitter independently. Skips the lookup if the schedule sets both. */
-export function effectiveValues(own: OwnValues, referents: Referents, targets: Targets): Effective {
+export function effectiveTiming(own: OwnTiming, referents: Referents, targets: Targets): EffectiveTiming {
   const needed = own.timezone === undefined || own.jitter === undefined;
   const found: Entries = needed ? entriesOf(referents, targets) : { entries: [] };
   return {

@@ -3,7 +3,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { blockersOf } from './blockers.ts';
-import { wasRecorded } from './conditions.ts';
+import { hadCondition } from './conditions.ts';
 import { SNAPSHOT } from './resources.ts';
 
 /** Bytes available for names in an event note, which is limited to 1024. */
@@ -55,7 +55,7 @@ function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   const late = `slot ${formatInstant(slot)}, ${formatDuration(decision.owed.lateSeconds)} late`;
   switch (decision.reason) {
     case 'UnknownPhase': {
-      if (wasRecorded(schedule, 'ScheduleRunnable', 'False', 'BlockedOnUnreadableRun')) return [];
+      if (hadCondition(schedule, 'ScheduleRunnable', 'False', 'BlockedOnUnreadableRun')) return [];
       const unknown = decision.by.filter(({ phase }) => phase === 'unknown');
       const shown = unknown.map(({ object, phaseText }) => `${object.metadata.name} (${phaseText})`);
       const words = { reason: 'BlockedOnUnreadableRun', action: 'FinishOperatorUpgrade' };
@@ -64,7 +64,7 @@ function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
       ];
     }
     case 'OtherRun': {
-      if (wasRecorded(schedule, 'HeldByOtherRun', 'True', 'OtherRunActive')) return [];
+      if (hadCondition(schedule, 'HeldByOtherRun', 'True', 'OtherRunActive')) return [];
       const words = { reason: 'OtherRunActive', action: 'AwaitOtherRun' };
       return [
         onSlot(
@@ -76,7 +76,7 @@ function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
       ];
     }
     case 'Parked': {
-      if (wasRecorded(schedule, 'ReplacementHeld', 'True', 'WaitingForRepositorySlot')) return [];
+      if (hadCondition(schedule, 'ReplacementHeld', 'True', 'WaitingForRepositorySlot')) return [];
       const words = { reason: 'WaitingForRepositorySlot', action: 'AwaitRepositorySlot' };
       return [onSlot('Normal', words, slot, `Waiting for repository capacity: ${listed(by)}; ${late}`)];
     }
@@ -89,7 +89,7 @@ function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
 function blockedEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   const blockers = blockersOf(decision);
   if (blockers.length === 0 || !('owed' in decision) || decision.owed === undefined) return [];
-  if (wasRecorded(schedule, 'Ready', 'False', 'MissingDependency')) return [];
+  if (hadCondition(schedule, 'Ready', 'False', 'MissingDependency')) return [];
   const note = blockers.map(({ what }) => what).join('; ');
   const words = { reason: 'MissingDependency', action: 'RestoreDependency' };
   return [onSlot('Warning', words, decision.owed.slot, note)];
@@ -98,7 +98,7 @@ function blockedEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
 /** The event is emitted once each time the schedule becomes invalid. */
 function invalidEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   if (decision.state !== 'badTiming' && decision.state !== 'never') return [];
-  if (wasRecorded(schedule, 'Ready', 'False', 'InvalidSchedule')) return [];
+  if (hadCondition(schedule, 'Ready', 'False', 'InvalidSchedule')) return [];
   const note =
     decision.state === 'badTiming'
       ? decision.problem.what

@@ -3,20 +3,19 @@ import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { Blocker, Omission, PlannedRun, RunPlan } from '#core/run/plan.ts';
+import type { BlockedTarget, OmittedTarget, PlannedRun, RunPlan } from '#core/run/plan.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { ADVICE } from './advice.ts';
-import type { Claim, Member } from './build.ts';
-import { buildSnapshot } from './build.ts';
+import { buildSnapshot, type SelectedClaim, type SnapshotTarget } from './build.ts';
 import { groupName, snapshotName } from './names.ts';
-import { foreignNamespace, type Policy, whyUnusable } from './policy.ts';
+import { foreignNamespace, type Policy, whyPolicyUnusable } from './policy.ts';
 import type { Source } from './schema.ts';
-import { isSuspended, type Target, type Targets, unmatchedSelector } from './targets.ts';
+import { isSuspended, type TargetPolicy, type Targets, unmatchedSelector } from './targets.ts';
 
 /** A policy that needs more Snapshots than this per slot gets none. */
 const FANOUT_CAP = 400;
 
-type Claims = { readonly claims: readonly Claim[] } | { readonly unreadable: string };
+type Claims = { readonly claims: readonly SelectedClaim[] } | { readonly unreadable: string };
 
 type Selector = NonNullable<Source['pvcSelector']>;
 
@@ -48,7 +47,7 @@ function claimsOfSource(referents: Referents, policy: Policy, source: Source, so
 function claimsOf(referents: Referents, policy: Policy): Claims | undefined {
   const { sources = [] } = policy.spec;
   if (!sources.some(({ pvcSelector }) => pvcSelector !== undefined)) return undefined;
-  const claims = new Map<string, Claim>();
+  const claims = new Map<string, SelectedClaim>();
   for (const [sourceIndex, source] of sources.entries()) {
     const found = claimsOfSource(referents, policy, source, sourceIndex);
     if ('unreadable' in found) return found;
@@ -63,16 +62,16 @@ function claimsOf(referents: Referents, policy: Policy): Claims | undefined {
   return { claims: sorted };
 }
 
-type Pair = Pick<Member, 'claim' | 'repository'>;
+type Pair = Pick<SnapshotTarget, 'claim' | 'repository'>;
 
 interface Fanout {
   readonly members: readonly Pair[];
-  readonly blocked?: Blocker;
-  readonly omitted?: Omission;
+  readonly blocked?: BlockedTarget;
+  readonly omitted?: OmittedTarget;
 }
 
 /** The path under which kopia stores the history of a PVC. */
-function kopiaPath({ spec }: Policy, { sourceIndex, namespace, name }: Claim): string {
+function kopiaPath({ spec }: Policy, { sourceIndex, namespace, name }: SelectedClaim): string {
   const { sourcePathOverride, sourcePathStrategy, pvcSelector } = spec.sources?.[sourceIndex] ?? {};
   if (typeof sourcePathOverride === 'string') return sourcePathOverride;
   return pvcSelector !== undefined && sourcePathStrategy === 'PvcNamespacedName'
@@ -81,7 +80,7 @@ function kopiaPath({ spec }: Policy, { sourceIndex, namespace, name }: Claim): s
 }
 
 /** PVCs that share a path would share one history and prune each other's snapshots. */
-function pathConflict(policy: Policy, claims: readonly Claim[]): string | undefined {
+function pathConflict(policy: Policy, claims: readonly SelectedClaim[]): string | undefined {
   for (const [path, [first, second]] of Map.groupBy(claims, (claim) => kopiaPath(policy, claim))) {
     if (first !== undefined && second !== undefined)
       return `stores the PVCs ${first.name} and ${second.name} under the same path ${path}; remove sourcePathOverride`;
@@ -96,7 +95,7 @@ function rejected({ name }: Policy, reason: string, problem: string): Fanout {
   };
 }
 
-export function membersOf(referents: Referents, policy: Policy): Fanout {
+export function snapshotTargetsOf(referents: Referents, policy: Policy): Fanout {
   const [foreign] = (policy.spec.sources ?? []).flatMap(
     (source) => foreignNamespace(source, policy.namespace) ?? [],
   );
@@ -127,8 +126,8 @@ export function membersOf(referents: Referents, policy: Policy): Fanout {
 }
 
 /** Returns the reason why a policy cannot run in this tick. */
-function blockerOf({ name, found }: Target): Blocker | undefined {
-  const what = whyUnusable(name, found);
+function blockerOf({ name, found }: TargetPolicy): BlockedTarget | undefined {
+  const what = whyPolicyUnusable(name, found);
   if (what === undefined) return undefined;
   return { code: found.state === 'unreadable' ? 'unreadable' : 'held', target: name, what };
 }
@@ -157,8 +156,8 @@ export function planSnapshots(
     return { runs: [], blocked: [{ code: 'unreadable', target: '', what }], omitted: [] };
   }
   const runs: PlannedRun[] = [];
-  const blocked: Blocker[] = [];
-  const omitted: Omission[] = [];
+  const blocked: BlockedTarget[] = [];
+  const omitted: OmittedTarget[] = [];
   for (const target of targets.targets) {
     const blocker = blockerOf(target);
     if (blocker !== undefined) blocked.push(blocker);
@@ -173,7 +172,7 @@ export function planSnapshots(
       continue;
     }
     const { policy } = target.found;
-    const fanout = membersOf(referents, policy);
+    const fanout = snapshotTargetsOf(referents, policy);
     if (fanout.blocked !== undefined) blocked.push(fanout.blocked);
     if (fanout.omitted !== undefined) omitted.push(fanout.omitted);
     runs.push(...fanout.members.map((member) => planned(schedule, targets.form, policy, { member, start })));

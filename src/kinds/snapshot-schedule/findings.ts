@@ -1,15 +1,15 @@
 import type { Finding, SettleInput } from '#core/kind/kind.ts';
 import { unknownPhaseFindings } from '#core/kind/unknown-phase.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { Effective } from './defaults.ts';
+import type { EffectiveTiming } from './defaults.ts';
 import { instantOf, slotField } from './pin.ts';
-import type { Reading } from './status.ts';
+import type { ResolvedSchedule } from './status.ts';
 
 const ZONE_PATH = ['spec', 'schedule', 'timezone'];
 const JITTER_PATH = ['spec', 'schedule', 'jitter'];
 
 /** Warns about conflicting repository defaults, which are ignored. */
-function disagreements({ zoneCandidates, jitterCandidates }: Effective): Finding[] {
+function disagreements({ zoneCandidates, jitterCandidates }: EffectiveTiming): Finding[] {
   const findings: Finding[] = [];
   if (zoneCandidates !== undefined) {
     findings.push({
@@ -34,7 +34,7 @@ function disagreements({ zoneCandidates, jitterCandidates }: Effective): Finding
   return findings;
 }
 
-function degradedFindings({ degraded }: Effective): Finding[] {
+function degradedFindings({ degraded }: EffectiveTiming): Finding[] {
   if (degraded === undefined) return [];
   return [
     {
@@ -48,9 +48,9 @@ function degradedFindings({ degraded }: Effective): Finding[] {
 }
 
 /** Reports a due or held slot that is dropped because an edit invalidated its pin. */
-export function givenUp(
+export function droppedSlotFinding(
   { decision, now }: SettleInput,
-  { schedule, voidedBy, suspended }: Pick<Reading, 'schedule' | 'voidedBy' | 'suspended'>,
+  { schedule, voidedBy, suspended }: Pick<ResolvedSchedule, 'schedule' | 'voidedBy' | 'suspended'>,
 ): Finding | undefined {
   const at = instantOf(slotField(schedule.status, 'nextSchedule'));
   if (voidedBy === undefined || suspended || at === undefined || at > now) return undefined;
@@ -83,7 +83,7 @@ function nothingToStart(severity: Finding['severity'], what: string): Finding {
   return { code: 'NothingToStart', severity, path: ['spec'], what };
 }
 
-type Outlook = Pick<Reading, 'effective' | 'unmatched' | 'suspended'>;
+type Outlook = Pick<ResolvedSchedule, 'effective' | 'unmatched' | 'suspended'>;
 
 /** Reports the targets that a slot skips. An unmatched selector is reported early, so that no backup is missed. */
 function omissions({ decision }: SettleInput, { unmatched, suspended }: Outlook): Finding[] {
@@ -116,7 +116,7 @@ function taken(input: SettleInput): Finding[] {
   }));
 }
 
-export function settleFindings(input: SettleInput, reading: Outlook): readonly Finding[] {
+export function statusFindings(input: SettleInput, reading: Outlook): readonly Finding[] {
   const { effective } = reading;
   return [
     // The phase of a terminating run is irrelevant.

@@ -10,14 +10,14 @@ import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { SNAPSHOT_RULES } from './backups.ts';
 import { wasSuspended } from './conditions.ts';
-import { effectiveValues } from './defaults.ts';
+import { effectiveTiming } from './defaults.ts';
 import { planSnapshots } from './fan-out.ts';
-import { isJudged } from './judge.ts';
+import { isResultCounted } from './judge.ts';
 import { lanesOf } from './lanes.ts';
 import { lifecycle } from './lifecycle.ts';
-import { slotStamp } from './names.ts';
+import { slotTimestamp } from './names.ts';
 import {
-  isSurplus,
+  isPrunableFailure,
   ownKeys,
   phaseOf,
   policyKey,
@@ -27,20 +27,26 @@ import {
   readRun,
   runKeys,
 } from './observe.ts';
-import { instantOf, isArmed, type SlotField, slotField, whatChanged } from './pin.ts';
+import { changedPinSetting, hasNeverScheduled, instantOf, type SlotField, slotField } from './pin.ts';
 import { REFERENTS } from './referents.ts';
 import { PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
-import { isCandidate, retainedBy, retention } from './retention.ts';
-import { admissionFindings, parseSpec, sharedFindings } from './rules.ts';
-import { DEFAULTS, Deletion, PolicyRef, ScheduleSpec, Timetable } from './schema.ts';
-import { settleSchedule } from './settle.ts';
-import { judgeRuns, moveAnchor, type Reading, recordedFailures, STATUS_FIELDS } from './status.ts';
+import { isRetentionCandidate, retainedBy, retention } from './retention.ts';
+import { admissionFindings, parseSpec, specFindings } from './rules.ts';
+import { DEFAULTS, Deletion, PolicyRef, ScheduleSpec, ScheduleTimingSpec } from './schema.ts';
+import { computeSnapshotScheduleStatus } from './settle.ts';
+import {
+  moveAnchor,
+  type ResolvedSchedule,
+  recordedFailures,
+  STATUS_FIELDS,
+  updatedSlotResults,
+} from './status.ts';
 import {
   absentPolicies,
   isSuspended,
   missingTargets,
   type Targets,
-  targetsOf,
+  targetPoliciesOf,
   unmatchedSelector,
 } from './targets.ts';
 import { readableTiming, timingOf } from './timing.ts';
@@ -93,13 +99,13 @@ function openSchedule(object: KubeObject, context: OpenContext): Opened {
       readable === undefined
         ? []
         : [
-            ...sharedFindings(readable, object.metadata.namespace),
+            ...specFindings(readable, object.metadata.namespace),
             ...admissionFindings(readable, context.settings),
           ];
     return { state: 'invalid', findings: [...parsed.findings, ...rest, ...times], ...readableTiming(value) };
   }
   const { spec } = parsed;
-  const shared = sharedFindings(spec, object.metadata.namespace);
+  const shared = specFindings(spec, object.metadata.namespace);
   const admission = admissionFindings(spec, context.settings);
   const blocking = [...shared, ...invalidStatus(object)];
   if (blocking.length > 0) {
@@ -109,7 +115,7 @@ function openSchedule(object: KubeObject, context: OpenContext): Opened {
   return { state: 'open', schedule: scheduleOf(object, spec, pin, { context, findings }) };
 }
 
-function policySelectionOf(spec: ScheduleSpec): Parameters<typeof targetsOf>[2] {
+function policySelectionOf(spec: ScheduleSpec): Parameters<typeof targetPoliciesOf>[2] {
   if (spec.policyRef !== undefined) return { policy: spec.policyRef.name };
   return { matches: readLabelSelector(spec.policySelector, ['spec', 'policySelector']).matches };
 }
@@ -126,7 +132,7 @@ function dueFromOf(
 ): DueFrom {
   const { runOnCreate = false, suspend = false } = spec.schedule;
   const created = timeOf(readTimeValue(object.metadata.creationTimestamp));
-  if (runOnCreate && !suspend && created !== undefined && isArmed(object)) {
+  if (runOnCreate && !suspend && created !== undefined && hasNeverScheduled(object)) {
     // The runOnCreate run ignores the deadline and the schedule's own runs. It absorbs slots that fall due
     // meanwhile.
     const first = { at: created, alone: true, besideOwn: true } as const;
@@ -160,16 +166,16 @@ function scheduleOf(
   const { now, referents } = context;
   const { name, namespace, uid } = object.metadata;
   const { cron, timezone, jitter, suspend = false, startingDeadlineSeconds } = spec.schedule;
-  const targets = targetsOf(referents, namespace ?? '', policySelectionOf(spec));
+  const targets = targetPoliciesOf(referents, namespace ?? '', policySelectionOf(spec));
   const recorded = { timezone: pin?.timezone, jitter: pin?.jitter };
-  const effective = effectiveValues({ timezone, jitter, recorded }, referents, targets);
-  const voidedBy = pin === undefined ? undefined : whatChanged(pin, cron, effective);
+  const effective = effectiveTiming({ timezone, jitter, recorded }, referents, targets);
+  const voidedBy = pin === undefined ? undefined : changedPinSetting(pin, cron, effective);
   const { repins, ...debt } = dueFromOf(object, spec, pin, voidedBy !== undefined, now);
   const onCreate = debt.anchorFrom === 'creation';
   const deadline = onCreate ? undefined : startingDeadlineSeconds;
   const policies = (): readonly string[] => policyNames(targets);
   let policySet: ReadonlySet<string> | undefined;
-  const reading: Reading = {
+  const reading: ResolvedSchedule = {
     schedule: object,
     cron,
     suspended: suspend,
@@ -212,13 +218,13 @@ function scheduleOf(
     },
     readManualRun: (run) => readManualRun(run, object),
     judged: (runs) => {
-      const judgement = judgeRuns(object, runs, undefined);
-      return (run) => isJudged(run, judgement);
+      const judgement = updatedSlotResults(object, runs, undefined);
+      return (run) => isResultCounted(run, judgement);
     },
-    isRunName: (run, slot) => run.includes(slotStamp(slot)),
+    isRunName: (run, slot) => run.includes(slotTimestamp(slot)),
     planRuns: (slot) => planSnapshots(object, targets, referents, { at: slot }),
     manualRuns: (at) => planSnapshots(object, targets, referents, { at, byHand: true }),
-    settle: (input) => settleSchedule(input, reading),
+    settle: (input) => computeSnapshotScheduleStatus(input, reading),
     foretell: () => [],
     moveAnchor: (fresh, settled) => moveAnchor(fresh, settled, reading, now),
     ...debt,
@@ -245,7 +251,7 @@ export const snapshotSchedule: ScheduleKind = {
     spec: Object.keys(ScheduleSpec.shape),
     'spec.policyRef': Object.keys(PolicyRef.shape),
     'spec.policySelector': ['matchLabels', 'matchExpressions'],
-    'spec.schedule': Object.keys(Timetable.shape),
+    'spec.schedule': Object.keys(ScheduleTimingSpec.shape),
     'spec.deletion': Object.keys(Deletion.shape),
   },
   defaults: {
@@ -290,7 +296,7 @@ export const snapshotSchedule: ScheduleKind = {
         (isObject(wanted.spec) ? wanted.spec[field] : undefined) ?? null,
       ),
     ),
-  mayPrune: (run, reason) => (reason === 'Retention' ? isCandidate(run) : isSurplus(run)),
+  mayPrune: (run, reason) => (reason === 'Retention' ? isRetentionCandidate(run) : isPrunableFailure(run)),
   runKeys,
   phaseOf,
   lifecycle,

@@ -1,7 +1,7 @@
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-export interface Judgement {
+export interface RecordedSlotResults {
   readonly success: Instant | undefined;
   /** The newest failed slot that was counted. */
   readonly failure: Instant | undefined;
@@ -55,7 +55,11 @@ function latest(a: Instant | undefined, b: Instant | undefined): number {
  * success, or more than `MOST_WAITING` failures, ends the wait.
  * @param unsettled a slot whose runs are not all created yet
  */
-export function judge(runs: readonly Run[], before: Judgement, unsettled: Instant | undefined): Judgement {
+export function countSlotResults(
+  runs: readonly Run[],
+  before: RecordedSlotResults,
+  unsettled: Instant | undefined,
+): RecordedSlotResults {
   const slots = outcomes(runs, unsettled);
   const best = slots.findLast(({ outcome }) => outcome === 'success');
   // A failed slot stays failed after its failed run is pruned.
@@ -71,7 +75,7 @@ export function judge(runs: readonly Run[], before: Judgement, unsettled: Instan
 }
 
 /** If the CRD drops `lastFailedSchedule`, every tick sees the same failures again and must not add them twice. */
-function failuresAfter({ failure, failures }: Judgement, more: number): number {
+function failuresAfter({ failure, failures }: RecordedSlotResults, more: number): number {
   return failure === undefined ? Math.max(failures, more) : failures + more;
 }
 
@@ -90,6 +94,6 @@ function countable(slots: readonly SlotOutcome[]): readonly SlotOutcome[] {
 }
 
 /** Whether a failed run has been counted and can be pruned. */
-export function isJudged({ slot }: Run, { success, failure }: Judgement): boolean {
+export function isResultCounted({ slot }: Run, { success, failure }: RecordedSlotResults): boolean {
   return slot === undefined || slot <= latest(success, failure);
 }

@@ -3,10 +3,10 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type PolicyRepository, repositoryOf } from './policy.ts';
 import { SCHEDULE } from './resources.ts';
 import { RepositoryRef } from './schema.ts';
-import { isSuspended, type Target, type Targets } from './targets.ts';
+import { isSuspended, type TargetPolicy, type Targets } from './targets.ts';
 
 /** Matches the run's policy, or every policy if the run names none. */
-function isFor({ name }: Target, run: KubeObject | undefined): boolean {
+function isFor({ name }: TargetPolicy, run: KubeObject | undefined): boolean {
   const ref = isObject(run?.spec) ? run.spec['policyRef'] : undefined;
   return !isObject(ref) || ref['name'] === name;
 }

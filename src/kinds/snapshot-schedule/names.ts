@@ -28,7 +28,7 @@ interface NameSegments {
   readonly repository: string;
 }
 
-export function slotStamp(slot: Instant): string {
+export function slotTimestamp(slot: Instant): string {
   return formatInstant(slot).replace(/\D/g, '');
 }
 
@@ -79,7 +79,7 @@ function shared({ owner, claim, repository }: NameSegments, available: number): 
  * are shortened, but unlike Kopiur's they keep the full timestamp.
  */
 export function snapshotName(parts: RunNameParts): string {
-  const stamp = slotStamp(parts.slot);
+  const stamp = slotTimestamp(parts.slot);
   const owner = parts.policy === undefined ? parts.schedule : `${parts.schedule}-${parts.policy}`;
   const tag = suffixHash(`${owner}-${stamp}`, parts);
   const assembled = (segments: NameSegments, hash: string): string =>
@@ -112,7 +112,7 @@ export function groupName(
   parts: Pick<RunNameParts, 'schedule' | 'policy' | 'slot' | 'byHand' | 'repository'>,
   { namespace, sourceIndex }: { readonly namespace: string; readonly sourceIndex: number },
 ): string {
-  const stamp = slotStamp(parts.slot);
+  const stamp = slotTimestamp(parts.slot);
   const owner = parts.policy === undefined ? parts.schedule : `${parts.schedule}-${parts.policy}`;
   const hashed = [namespace, String(sourceIndex)];
   if (parts.byHand === true) hashed.push('manual');
@@ -141,7 +141,7 @@ function leads(head: string, schedule: string): boolean {
  * policies can produce similar names.
  * @returns undefined if the timestamp is truncated, invalid or ambiguous
  */
-export function stampedSlot(name: string, schedule: string): Instant | undefined {
+export function slotFromSnapshotName(name: string, schedule: string): Instant | undefined {
   const slots = new Set<Instant>();
   for (const match of name.matchAll(STAMPED)) {
     const [text, year, month, day, hour, minute, second] = match;

@@ -8,7 +8,7 @@ import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { stampedSlot } from './names.ts';
+import { slotFromSnapshotName } from './names.ts';
 import { SCHEDULE_LABEL } from './resources.ts';
 
 const MOST_SHOWN = 40;
@@ -102,7 +102,8 @@ function slotOf(run: KubeObject, schedule: KubeObject): Instant | undefined {
       ? annotations?.[SLOT_ANNOTATION]
       : undefined;
   return (
-    (marked === undefined ? undefined : parseInstant(marked)) ?? stampedSlot(name, schedule.metadata.name)
+    (marked === undefined ? undefined : parseInstant(marked)) ??
+    slotFromSnapshotName(name, schedule.metadata.name)
   );
 }
 
@@ -111,14 +112,14 @@ function isParked(run: KubeObject, phase: RunPhase): boolean {
 }
 
 /** Whether the Snapshot stored data. History limits never prune such a run, even if it failed. */
-export function hasCommitted({ status }: KubeObject): boolean {
+export function hasStoredData({ status }: KubeObject): boolean {
   const snapshot = isObject(status) ? status.snapshot : undefined;
   return snapshot !== undefined && snapshot !== null;
 }
 
 /** Whether failedJobsHistoryLimit may prune the run. */
-export function isSurplus(run: KubeObject): boolean {
-  return phaseOf(run) === 'failed' && !hasCommitted(run);
+export function isPrunableFailure(run: KubeObject): boolean {
+  return phaseOf(run) === 'failed' && !hasStoredData(run);
 }
 
 function baseRun(run: KubeObject): Run {
@@ -134,7 +135,7 @@ function baseRun(run: KubeObject): Run {
     manual: false,
     historyTime: finishedAt ?? createdAt ?? OLDEST,
     ...(isParked(run, phase) ? { parked: true } : {}),
-    ...(hasCommitted(run) ? { kept: true } : {}),
+    ...(hasStoredData(run) ? { kept: true } : {}),
     ...(finishedAt === undefined ? {} : { finishedAt }),
     ...(createdAt === undefined ? {} : { createdAt }),
   };

@@ -3,7 +3,7 @@ import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { Effective } from './defaults.ts';
+import type { EffectiveTiming } from './defaults.ts';
 
 /** A slot recorded in the status. Only the pin has `cron`, `timezone` and `jitter`. */
 export interface SlotField {
@@ -43,10 +43,10 @@ function recordedCron(cron: string): string {
 }
 
 /** Returns the setting whose change invalidates the pin. Unrecorded settings count as unchanged. */
-export function whatChanged(
+export function changedPinSetting(
   pin: SlotField,
   cron: string,
-  effective: Effective,
+  effective: EffectiveTiming,
 ): 'cron' | 'timezone' | 'jitter' | undefined {
   if (pin.cron !== undefined && recordedCron(pin.cron) !== recordedCron(cron)) return 'cron';
   if (pin.timezone !== undefined && pin.timezone !== effective.zone) return 'timezone';
@@ -58,7 +58,7 @@ export function whatChanged(
 export function pinRecord(
   at: Instant,
   cron: string,
-  { zone, jitter }: Effective,
+  { zone, jitter }: EffectiveTiming,
   basesAfter: Instant | undefined,
 ): JsonObject {
   return {
@@ -71,7 +71,7 @@ export function pinRecord(
 }
 
 /** Whether the schedule has never pinned or started a slot. Only then does runOnCreate apply. */
-export function isArmed(object: KubeObject): boolean {
+export function hasNeverScheduled(object: KubeObject): boolean {
   return (
     slotField(object.status, 'nextSchedule') === undefined &&
     slotField(object.status, 'lastSchedule') === undefined

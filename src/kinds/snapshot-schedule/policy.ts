@@ -90,7 +90,7 @@ export function findRepository(
   return referents.find(type, repository.namespace, repository.name);
 }
 
-export function whyUnusable(name: string, found: PolicyState): string | undefined {
+export function whyPolicyUnusable(name: string, found: PolicyState): string | undefined {
   switch (found.state) {
     case 'found':
       return undefined;

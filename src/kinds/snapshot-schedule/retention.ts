@@ -7,7 +7,7 @@ import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
 import type { Retention, RetentionRule } from '#core/run/history.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { hasCommitted, phaseOf, policyOf } from './observe.ts';
+import { hasStoredData, phaseOf, policyOf } from './observe.ts';
 import { type Policy, readPolicy, repositoryOf } from './policy.ts';
 import { ORIGIN_LABEL, POLICY } from './resources.ts';
 import { gfsRule, RepositoryRef } from './schema.ts';
@@ -21,7 +21,7 @@ function isSet(value: Json | undefined): boolean {
 }
 
 /** Retention applies only to successful, unpinned Snapshots that are scheduled or manual. */
-export function isCandidate(run: KubeObject): boolean {
+export function isRetentionCandidate(run: KubeObject): boolean {
   const { labels, deletionTimestamp } = run.metadata;
   const status = isObject(run.status) ? run.status : {};
   const origin = textMember(status, 'origin') ?? labels?.[ORIGIN_LABEL];
@@ -92,8 +92,8 @@ function surplus(owner: KubeObject, runs: readonly KubeObject[]): readonly KubeO
   const rule = gfsRule(read.policy.spec.retention);
   if (keepsNothing(rule)) return [];
   const groups = Map.groupBy(
-    runs.filter(isCandidate),
-    (run) => `${historyOf(run, read.policy)} ${isUnchanged(run) ? 'unchanged' : hasCommitted(run)}`,
+    runs.filter(isRetentionCandidate),
+    (run) => `${historyOf(run, read.policy)} ${isUnchanged(run) ? 'unchanged' : hasStoredData(run)}`,
   );
   return [...groups.values()]
     .flatMap((members) => outdated(members.some(isUnchanged) ? UNCHANGED_RULE : rule, members))
@@ -131,7 +131,7 @@ export const retention: Retention = {
   surplus,
   restorePoint: (owner, run) => {
     const read = readPolicy(owner);
-    if (textMember(run.status, 'phase') !== 'Succeeded' || !hasCommitted(run)) return undefined;
+    if (textMember(run.status, 'phase') !== 'Succeeded' || !hasStoredData(run)) return undefined;
     return {
       source: read.state === 'found' ? historyOf(run, read.policy) : sourceOf(run),
       takenAt: endOf(run),

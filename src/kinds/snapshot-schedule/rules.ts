@@ -10,7 +10,7 @@ import { ADVICE } from './advice.ts';
 import { ScheduleSpec } from './schema.ts';
 
 /** The spec fields with semantic rules. Each is checked even if another field is invalid. */
-export interface Readable {
+export interface CheckableSpecFields {
   readonly policyRef?: { readonly namespace?: string | undefined } | undefined;
   readonly policySelector?: JsonObject | undefined;
   readonly schedule: {
@@ -48,7 +48,7 @@ export function jitterFindings(text: string, path: FieldPath): Finding[] {
 
 /** Requires exactly one of policyRef and policySelector, and rejects cross-namespace references. */
 function policySelectionFindings(
-  { policyRef, policySelector }: Readable,
+  { policyRef, policySelector }: CheckableSpecFields,
   namespace: string | undefined,
 ): Finding[] {
   const fix = ADVICE.aim;
@@ -76,7 +76,7 @@ function policySelectionFindings(
   return findings;
 }
 
-function selectorFindings({ policySelector }: Readable): Finding[] {
+function selectorFindings({ policySelector }: CheckableSpecFields): Finding[] {
   if (policySelector === undefined) return [];
   const { issues } = readLabelSelector(policySelector, ['spec', 'policySelector']);
   return issues.map(({ path, message, fix }) =>
@@ -85,7 +85,7 @@ function selectorFindings({ policySelector }: Readable): Finding[] {
 }
 
 /** Rules checked in every tick. The cron expression and zone are checked when slots are computed. */
-export function sharedFindings(spec: Readable, namespace: string | undefined): Finding[] {
+export function specFindings(spec: CheckableSpecFields, namespace: string | undefined): Finding[] {
   const { jitter } = spec.schedule;
   return [
     ...policySelectionFindings(spec, namespace),
@@ -107,7 +107,7 @@ function deadlineFindings(deadline: number | undefined, graceSeconds: number): F
 }
 
 /** `spec.deletion` is accepted for compatibility with Kopiur manifests. */
-function deletionFindings({ deletion }: Readable): Finding[] {
+function deletionFindings({ deletion }: CheckableSpecFields): Finding[] {
   if (deletion === undefined) return [];
   return [
     {
@@ -122,7 +122,7 @@ function deletionFindings({ deletion }: Readable): Finding[] {
 }
 
 /** Rules enforced only at admission. A stored object that violates them is reported but still reconciled. */
-export function admissionFindings(spec: Readable, { graceSeconds }: Settings): Finding[] {
+export function admissionFindings(spec: CheckableSpecFields, { graceSeconds }: Settings): Finding[] {
   const { jitter, startingDeadlineSeconds } = spec.schedule;
   return [
     ...(jitter === undefined ? [] : capFindings(jitter, JITTER_PATH)),
@@ -134,10 +134,14 @@ export function admissionFindings(spec: Readable, { graceSeconds }: Settings): F
 export type ParsedSpec =
   | { readonly ok: true; readonly spec: ScheduleSpec }
   /** `readable` holds the fields that can still be checked. */
-  | { readonly ok: false; readonly findings: readonly Finding[]; readonly readable: Readable | undefined };
+  | {
+      readonly ok: false;
+      readonly findings: readonly Finding[];
+      readonly readable: CheckableSpecFields | undefined;
+    };
 
 /** Keeps the correctly typed values. Type errors are already reported. */
-function readableOf(value: Json): Readable | undefined {
+function readableOf(value: Json): CheckableSpecFields | undefined {
   if (!isObject(value) || !isObject(value.schedule)) return undefined;
   const { policyRef, policySelector, schedule: timetable, deletion } = value;
   const deadline = timetable.startingDeadlineSeconds;

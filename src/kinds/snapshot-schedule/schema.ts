@@ -17,7 +17,7 @@ export const PolicyRef = z.object({ name: Name, namespace: z.optional(Text) });
 const Selector = z.record(z.string(), z.any());
 
 /** The schema of `spec.schedule`. It accepts a negative deadline, which only admission rejects. */
-export const Timetable = z.object({
+export const ScheduleTimingSpec = z.object({
   cron: Name,
   jitter: z.optional(Jitter),
   timezone: z.optional(Text),
@@ -32,7 +32,7 @@ export const Deletion = z.object({ onScheduleDelete: z.optional(z.enum(['Retain'
 export const ScheduleSpec = z.object({
   policyRef: z.optional(PolicyRef),
   policySelector: z.optional(Selector),
-  schedule: Timetable,
+  schedule: ScheduleTimingSpec,
   failedJobsHistoryLimit: z.optional(Count),
   deletion: z.optional(Deletion),
 });

@@ -3,8 +3,8 @@ import type { VerdictCode } from '#core/model/verdict.ts';
 import type { HoldReason } from '#core/run/concurrency.ts';
 import { blockersOf } from './blockers.ts';
 import { cancelledRuns, snapshotEvents } from './events.ts';
-import { givenUp, settleFindings } from './findings.ts';
-import { type Reading, statusOf } from './status.ts';
+import { droppedSlotFinding, statusFindings } from './findings.ts';
+import { type ResolvedSchedule, statusOf } from './status.ts';
 
 const HOLDS: Readonly<Record<HoldReason, string | undefined>> = {
   UnknownPhase: 'BlockedOnUnreadableRun',
@@ -63,14 +63,14 @@ function codeOf({ decision, outcomes }: SettleInput): VerdictCode | undefined {
   return outcomes.creates.every(wanted) ? undefined : 'failed';
 }
 
-export function settleSchedule(input: SettleInput, reading: Reading): Settled {
+export function computeSnapshotScheduleStatus(input: SettleInput, reading: ResolvedSchedule): Settled {
   const code = codeOf(input);
-  const lost = givenUp(input, reading);
+  const lost = droppedSlotFinding(input, reading);
   const reason = code === undefined ? reasonOf(input) : CODES[code];
   return {
     status: statusOf(input, reading),
     events: snapshotEvents(reading.schedule, input, reading.deadlineSeconds),
-    findings: [...settleFindings(input, reading), ...(lost === undefined ? [] : [lost])],
+    findings: [...statusFindings(input, reading), ...(lost === undefined ? [] : [lost])],
     ...(lost === undefined ? {} : { detail: lost.what }),
     ...(code === undefined ? {} : { code }),
     ...(reason === undefined ? {} : { reason }),

@@ -1,16 +1,16 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
-import { isComplete, stillDue } from '#core/decide/still-due.ts';
+import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import type { SettledSlot, SettleInput } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { isFinished } from '#core/run/phase.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
-import { baseCutoff, type Debt } from '#core/slot/due-window.ts';
+import { baseCutoff, type SlotProgress } from '#core/slot/due-window.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
-import { conditionsOf, firedConditions, wasRecorded, wasSuspended } from './conditions.ts';
-import type { Effective } from './defaults.ts';
-import { type Judgement, judge } from './judge.ts';
+import { conditionsOf, firedConditions, hadCondition, wasSuspended } from './conditions.ts';
+import type { EffectiveTiming } from './defaults.ts';
+import { countSlotResults, type RecordedSlotResults } from './judge.ts';
 import { snapshotName } from './names.ts';
 import { instantOf, pinRecord, slotField } from './pin.ts';
 
@@ -25,14 +25,14 @@ export const STATUS_FIELDS = [
 ];
 
 /** A parsed schedule with its references resolved. */
-export interface Reading {
+export interface ResolvedSchedule {
   readonly schedule: KubeObject;
   readonly cron: string;
   readonly suspended: boolean;
   readonly handedOver: boolean;
   readonly deadlineSeconds: number | undefined;
-  readonly effective: Effective;
-  readonly debt: Debt;
+  readonly effective: EffectiveTiming;
+  readonly debt: SlotProgress;
   /** The pin is missing or invalidated, so it must be recomputed. */
   readonly repins: boolean;
   /** Why a target policy is unusable, if one is. */
@@ -53,7 +53,7 @@ type PinMove = 'stays' | { readonly at: Instant | undefined };
 /** Whether all runs of the slot exist. */
 function isSettled({ decision, outcomes }: SettleInput): boolean {
   if (decision.state !== 'fire') return decision.state === 'done' || decision.state === 'empty';
-  return isComplete(decision, outcomes.creates);
+  return allRunsExist(decision, outcomes.creates);
 }
 
 /** A held slot stays pinned until it expires. The pin then moves to the first unexpired slot. */
@@ -61,7 +61,7 @@ function unexpired(owed: DueSlots): PinMove {
   return owed.expired === undefined ? 'stays' : { at: owed.expired.next };
 }
 
-function pinMove(input: SettleInput, { repins, handedOver }: Reading): PinMove {
+function pinMove(input: SettleInput, { repins, handedOver }: ResolvedSchedule): PinMove {
   const { decision } = input;
   switch (decision.state) {
     case 'deleting':
@@ -90,7 +90,7 @@ function pinMove(input: SettleInput, { repins, handedOver }: Reading): PinMove {
   }
 }
 
-function nextSchedule(input: SettleInput, reading: Reading): Json | undefined {
+function nextSchedule(input: SettleInput, reading: ResolvedSchedule): Json | undefined {
   const { status } = reading.schedule;
   const move = pinMove(input, reading);
   if (move === 'stays') return isObject(status) ? status.nextSchedule : undefined;
@@ -100,11 +100,15 @@ function nextSchedule(input: SettleInput, reading: Reading): Json | undefined {
 
 /** Returns the slot whose runs are being created, and which therefore has no result yet. */
 function unsettledSlot({ decision }: SettleInput): Instant | undefined {
-  return decision.state === 'fire' ? decision.owed.slot : stillDue(decision);
+  return decision.state === 'fire' ? decision.owed.slot : slotStillDue(decision);
 }
 
 /** Returns the Snapshot's name if the schedule uses policyRef and the slot has exactly one run. */
-function soleRun(slot: Instant, names: readonly string[], { schedule, single }: Reading): string | undefined {
+function soleRun(
+  slot: Instant,
+  names: readonly string[],
+  { schedule, single }: ResolvedSchedule,
+): string | undefined {
   if (!single || names.length !== 1) return undefined;
   const { name, namespace = '' } = schedule.metadata;
   const plain = snapshotName({ schedule: name, slot, policyNamespace: namespace });
@@ -120,7 +124,7 @@ function slotRecord(at: Instant, run: string | undefined): JsonObject {
 }
 
 /** Recovers the latest slot from the runs if its status write was lost and an edit then invalidated the pin. */
-function strayFiring({ runs, now }: SettleInput, { repins }: Reading): Instant | undefined {
+function strayFiring({ runs, now }: SettleInput, { repins }: ResolvedSchedule): Instant | undefined {
   if (!repins) return undefined;
   return runs
     .filter((run) => !run.terminating || isFinished(run))
@@ -129,7 +133,7 @@ function strayFiring({ runs, now }: SettleInput, { repins }: Reading): Instant |
 }
 
 /** Takes the latest started slot from this tick, the existing runs or the stored status. */
-function lastSchedule(input: SettleInput, reading: Reading): Json | undefined {
+function lastSchedule(input: SettleInput, reading: ResolvedSchedule): Json | undefined {
   const { decision, proved } = input;
   const before = slotField(reading.schedule.status, 'lastSchedule');
   const recorded = instantOf(before);
@@ -150,7 +154,7 @@ export function recordedFailures({ status }: KubeObject): number {
   return typeof failures === 'number' && Number.isInteger(failures) && failures > 0 ? failures : 0;
 }
 
-function recordOf(schedule: KubeObject): Judgement {
+function recordOf(schedule: KubeObject): RecordedSlotResults {
   const { status } = schedule;
   return {
     success: instantOf(slotField(status, 'lastSuccessfulSchedule')),
@@ -160,12 +164,12 @@ function recordOf(schedule: KubeObject): Judgement {
 }
 
 /** Counts the results of finished runs before they are pruned. */
-export function judgeRuns(
+export function updatedSlotResults(
   schedule: KubeObject,
   runs: SettleInput['runs'],
   unsettled: Instant | undefined,
-): Judgement {
-  return judge(runs, recordOf(schedule), unsettled);
+): RecordedSlotResults {
+  return countSlotResults(runs, recordOf(schedule), unsettled);
 }
 
 /** Marks the runs cancelled in this tick as terminating. */
@@ -184,7 +188,11 @@ function namesOf(slot: Instant, runs: SettleInput['runs']): readonly string[] {
   return runs.filter((run) => run.slot === slot).map(({ object }) => object.metadata.name);
 }
 
-function judgedFields(judged: Judgement, runs: SettleInput['runs'], reading: Reading): JsonObject {
+function judgedFields(
+  judged: RecordedSlotResults,
+  runs: SettleInput['runs'],
+  reading: ResolvedSchedule,
+): JsonObject {
   const { status } = reading.schedule;
   const success = slotField(status, 'lastSuccessfulSchedule');
   const failure = slotField(status, 'lastFailedSchedule');
@@ -210,16 +218,16 @@ function ownedFields(status: Json | undefined): JsonObject {
   );
 }
 
-function stillMissing({ schedule, suspended, missing }: Reading): string | undefined {
-  return !suspended && wasRecorded(schedule, 'Ready', 'False', 'MissingDependency') ? missing : undefined;
+function stillMissing({ schedule, suspended, missing }: ResolvedSchedule): string | undefined {
+  return !suspended && hadCondition(schedule, 'Ready', 'False', 'MissingDependency') ? missing : undefined;
 }
 
-export function statusOf(input: SettleInput, reading: Reading): JsonObject {
+export function statusOf(input: SettleInput, reading: ResolvedSchedule): JsonObject {
   const { schedule, suspended, effective } = reading;
   const { generation } = schedule.metadata;
   const last = lastSchedule(input, reading);
   const next = nextSchedule(input, reading);
-  const judged = judgeRuns(schedule, withCancelled(input), unsettledSlot(input));
+  const judged = updatedSlotResults(schedule, withCancelled(input), unsettledSlot(input));
   const { decision, now } = input;
   const fields = {
     ...(last === undefined ? {} : { lastSchedule: last }),
@@ -251,7 +259,7 @@ export function statusOf(input: SettleInput, reading: Reading): JsonObject {
 export function moveAnchor(
   fresh: KubeObject,
   { slot, next, plan, basesAfter }: SettledSlot,
-  reading: Reading,
+  reading: ResolvedSchedule,
   now: Instant,
 ): JsonObject {
   const { cron, effective } = reading;

@@ -4,40 +4,40 @@ import type { Referents } from '#core/model/referents.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { findPolicy, type PolicyState, readPolicy, whyUnusable } from './policy.ts';
+import { findPolicy, type PolicyState, readPolicy, whyPolicyUnusable } from './policy.ts';
 import { POLICY } from './resources.ts';
 
-export interface Target {
+export interface TargetPolicy {
   readonly name: string;
   readonly found: PolicyState;
 }
 
 /** The policies selected by policyRef or policySelector. */
 export type Targets =
-  | { readonly form: 'ref' | 'selector'; readonly targets: readonly Target[] }
+  | { readonly form: 'ref' | 'selector'; readonly targets: readonly TargetPolicy[] }
   /** The policies could not be listed. */
   | { readonly form: 'unknown'; readonly reason: string };
 
-export type Aim = { readonly policy: string } | { readonly matches: LabelMatcher };
+export type PolicySelection = { readonly policy: string } | { readonly matches: LabelMatcher };
 
 function selected(referents: Referents, namespace: string, matches: LabelMatcher): Targets {
   const policies = referents.inNamespace(POLICY, namespace);
   if (policies.state === 'unreadable') return { form: 'unknown', reason: policies.reason };
   const targets = policies.objects
     .filter(({ metadata }) => matches(metadata.labels ?? {}))
-    .map((object): Target => ({ name: object.metadata.name, found: readPolicy(object) }))
+    .map((object): TargetPolicy => ({ name: object.metadata.name, found: readPolicy(object) }))
     .sort((a, b) => compareText(a.name, b.name));
   return { form: 'selector', targets };
 }
 
 /** Returns the policies sorted by name, including suspended ones. */
-export function targetsOf(referents: Referents, namespace: string, aim: Aim): Targets {
+export function targetPoliciesOf(referents: Referents, namespace: string, aim: PolicySelection): Targets {
   if ('matches' in aim) return selected(referents, namespace, aim.matches);
   const found = findPolicy(referents, namespace, aim.policy);
   return { form: 'ref', targets: [{ name: aim.policy, found }] };
 }
 
-export function isSuspended({ found }: Target): boolean {
+export function isSuspended({ found }: TargetPolicy): boolean {
   return found.state === 'found' && found.policy.spec.suspend === true;
 }
 
@@ -50,7 +50,7 @@ export function unmatchedSelector(targets: Targets): string | undefined {
 /** Describes the targets that are missing, terminating or unreadable. */
 export function missingTargets(targets: Targets): string | undefined {
   if (targets.form === 'unknown') return `snapshotpolicies cannot be read: ${targets.reason}`;
-  const reasons = targets.targets.flatMap(({ name, found }) => whyUnusable(name, found) ?? []);
+  const reasons = targets.targets.flatMap(({ name, found }) => whyPolicyUnusable(name, found) ?? []);
   return reasons.length === 0 ? undefined : reasons.join('; ');
 }
 

@@ -3,7 +3,7 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { Effective } from './defaults.ts';
+import type { EffectiveTiming } from './defaults.ts';
 
 const EXPRESSION_PATH = ['spec', 'schedule', 'cron'];
 const ZONE_PATH = ['spec', 'schedule', 'timezone'];
@@ -12,7 +12,7 @@ const OFTEN = 'each slot creates at least one Snapshot object, which remains unt
 
 export function timingOf(
   cron: string,
-  { zone, zoneFrom, jitterSeconds, jitterFrom }: Effective,
+  { zone, zoneFrom, jitterSeconds, jitterFrom }: EffectiveTiming,
   seed: string,
   basesAfter: Instant | undefined,
 ): TimingSource {

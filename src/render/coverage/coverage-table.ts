@@ -13,14 +13,14 @@ import { table as markdownTable } from '#render/markdown/table.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
-import type { TextOptions, Tone } from '#render/text/palette.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
 
 /** If less width than this remains, the last column is printed below its row. */
 const MIN_REASON_WIDTH = 40;
 
-const TONES: Readonly<Record<CoverageState, Tone>> = {
+const TONES: Readonly<Record<CoverageState, ColorRole>> = {
   unprotected: 'bad',
   unknown: 'faint',
   exempt: 'faint',
@@ -28,7 +28,7 @@ const TONES: Readonly<Record<CoverageState, Tone>> = {
 };
 
 /** For example `PVC shop/files` or `StatefulSet shop/db (data)`. */
-export function dataText({ key, volume }: CoverageRow): string {
+export function coverageRowName({ key, volume }: CoverageRow): string {
   return `${keyText(key).replace(/^PersistentVolumeClaim/, 'PVC')}${volume === undefined ? '' : ` (${volume})`}`;
 }
 
@@ -45,7 +45,7 @@ function cells(row: CoverageRow, { isLive, now }: CoverageReport): readonly stri
   const parts = [reason !== 'BackupUncertain' && backups.join(', '), state !== 'protected' && message];
   return [
     state,
-    escapeText(dataText(row)),
+    escapeText(coverageRowName(row)),
     gapSeconds === undefined ? '-' : spanText(gapSeconds),
     ...(isLive ? [lastSuccess === undefined ? '-' : distanceText(lastSuccess - now)] : []),
     maskedText(parts.filter(Boolean).join('; ')),

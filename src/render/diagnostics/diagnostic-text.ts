@@ -4,7 +4,7 @@ import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { Palette, TextOptions, Tone } from '#render/text/palette.ts';
+import type { ColorRole, Palette, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { codeFrame } from './code-frame.ts';
 
@@ -15,7 +15,7 @@ export interface DiagnosticTextOptions extends TextOptions {
   readonly lineOf?: (place: Place) => string | undefined;
 }
 
-const TONES: Readonly<Record<Severity, Tone>> = { error: 'bad', warning: 'warning', note: 'accent' };
+const TONES: Readonly<Record<Severity, ColorRole>> = { error: 'bad', warning: 'warning', note: 'accent' };
 const INDENT = '  ';
 
 function head({ place, severity, code, what }: Diagnostic, palette: Palette): string {

@@ -4,7 +4,7 @@ import type { Place } from '#core/object/object.ts';
 /** Maps a position to a path relative to the repository root, or undefined if the file is outside the tree. */
 export type PathOf = (place: Place) => string | undefined;
 
-export interface Repository {
+export interface RepositoryLocation {
   /** The working directory. */
   readonly root: string;
   /** The working directory relative to the repository root, such as `apps/prod`. */
@@ -33,7 +33,7 @@ export function normalizedPath(path: string): string | undefined {
 }
 
 /** CI annotations cannot use absolute paths, paths outside the tree or standard input. */
-export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: Repository): PathOf {
+export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: RepositoryLocation): PathOf {
   const directory = directoryOf(root);
   const below = (path: string): string | undefined => normalizedPath(`${prefix}/${path}`);
   return ({ file }) => {
@@ -48,7 +48,7 @@ export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: Repo
 }
 
 /** Makes the absolute paths in messages relative to `root`. */
-export function fromRoot(diagnostics: readonly Diagnostic[], root: string): readonly Diagnostic[] {
+export function withRelativePaths(diagnostics: readonly Diagnostic[], root: string): readonly Diagnostic[] {
   const directory = directoryOf(root);
   const shorter = (text: string): string => text.replaceAll(directory, '');
   return diagnostics.map((diagnostic) => {

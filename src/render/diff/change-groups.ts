@@ -3,12 +3,12 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { grouped, listed } from '#core/text/plural.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
-import { type EffectLine, effectLines, referentLines } from './effect-lines.ts';
+import { type EffectLine, effectLines, referentEffectLines } from './effect-lines.ts';
 
-export type Compared = ScheduleDiff | ReferentDiff;
+export type ObjectDiff = ScheduleDiff | ReferentDiff;
 
-export interface Change {
-  readonly one: Compared;
+export interface RankedChange {
+  readonly one: ObjectDiff;
   readonly lines: readonly EffectLine[];
   /** Lower ranks are more dangerous. */
   readonly rank: number;
@@ -17,8 +17,8 @@ export interface Change {
 export interface ChangeGroup<T> {
   /** The description that all members share. */
   readonly shared: T;
-  readonly first: Change;
-  readonly members: readonly Compared[];
+  readonly first: RankedChange;
+  readonly members: readonly ObjectDiff[];
 }
 
 /** Irreversible effects come first, then unexpected ones, then the rest. */
@@ -26,24 +26,24 @@ const DANGERS: readonly GuardName[] = ['cancels', 'invalid', 'fires-now', 'never
 const MAX_NAMES = 3;
 const MAX_CLUSTERS = 5;
 
-export function isSchedule(one: Compared): one is ScheduleDiff {
+export function isScheduleDiff(one: ObjectDiff): one is ScheduleDiff {
   return 'merge' in one;
 }
 
-function rankOf(one: Compared, lines: readonly EffectLine[]): number {
+function rankOf(one: ObjectDiff, lines: readonly EffectLine[]): number {
   const guards = new Set(lines.map(({ guard }) => guard));
   const danger = DANGERS.findIndex((name) => guards.has(name));
   if (danger >= 0) return danger;
-  if (!isSchedule(one)) return DANGERS.length + 2;
+  if (!isScheduleDiff(one)) return DANGERS.length + 2;
   const { added, removed, moved } = one.firings;
   return DANGERS.length + (added.length + removed.length + moved.length > 0 ? 0 : 1);
 }
 
 /** Lists all changed objects, most dangerous first. */
-export function rankedChanges({ schedules, referents }: Diff): readonly Change[] {
+export function rankedChanges({ schedules, referents }: Diff): readonly RankedChange[] {
   return [...schedules, ...referents]
     .map((one) => {
-      const lines = isSchedule(one) ? effectLines(one) : referentLines(one);
+      const lines = isScheduleDiff(one) ? effectLines(one) : referentEffectLines(one);
       return { one, lines, rank: rankOf(one, lines) };
     })
     .sort((a, b) => a.rank - b.rank);
@@ -51,10 +51,10 @@ export function rankedChanges({ schedules, referents }: Diff): readonly Change[]
 
 /** Groups objects of one kind that have the same description. Among equal ranks, larger groups come first. */
 export function groupChanges<T>(
-  changes: readonly Change[],
-  describe: (change: Change) => T,
+  changes: readonly RankedChange[],
+  describe: (change: RankedChange) => T,
 ): readonly ChangeGroup<T>[] {
-  const groups = new Map<string, ChangeGroup<T> & { readonly members: Compared[] }>();
+  const groups = new Map<string, ChangeGroup<T> & { readonly members: ObjectDiff[] }>();
   for (const change of changes) {
     const { key } = change.one;
     const shared = describe(change);
@@ -68,13 +68,13 @@ export function groupChanges<T>(
   );
 }
 
-export function nameCode({ namespace, name }: ObjectKey): string {
+export function objectNameCodeSpan({ namespace, name }: ObjectKey): string {
   return codeSpan(namespace === '' ? name : `${namespace}/${name}`);
 }
 
 /** Names a group, such as "CronJob `a` in `prod` and `test`". Objects in the same clusters are listed together. */
 export function groupName({ first, members }: ChangeGroup<unknown>): string {
-  const byName = Map.groupBy(members, ({ key }) => nameCode(key));
+  const byName = Map.groupBy(members, ({ key }) => objectNameCodeSpan(key));
   const byClusters = Map.groupBy(byName, ([, copies]) =>
     listed(
       copies.flatMap(({ target }) => (target === undefined ? [] : codeSpan(target))),

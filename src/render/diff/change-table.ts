@@ -4,12 +4,18 @@ import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
-import { shortened } from '#render/markdown/inert.ts';
+import { truncateCodeUnits } from '#render/markdown/inert.ts';
 import { table } from '#render/markdown/table.ts';
 import { valueText } from '#render/plan/diff-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
-import { type Change, type Compared, groupChanges, groupName, isSchedule } from './change-groups.ts';
-import { byDistance, distanceText, type EffectLine, pathText } from './effect-lines.ts';
+import {
+  groupChanges,
+  groupName,
+  isScheduleDiff,
+  type ObjectDiff,
+  type RankedChange,
+} from './change-groups.ts';
+import { type EffectLine, groupByTimeShift, pathText, timeShiftText } from './effect-lines.ts';
 
 const MAX_ROWS = 15;
 const FEW_ROWS = 6;
@@ -40,18 +46,18 @@ function timetableText({ triggers, suspended }: Timetable): string {
   const texts = triggers.map(({ name, expression, zone = 'UTC', jitterSeconds }) =>
     [
       ...(triggers.length > 1 ? [`${escapeMarkdown(name)}:`] : []),
-      codeSpan(shortened(maskedText(expression), MAX_TEXT)),
+      codeSpan(truncateCodeUnits(maskedText(expression), MAX_TEXT)),
       ...(zone === 'UTC' || expression.includes('TZ=')
         ? []
-        : [escapeMarkdown(shortened(maskedText(zone), MAX_VALUE))]),
+        : [escapeMarkdown(truncateCodeUnits(maskedText(zone), MAX_VALUE))]),
       ...(jitterSeconds > 0 ? [`+ ${spanText(jitterSeconds)} jitter`] : []),
     ].join(' '),
   );
   return `${listed(texts)}${suspended ? ' (suspended)' : ''}`;
 }
 
-function timingCells(one: Compared): readonly [string, string] {
-  if (!isSchedule(one)) return ['', ''];
+function timingCells(one: ObjectDiff): readonly [string, string] {
+  if (!isScheduleDiff(one)) return ['', ''];
   const { before, after } = one.timetables;
   return [before ? timetableText(before) : '', after ? timetableText(after) : ''];
 }
@@ -62,11 +68,11 @@ function firingEffects({ firings, change }: ScheduleDiff, windowSeconds: number)
   if (change === 'added' || change === 'removed')
     return before + after === 0 ? [] : [`${plural(Math.max(before, after), 'firing')} ${period}`];
   if (before !== after) return [`${grouped(before)} → ${plural(after, 'firing')} ${period}`];
-  const [[distance, group] = [0, []]] = byDistance(moved);
+  const [[distance, group] = [0, []]] = groupByTimeShift(moved);
   const others = added.length + removed.length + moved.length - group.length;
   if (group.length <= others) return others === 0 ? [] : ['fires at other times'];
   if (distance === 0) return ['the range of start times changes'];
-  return [`${others > 0 ? 'mostly ' : ''}${distanceText(distance)}`];
+  return [`${others > 0 ? 'mostly ' : ''}${timeShiftText(distance)}`];
 }
 
 function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
@@ -74,17 +80,17 @@ function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
     const name = pathText(path).split('.').slice(-2).join('.');
     const [old, fresh] = [valueText(before), valueText(after)];
     const isShort = fields.length <= MAX_FIELDS && old.length + fresh.length <= MAX_VALUE;
-    return codeSpan(shortened(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
+    return codeSpan(truncateCodeUnits(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
   });
   return texts.length === 0 ? [] : [`edits ${listed(texts, MAX_FIELDS)}`];
 }
 
 function quote({ label, text }: EffectLine): string {
-  return escapeMarkdown(shortened(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
+  return escapeMarkdown(truncateCodeUnits(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
 }
 
 /** Returns the cells After and Effect. */
-function cellsOf(change: Change, windowSeconds: number): readonly string[] {
+function cellsOf(change: RankedChange, windowSeconds: number): readonly string[] {
   const { one, lines } = change;
   const [before, after] = timingCells(one);
   const isTimingShown = before !== after && before !== '' && after !== '';
@@ -95,7 +101,7 @@ function cellsOf(change: Change, windowSeconds: number): readonly string[] {
       .filter(({ label }) => QUOTED.includes(label))
       .slice(0, MAX_FIELDS)
       .map(quote),
-    ...(isSchedule(one) ? firingEffects(one, windowSeconds) : []),
+    ...(isScheduleDiff(one) ? firingEffects(one, windowSeconds) : []),
     ...(lines.some(({ label }) => label === 'clocks') ? ['differs at a clock change'] : []),
     ...fieldEffects(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
   ];
@@ -108,10 +114,11 @@ function cellsOf(change: Change, windowSeconds: number): readonly string[] {
 }
 
 /** Renders one row per distinct change. A referent that is added or removed together with its schedule gets no row. */
-export function changeTable(changes: readonly Change[], windowSeconds: number): readonly string[] {
-  const present = new Set(changes.flatMap(({ one }) => (isSchedule(one) ? one.change : [])));
+export function changeTable(changes: readonly RankedChange[], windowSeconds: number): readonly string[] {
+  const present = new Set(changes.flatMap(({ one }) => (isScheduleDiff(one) ? one.change : [])));
   const notable = changes.filter(
-    ({ one, lines }) => isSchedule(one) || lines.length + one.fields.length > 0 || !present.has(one.change),
+    ({ one, lines }) =>
+      isScheduleDiff(one) || lines.length + one.fields.length > 0 || !present.has(one.change),
   );
   const exact = groupChanges(notable, (change) =>
     cellsOf(change, windowSeconds).concat(timingCells(change.one)),

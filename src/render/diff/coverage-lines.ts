@@ -1,7 +1,7 @@
 import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
 import type { Diff } from '#analysis/diff/diff.ts';
 import { plural } from '#core/text/plural.ts';
-import { dataText } from '#render/coverage/coverage-table.ts';
+import { coverageRowName } from '#render/coverage/coverage-table.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
 interface CoverageLine {
@@ -41,7 +41,7 @@ export function coverageLines({ coverage = [] }: Diff, limit: number): readonly 
     .map(
       (one): CoverageLine => ({
         label: isLoss(one) ? 'Unprotected' : one.change === 'new' ? 'New data' : 'Longer gap',
-        name: maskedText(dataText(one) + (one.target === undefined ? '' : ` in ${one.target}`)),
+        name: maskedText(coverageRowName(one) + (one.target === undefined ? '' : ` in ${one.target}`)),
         ...(one.place && { place: maskedText(`${one.place.file}:${one.place.line}`) }),
         text: maskedText(coverageSentence(one)),
       }),

@@ -4,7 +4,7 @@ import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { codeSpan, diffBlock } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
-import { details } from '#render/markdown/details.ts';
+import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import {
   type FitOptions,
@@ -14,12 +14,12 @@ import {
 } from '#render/markdown/fit-markdown.ts';
 import { valueText } from '#render/plan/diff-text.ts';
 import {
-  type Change,
   type ChangeGroup,
-  type Compared,
   groupChanges,
   groupName,
-  nameCode,
+  type ObjectDiff,
+  objectNameCodeSpan,
+  type RankedChange,
   rankedChanges,
 } from './change-groups.ts';
 import { changeTable } from './change-table.ts';
@@ -39,7 +39,7 @@ const MAX_LISTED = 100;
 const MAX_UNRESOLVED = 15;
 
 function nameOf(key: ObjectKey): string {
-  return `${escapeMarkdown(key.kind)} ${nameCode(key)}`;
+  return `${escapeMarkdown(key.kind)} ${objectNameCodeSpan(key)}`;
 }
 
 function placeText(place: Place | undefined): string {
@@ -63,14 +63,14 @@ function diffLines({ path, before, after }: FieldDiff): readonly string[] {
   ];
 }
 
-function fieldsText({ fields }: Compared): string {
+function fieldsText({ fields }: ObjectDiff): string {
   if (fields.length === 0) return '';
   const { shown, rest } = shownFields(fields);
   const more = rest > 0 ? [`  and ${plural(rest, 'more field')}`] : [];
   return diffBlock([...shown.flatMap(diffLines), ...more].join('\n'));
 }
 
-function bodyOf({ one, lines }: Change): string {
+function bodyOf({ one, lines }: RankedChange): string {
   return `${lines.map(bullet).join('\n')}\n\n${fieldsText(one)}`.trim();
 }
 
@@ -79,7 +79,7 @@ function sectionOf(group: ChangeGroup<string>): MarkdownSection {
   const [line] = first.lines;
   const places = members.map(
     ({ key, target, place }) =>
-      `${nameCode(key)}${target === undefined ? '' : ` in ${codeSpan(target)}`}${placeText(place)}`,
+      `${objectNameCodeSpan(key)}${target === undefined ? '' : ` in ${codeSpan(target)}`}${placeText(place)}`,
   );
   const isOne = members.length === 1;
   return {
@@ -158,7 +158,10 @@ function footOf(comparison: Diff): string {
     ...(basis === undefined ? [] : [basis]),
     ...totalsLines(comparison),
   ];
-  return details('Assumptions and totals', lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n'));
+  return collapsibleSection(
+    'Assumptions and totals',
+    lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n'),
+  );
 }
 
 /**

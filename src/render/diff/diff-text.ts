@@ -3,7 +3,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { TextOptions, Tone } from '#render/text/palette.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { coverageLines } from './coverage-lines.ts';
 import {
@@ -11,7 +11,7 @@ import {
   effectLines,
   fieldTexts,
   problemText,
-  referentLines,
+  referentEffectLines,
   sentenceOf,
 } from './effect-lines.ts';
 import { basisText, guardText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
@@ -19,7 +19,7 @@ import { unresolvedLines } from './unresolved-lines.ts';
 
 const LABEL = 14;
 const MAX_UNRESOLVED = 50;
-const TONES: Readonly<Record<ScheduleDiff['change'], Tone>> = {
+const TONES: Readonly<Record<ScheduleDiff['change'], ColorRole>> = {
   added: 'good',
   removed: 'bad',
   changed: 'warning',
@@ -69,7 +69,7 @@ export function diffText(comparison: Diff, tripped: readonly Tripped[], options:
   ];
   const blocks = [
     ...comparison.schedules.map((one) => block(one, effectLines(one), options)),
-    ...comparison.referents.map((one) => block(one, referentLines(one), options)),
+    ...comparison.referents.map((one) => block(one, referentEffectLines(one), options)),
   ];
   const loose = comparison.broken.map((one) => looseText(one, options));
   const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values }) =>

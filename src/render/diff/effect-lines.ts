@@ -116,7 +116,7 @@ function mergeLines({ merge, after }: ScheduleDiff): readonly EffectLine[] {
 }
 
 /** Groups moved firings by their distance in seconds, largest group first. */
-export function byDistance(
+export function groupByTimeShift(
   moved: readonly MovedFiring[],
 ): readonly (readonly [number, readonly MovedFiring[]])[] {
   return [...Map.groupBy(moved, ({ from, to }) => to.slot - from.slot)].sort(
@@ -125,12 +125,12 @@ export function byDistance(
   );
 }
 
-export function distanceText(distance: number): string {
+export function timeShiftText(distance: number): string {
   return distance === 0 ? 'its range changes' : `${spanText(distance)} ${distance > 0 ? 'later' : 'earlier'}`;
 }
 
 function movedLines(moved: readonly MovedFiring[]): readonly EffectLine[] {
-  const groups = byDistance(moved);
+  const groups = groupByTimeShift(moved);
   const rest = groups.slice(MAX_SLOTS).reduce((sum, [, group]) => sum + group.length, 0);
   const shownItems = groups.slice(0, MAX_SLOTS).map(([distance, group]): EffectLine => {
     const [first] = group;
@@ -138,7 +138,7 @@ function movedLines(moved: readonly MovedFiring[]): readonly EffectLine[] {
       first === undefined
         ? ''
         : `: ${firingText(first.from)} → ${firingText(first.to)}${group.length > 1 ? ', …' : ''}`;
-    return { label: 'moved', text: `${plural(group.length, 'firing')} ${distanceText(distance)}${example}` };
+    return { label: 'moved', text: `${plural(group.length, 'firing')} ${timeShiftText(distance)}${example}` };
   });
   return rest === 0
     ? shownItems
@@ -146,7 +146,7 @@ function movedLines(moved: readonly MovedFiring[]): readonly EffectLine[] {
 }
 
 /** Returns `0 → 1 on each of 7 days` if all days agree, or else lists the first few. */
-export function daysText(days: readonly DayCount[]): string {
+export function firingsPerDayText(days: readonly DayCount[]): string {
   const [first] = days;
   if (first === undefined) return '';
   const isAlike = days.every(({ before, after }) => before === first.before && after === first.after);
@@ -174,7 +174,7 @@ function firingLines(one: ScheduleDiff): readonly EffectLine[] {
     {
       label: 'firings',
       ...(stops ? { guard: 'stops' as const } : {}),
-      text: `${grouped(before)} → ${grouped(after)} in the window${daysText(firings.days) === '' ? '' : `; ${daysText(firings.days)}`}`,
+      text: `${grouped(before)} → ${grouped(after)} in the window${firingsPerDayText(firings.days) === '' ? '' : `; ${firingsPerDayText(firings.days)}`}`,
     },
     ...(added.length === 0
       ? []
@@ -299,7 +299,7 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   ];
 }
 
-export function referentLines({ broken, mended, prunes }: ReferentDiff): readonly EffectLine[] {
+export function referentEffectLines({ broken, mended, prunes }: ReferentDiff): readonly EffectLine[] {
   return [
     ...(prunes.length === 0 ? [] : [pruneLine(prunes)]),
     ...broken.map(problemLine),

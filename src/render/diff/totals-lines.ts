@@ -1,12 +1,12 @@
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
-import type { Peak, PeakChange } from '#analysis/diff/peaks.ts';
+import type { PeakChange, PeakMinute } from '#analysis/diff/peaks.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import { coverageHeadline } from './coverage-lines.ts';
-import { daysText } from './effect-lines.ts';
+import { firingsPerDayText } from './effect-lines.ts';
 import { unresolvedHeadline } from './unresolved-lines.ts';
 
 const MAX_LANES = 5;
@@ -61,13 +61,13 @@ function startsText({ totals, days }: Diff): string {
   const shownItems = changes
     .filter(([, count]) => count > 0)
     .map(([word, count]) => `${grouped(count)} ${word}`);
-  const perDay = days.length === 0 ? '' : ` By day: ${daysText(days)}.`.replace('….', '…');
+  const perDay = days.length === 0 ? '' : ` By day: ${firingsPerDayText(days)}.`.replace('….', '…');
   const now = totals.firesNow === 0 ? '' : `, and ${grouped(totals.firesNow)} on merge`;
   const changed = shownItems.length === 0 ? '' : ` (${shownItems.join(', ')})`;
   return `Starts: ${grouped(firingsBefore)} → ${grouped(firingsAfter)}${changed}${now}.${perDay}`;
 }
 
-function peakText(peak: Peak | undefined): string {
+function peakText(peak: PeakMinute | undefined): string {
   return peak === undefined ? 'none' : `${grouped(peak.starts)} at ${utcText(peak.at)}`;
 }
 

@@ -1,19 +1,63 @@
-import type { Absence, Explanation, PastSlot } from '#analysis/explain/explanation.ts';
+import type {
+  Explanation,
+  MissingRunReason,
+  PastSlot,
+  RetentionExplanation,
+} from '#analysis/explain/explanation.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import { listed, plural } from '#core/text/plural.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
+import { grouped, listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { labelled } from '#render/plan/schedule-text.ts';
-import { type Fact, toneOf, verdictFacts } from '#render/plan/verdict-text.ts';
+import { colorOfVerdict, type Fact, verdictFacts } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { clockText, momentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { slotOutcomeText } from './outcome-text.ts';
-import { wayOut } from './remedy-text.ts';
-import { retentionFacts } from './retention-text.ts';
+import { remedyFacts } from './remedy-text.ts';
 import { ruleFacts, timingFacts } from './rules-text.ts';
-import { runPhaseText, soFarFacts } from './so-far-text.ts';
+import { runHistoryFacts, runPhaseText } from './run-history-text.ts';
+
+const MOST = 10;
+
+function keeperText({ keeper, id, surplus }: RetentionExplanation): string {
+  switch (keeper.who) {
+    case 'tick':
+      return `a tick deletes the rest${surplus === 0 ? '' : `, ${grouped(surplus)} now`}`;
+    case 'nobody':
+      return 'the rest is kept, because the label selector excludes this policy';
+    case 'other': {
+      const name = escapeText(keeper.name);
+      return keeper.since === 'record'
+        ? `the rest is left to ${name}, which writes its status`
+        : `the rest is left to ${name}, because the configuration does not set ${configKeyOf(id)}.retention: manage`;
+    }
+  }
+}
+
+function ruleText(rule: RetentionExplanation): string {
+  const { kind, name, keeps, per } = rule;
+  const who = escapeText(`${kind} ${name}`);
+  if (keeps === undefined) return `${who}: none, so all successful runs are kept`;
+  const buckets = Object.entries(keeps).map(([bucket, count]) => `${bucket} ${count}`);
+  if (buckets.length === 0)
+    return `${who}: ignored because it keeps nothing, so all successful runs are kept`;
+  return `${who}: ${buckets.join(', ')}, for each ${per}; ${keeperText(rule)}`;
+}
+
+/** Describes each policy's retention rule and the controller that applies it. */
+function retentionFacts(rules: readonly RetentionExplanation[]): readonly Fact[] {
+  const more = rules.length - MOST;
+  return [
+    ...rules.slice(0, MOST).map((rule, index) => ({
+      label: index === 0 ? 'retention' : '',
+      text: ruleText(rule),
+    })),
+    ...(more > 0 ? [{ label: '', text: `and ${grouped(more)} more` }] : []),
+  ];
+}
 
 function section(title: string, facts: readonly Fact[], options: TextOptions): readonly string[] {
   if (facts.length === 0) return [];
@@ -61,7 +105,7 @@ function tickFacts(explanation: Explanation): readonly Fact[] {
     ...dueFacts(explanation),
     { label: 'verdict', text: `${verdict.code}${reason}` },
     ...verdictFacts(withoutSlot(verdict), { now, zone: timing.zone }),
-    ...wayOut(explanation),
+    ...remedyFacts(explanation),
     ...(removed.length === 0 ? [] : [{ label: 'would delete', text: listed(removed.map(escapeText)) }]),
   ];
 }
@@ -91,7 +135,7 @@ function slotFacts(slots: readonly ForecastSlot[], explanation: Explanation): re
 }
 
 /** Explains why a past slot has no run. */
-function absenceText(absence: Absence, { verdict, timing }: Explanation): string {
+function absenceText(absence: MissingRunReason, { verdict, timing }: Explanation): string {
   switch (absence.code) {
     case 'owed': {
       const by = absence.by === undefined ? '' : ` by ${momentText(absence.by, timing.zone)}`;
@@ -146,7 +190,7 @@ export function explainText(explanation: Explanation, options: TextOptions): str
     : [];
   const parts = [
     // The state is hypothetical, because explain writes nothing.
-    `${palette.strong(objectText(key))}, if a tick ran now: ${palette[toneOf(verdict.code)](verdict.code)}`,
+    `${palette.strong(objectText(key))}, if a tick ran now: ${palette[colorOfVerdict(verdict.code)](verdict.code)}`,
     ...section(
       'Nothing is scheduling it',
       unscheduled
@@ -169,7 +213,7 @@ export function explainText(explanation: Explanation, options: TextOptions): str
       [...scheduler, ...ruleFacts(rules), ...retentionFacts(explanation.retention)],
       options,
     ),
-    ...section('So far', soFarFacts(explanation), options),
+    ...section('So far', runHistoryFacts(explanation), options),
     ...section('Latest events', eventFacts(explanation), options),
     ...section(`What a tick would do now, ${utcText(now)}`, tickFacts(explanation), options),
     ...section('Previous slots', previousFacts(explanation), options),

@@ -5,7 +5,7 @@ import { labelled } from '#render/plan/schedule-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
-export function healthSection(health: ScheduleHealth, now: Instant, options: TextOptions): string {
+export function healthSectionText(health: ScheduleHealth, now: Instant, options: TextOptions): string {
   const { state, message, cause, logs, verification, warnings = [] } = health;
   const line = (label: string, text: string | undefined, width = options.width): readonly string[] =>
     text ? [labelled(label, maskedText(text), { ...options, width })] : [];

@@ -7,7 +7,7 @@ import { localText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
-import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 
 interface Row {
   readonly schedule: ScheduleForecast;
@@ -69,7 +69,7 @@ export function nextSlotsText(
     .filter(({ slots }) => slots.length === 0)
     .map(({ key, why = '' }) => `No next slot for ${objectText(key)}: ${escapeText(why)}.`);
   const gap = listed.length > 0 && none.length > 0 ? [''] : [];
-  const missing = partText(options);
+  const missing = incompleteText(options);
   const end = missing === undefined ? [] : ['', missing];
   return `${[...listed, ...gap, ...none, ...end].join('\n')}\n`;
 }

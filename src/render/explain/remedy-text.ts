@@ -1,6 +1,6 @@
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import { wantedUntil } from '#core/slot/decide-slot.ts';
+import { slotDeadline } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
@@ -10,7 +10,7 @@ import { momentText } from '#render/text/moment-text.ts';
 function heldUntil(verdict: Verdict, { rules, timing }: Explanation): string {
   const { runs = [], slot } = verdict;
   const what = runs.length === 0 ? 'that is resolved' : `${listed(runs.map(escapeText))} ends`;
-  const until = slot === undefined ? undefined : wantedUntil(slot, rules);
+  const until = slot === undefined ? undefined : slotDeadline(slot, rules);
   const deadline = until === undefined ? '' : `; it expires after ${momentText(until, timing.zone)}`;
   return `it fires once ${what}${deadline}`;
 }
@@ -68,7 +68,7 @@ function change(verdict: Verdict, explanation: Explanation): string | undefined 
   }
 }
 
-export function wayOut(explanation: Explanation): readonly Fact[] {
+export function remedyFacts(explanation: Explanation): readonly Fact[] {
   const text = explanation.unscheduled ? undefined : change(explanation.verdict, explanation);
   return text === undefined ? [] : [{ label: 'hint', text }];
 }

@@ -6,15 +6,15 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { Level, LogLine } from '#render/log/log-line.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
+import type { LogLevel, LogLine } from './log-line.ts';
 
 type Owner = Pick<
   LogLine<'change'>,
   'schedule' | 'order' | 'policy' | 'verdict' | 'state' | 'reason' | 'slot' | 'lateSeconds'
 >;
 
-function levelOf(state: AppliedChange['state']): Level {
+function levelOf(state: AppliedChange['state']): LogLevel {
   switch (state) {
     case 'done':
     case 'unnecessary':

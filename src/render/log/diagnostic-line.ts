@@ -2,9 +2,9 @@ import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
-import type { Level, LogLine } from '#render/log/log-line.ts';
+import type { LogLevel, LogLine } from './log-line.ts';
 
-function levelOf(severity: Severity): Level {
+function levelOf(severity: Severity): LogLevel {
   switch (severity) {
     case 'error':
       return 'error';

@@ -1,7 +1,7 @@
 import { escapeJson } from '#render/text/json.ts';
 import type { LogLineDocument } from '#schemas/log-line-schema.ts';
 
-export type Level = LogLineDocument['level'];
+export type LogLevel = LogLineDocument['level'];
 
 /** A log line of this type, before its time is added. */
 export type LogLine<Type extends LogLineDocument['type']> = Omit<
@@ -9,9 +9,9 @@ export type LogLine<Type extends LogLineDocument['type']> = Omit<
   'time'
 >;
 
-export type AnyLine = LogLine<'tick'> | LogLine<'change'> | LogLine<'diagnostic'> | LogLine<'message'>;
+export type AnyLogLine = LogLine<'tick'> | LogLine<'change'> | LogLine<'diagnostic'> | LogLine<'message'>;
 
 /** Formats a JSON line with time, level and message first. Control characters are escaped. */
-export function lineText(time: string, { level, msg, ...rest }: AnyLine): string {
+export function formatLogLine(time: string, { level, msg, ...rest }: AnyLogLine): string {
   return `${escapeJson(JSON.stringify({ time, level, msg, ...rest }))}\n`;
 }

@@ -1,21 +1,21 @@
 import type { Lag } from '#analysis/telemetry/lag.ts';
 import { toLagDocument } from '#analysis/telemetry/lag-document.ts';
-import { isCompleted, type TickOutcome, type TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { isTickCompleted, type TickOutcome, type TickRecord } from '#analysis/telemetry/tick-record.ts';
 import { changeTable, finalVerdicts, orderTable, type Table } from '#analysis/telemetry/tick-totals.ts';
 import type { Severity } from '#core/model/diagnostic.ts';
 import {
-  ANSWER_CLASSES,
-  countAnswers,
   countRequests,
+  countResponses,
   REQUEST_VERBS,
+  RESPONSE_CLASSES,
   type Requests,
 } from '#core/model/requests.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { Level, LogLine } from '#render/log/log-line.ts';
 import { stateCountsText } from '#render/plan/order-counts-text.ts';
 import { verdictCounts } from '#render/plan/summary-text.ts';
+import type { LogLevel, LogLine } from './log-line.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -69,8 +69,8 @@ function nonZero(entries: readonly (readonly [string, number])[]): Counts {
 
 function requestPart(requests: Requests): Required<Pick<LogLine<'tick'>, 'requests'>> {
   const verbs = nonZero(REQUEST_VERBS.map((verb) => [verb, countRequests(requests, verb)]));
-  const answers = nonZero(ANSWER_CLASSES.map((answer) => [answer, countAnswers(requests, answer)]));
-  const throttled = countAnswers(requests, '429');
+  const answers = nonZero(RESPONSE_CLASSES.map((answer) => [answer, countResponses(requests, answer)]));
+  const throttled = countResponses(requests, '429');
   return { requests: { total: sumOf(verbs), verbs, answers, retries: requests.retries, throttled } };
 }
 
@@ -80,7 +80,7 @@ function lagPart(now: Instant | undefined, lag: Lag): Required<Pick<LogLine<'tic
   return { lag: { ...toLagDocument(lag), ...known } };
 }
 
-function levelOf(exitCode: number): Level {
+function levelOf(exitCode: number): LogLevel {
   if (exitCode === 0) return 'info';
   return exitCode === 3 ? 'warn' : 'error';
 }
@@ -135,7 +135,7 @@ export function tickLine(
     version,
     ...(now === undefined ? {} : { now: formatInstant(now) }),
     exitCode,
-    completed: isCompleted(record),
+    completed: isTickCompleted(record),
     ...(dryRun ? { dryRun } : {}),
     ...(shard === undefined ? {} : { shard }),
     ...(lag === undefined ? {} : lagPart(now, lag)),

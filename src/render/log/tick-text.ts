@@ -1,5 +1,5 @@
-import { PHASES, type TickRecord } from '#analysis/telemetry/tick-record.ts';
-import { countAnswers, countRequests, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
+import { TICK_PHASES, type TickRecord } from '#analysis/telemetry/tick-record.ts';
+import { countRequests, countResponses, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 
 function seconds(ms: number): string {
@@ -8,7 +8,7 @@ function seconds(ms: number): string {
 
 function requestText(requests: Requests): string {
   const total = REQUEST_VERBS.reduce((sum, verb) => sum + countRequests(requests, verb), 0);
-  const throttled = countAnswers(requests, '429');
+  const throttled = countResponses(requests, '429');
   return [
     plural(total, 'request'),
     ...(requests.retries === 0 ? [] : [`${grouped(requests.retries)} retried`]),
@@ -17,9 +17,9 @@ function requestText(requests: Requests): string {
 }
 
 /** Summarizes the timing of a tick. Returns undefined unless it sent requests and had changes. */
-export function tickText({ outcome, durations, requests }: TickRecord): string | undefined {
+export function tickTimingText({ outcome, durations, requests }: TickRecord): string | undefined {
   const { schedules = [], retention = [], works = [] } = outcome?.report ?? {};
   if (requests === undefined || schedules.length + retention.length + works.length === 0) return undefined;
-  const phases = PHASES.map((phase) => `${phase} ${seconds(durations[phase])}`).join(', ');
+  const phases = TICK_PHASES.map((phase) => `${phase} ${seconds(durations[phase])}`).join(', ');
   return `Took ${seconds(durations.total)}: ${phases}; ${requestText(requests)}.\n`;
 }

@@ -42,7 +42,7 @@ export function suspendedText(
 }
 
 /** Previews the next tick for a schedule that is about to be resumed. */
-export function resumingText(
+export function resumePreviewText(
   schedule: ScheduleChanges,
   view: VerdictView & { readonly now: Instant },
   options: TextOptions,

@@ -1,4 +1,4 @@
-import { inertLine } from './inert.ts';
+import { escapeCommentLine } from './inert.ts';
 
 function longestRun(text: string): number {
   return Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
@@ -6,7 +6,7 @@ function longestRun(text: string): number {
 
 /** Renders any text as inline code. `table` escapes pipes separately. */
 export function codeSpan(text: string): string {
-  const shown = inertLine(text);
+  const shown = escapeCommentLine(text);
   // Markdown has no empty code span.
   if (shown.trim() === '') return '`""`';
   const fence = '`'.repeat(longestRun(shown) + 1);
@@ -16,14 +16,14 @@ export function codeSpan(text: string): string {
 
 /** Inline code for use inside HTML, such as a `details` summary, where backticks have no effect. */
 export function htmlCode(text: string): string {
-  const shown = inertLine(text).replace(/[!-,.:-@[-`{-~]/g, (mark) => `&#${mark.codePointAt(0)};`);
+  const shown = escapeCommentLine(text).replace(/[!-,.:-@[-`{-~]/g, (mark) => `&#${mark.codePointAt(0)};`);
   return `<code>${shown}</code>`;
 }
 
 /** The fence is longer than any backtick run in the text, so the text cannot close it. */
 export function diffBlock(text: string): string {
   const lines = text.replace(/(?:\r\n|\n|\r)$/, '').split(/\r\n|\n|\r/);
-  const shown = lines.map(inertLine).join('\n');
+  const shown = lines.map(escapeCommentLine).join('\n');
   const fence = '`'.repeat(Math.max(3, longestRun(shown) + 1));
   return `${fence}diff\n${shown}\n${fence}\n`;
 }

@@ -1,5 +1,5 @@
 import { codeSpan } from './code.ts';
-import { inertLine } from './inert.ts';
+import { escapeCommentLine } from './inert.ts';
 
 /** Escapes for Markdown, tables and HTML. Entities work in every context, unlike backslashes. */
 const MARKUP: Readonly<Record<string, string>> = {
@@ -47,7 +47,7 @@ function asCode(word: string): string {
  * are shown as code.
  */
 export function escapeMarkdown(text: string): string {
-  return inertLine(text.trim())
+  return escapeCommentLine(text.trim())
     .replace(/\S+|\s+/g, (word) => (REFERENCE.test(word) ? asCode(word) : marked(word)))
     .replace(LINE_START, (start, digits: string | undefined, end: string | undefined) =>
       digits === undefined ? entityOf(start) : `${digits}${entityOf(end ?? '')}`,

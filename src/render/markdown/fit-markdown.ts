@@ -1,5 +1,5 @@
 import { grouped } from '#core/text/plural.ts';
-import { details } from './details.ts';
+import { collapsibleSection } from './details.ts';
 
 /** The section for one object. All fields are Markdown with fences and details closed. */
 export interface MarkdownSection {
@@ -140,7 +140,7 @@ export function fitMarkdown(comment: MarkdownComment, options: FitOptions = {}):
     pieces.map(({ full }) => (full === undefined ? 'brief' : 'full')),
   );
   const folded = (text: string): string =>
-    comment.fold === undefined || text === '' ? text : `${details(comment.fold, text)}\n`;
+    comment.fold === undefined || text === '' ? text : `${collapsibleSection(comment.fold, text)}\n`;
   const body = startOf(comment.head) + folded(whole.text) + (comment.foot ?? '');
   if (body.length <= limit) return { body: finish(body), shown: whole.shown };
   // An upper bound on the note's length.

@@ -1,11 +1,11 @@
-import type { MetricDefinition } from '#render/metrics/definitions.ts';
-import type { MetricFamily, Sample } from '#render/metrics/tick-metrics.ts';
+import type { MetricDefinition } from './definitions.ts';
+import type { MetricFamily, MetricSample } from './tick-metrics.ts';
 
 function labelText(value: string): string {
   return value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
 }
 
-function sampleLine({ name, labels }: MetricDefinition, sample: Sample): string {
+function sampleLine({ name, labels }: MetricDefinition, sample: MetricSample): string {
   const pairs = labels.map((label, index) => `${label}="${labelText(sample.labels[index] ?? '')}"`);
   return `${name}${pairs.length === 0 ? '' : `{${pairs.join(',')}}`} ${sample.value}\n`;
 }

@@ -1,4 +1,4 @@
-import type { OtlpRequest } from '#render/metrics/otlp.ts';
+import type { OtlpRequest } from './otlp.ts';
 
 /* A minimal protobuf encoder for `OtlpRequest`. Field numbers follow opentelemetry-proto v1. */
 

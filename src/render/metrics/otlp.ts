@@ -1,7 +1,7 @@
-import type { MetricFamily } from '#render/metrics/tick-metrics.ts';
+import type { MetricFamily } from './tick-metrics.ts';
 
 /** Resource attributes, such as `service.name`. */
-export type Attributes = Readonly<Record<string, string>>;
+export type ResourceAttributes = Readonly<Record<string, string>>;
 
 interface KeyValue {
   readonly key: string;
@@ -44,7 +44,7 @@ export function otlpRequest(
     resource,
     version,
     atMs,
-  }: { readonly resource: Attributes; readonly version: string; readonly atMs: number },
+  }: { readonly resource: ResourceAttributes; readonly version: string; readonly atMs: number },
 ): OtlpRequest {
   const timeUnixNano = `${Math.trunc(atMs)}000000`;
   const metrics = families.map(({ definition, samples }) => {

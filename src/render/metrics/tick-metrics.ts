@@ -1,17 +1,17 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { Lag } from '#analysis/telemetry/lag.ts';
 import {
-  type Durations,
-  isCompleted,
-  PHASES,
+  isTickCompleted,
   type SinkReport,
+  TICK_PHASES,
+  type TickDurations,
   type TickOutcome,
   type TickRecord,
 } from '#analysis/telemetry/tick-record.ts';
 import {
   CHANGE_VERBS,
   changeTable,
-  expiredSlots,
+  countExpiredSlots,
   finalVerdicts,
   orderTable,
   type Table,
@@ -19,20 +19,19 @@ import {
 } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
-import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
+import { REQUEST_VERBS, RESPONSE_CLASSES, type Requests } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { METRICS, type MetricDefinition } from '#render/metrics/definitions.ts';
-import { HEALTH_METRICS } from './definitions.ts';
+import { HEALTH_METRICS, METRICS, type MetricDefinition } from './definitions.ts';
 
 /** One series. Label values are in the order of the metric's label names. */
-export interface Sample {
+export interface MetricSample {
   readonly labels: readonly string[];
   readonly value: number;
 }
 
 export interface MetricFamily {
   readonly definition: MetricDefinition;
-  readonly samples: readonly Sample[];
+  readonly samples: readonly MetricSample[];
 }
 
 function single(definition: MetricDefinition, value: number): MetricFamily {
@@ -61,8 +60,8 @@ function table<Row extends string, Column extends string>(
   return pairs(definition, rows, columns, (row, column) => counts.get(row)?.get(column) ?? 0);
 }
 
-function durationFamily(durations: Durations): MetricFamily {
-  const samples = [...PHASES, 'total' as const].map((phase) => ({
+function durationFamily(durations: TickDurations): MetricFamily {
+  const samples = [...TICK_PHASES, 'total' as const].map((phase) => ({
     labels: [phase],
     value: durations[phase] / 1000,
   }));
@@ -71,7 +70,7 @@ function durationFamily(durations: Durations): MetricFamily {
 
 function outcomeFamilies(outcome: TickOutcome): readonly MetricFamily[] {
   const verdicts = finalVerdicts(outcome);
-  const expired = expiredSlots(verdicts);
+  const expired = countExpiredSlots(verdicts);
   const { kinds, orderKinds } = outcome;
   return [
     table(METRICS.schedules, kinds, VERDICT_CODES, verdictTable(verdicts)),
@@ -125,7 +124,7 @@ function notificationFamilies({ healthComplete, notifications = [] }: TickRecord
 function requestFamilies(requests: Requests): readonly MetricFamily[] {
   const { sent, retries } = requests;
   return [
-    pairs(METRICS.requests, REQUEST_VERBS, ANSWER_CLASSES, (verb, answer) => sent[verb][answer]),
+    pairs(METRICS.requests, REQUEST_VERBS, RESPONSE_CLASSES, (verb, answer) => sent[verb][answer]),
     single(METRICS.retries, retries),
   ];
 }
@@ -143,7 +142,7 @@ function lagFamilies(now: number, { lastCompleted, missedMinutes }: Lag): readon
 export function tickMetrics(record: TickRecord, at: number): readonly MetricFamily[] {
   const { exitCode, now, outcome, durations, requests, lag } = record;
   const families = [
-    ...(isCompleted(record) ? [single(METRICS.lastCompleted, at)] : []),
+    ...(isTickCompleted(record) ? [single(METRICS.lastCompleted, at)] : []),
     durationFamily(durations),
     ...(now === undefined || lag === undefined ? [] : lagFamilies(now, lag)),
     single(METRICS.exitCode, exitCode),

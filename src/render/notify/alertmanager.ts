@@ -1,11 +1,11 @@
 import type { AlertEvent } from '#analysis/notify/outbox.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import {
+  alertSubjectText,
   eventDocument,
   jsonRequest,
   type Notification,
   type SinkRequest,
-  subjectOf,
   summaryOf,
   untrackedText,
 } from './notification.ts';
@@ -31,7 +31,7 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
     return {
       labels: { alertname: 'MinutehandScheduleUnhealthy', ...source, group, kind, namespace, name },
       annotations: {
-        summary: `${subjectOf(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
+        summary: `${alertSubjectText(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
         description: [message, cause].filter(Boolean).join(': ') || reason,
         health,
         reason,

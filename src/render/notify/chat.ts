@@ -1,13 +1,13 @@
-import type { Ending } from '#analysis/notify/alerts.ts';
+import type { AlertEndReason } from '#analysis/notify/alerts.ts';
 import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
 import { grouped } from '#core/text/plural.ts';
 import {
+  alertSubjectText,
   type EventDocument,
   eventDocument,
   jsonRequest,
   type Notification,
   type SinkRequest,
-  subjectOf,
   summaryOf,
   untrackedText,
 } from './notification.ts';
@@ -15,7 +15,7 @@ import {
 /** Bytes for events, without the summary and footer. ntfy turns a message over 4,096 bytes into an attachment. */
 const EVENTS_BYTES = 3200;
 
-const ENDINGS: Readonly<Record<Ending, string>> = {
+const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
   recovered: 'recovered',
   suspended: 'was suspended',
   muted: 'was muted',
@@ -36,7 +36,7 @@ function headline({ status, health, reason, since, endedAt, missed }: EventDocum
 function eventText(event: EventDocument, quote: Quote): string {
   const { message, cause, logs, flapping, endedAt } = event;
   return [
-    `${quote(subjectOf(event))} ${headline(event)}${message ? `: ${quote(message)}` : ''}`,
+    `${quote(alertSubjectText(event))} ${headline(event)}${message ? `: ${quote(message)}` : ''}`,
     cause && `    Cause: ${quote(cause)}`,
     logs && `    Log: ${quote(logs)}`,
     flapping && endedAt === null && '    It is flapping, and recovers once it has been healthy for an hour.',

@@ -1,4 +1,4 @@
-import type { AlertEvent, Message } from '#analysis/notify/outbox.ts';
+import type { AlertEvent, NotificationMessage } from '#analysis/notify/outbox.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { grouped, plural } from '#core/text/plural.ts';
@@ -6,7 +6,7 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
-export interface Notification extends Message {
+export interface Notification extends NotificationMessage {
   readonly now: Instant;
   readonly cluster?: string | undefined;
   readonly shard?: Shard | undefined;
@@ -52,7 +52,7 @@ export function eventDocument(event: AlertEvent) {
 
 export type EventDocument = ReturnType<typeof eventDocument>;
 
-export function subjectOf({ kind, namespace, name }: EventDocument): string {
+export function alertSubjectText({ kind, namespace, name }: EventDocument): string {
   return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
 }
 

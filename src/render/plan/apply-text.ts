@@ -5,13 +5,13 @@ import { grouped, plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { TextOptions, Tone } from '#render/text/palette.ts';
-import { toneOfOrder } from './order-tone.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
+import { colorOfOrderState } from './order-tone.ts';
 import { labelled } from './schedule-text.ts';
-import { toneOf } from './verdict-text.ts';
+import { colorOfVerdict } from './verdict-text.ts';
 
 /** The last line of a server-side dry run. */
-export const NOTHING_STORED = 'This was a dry run: the server checked every write and stored none.\n';
+export const SERVER_DRY_RUN_FOOTER = 'This was a dry run: the server checked every write and stored none.\n';
 
 export interface ApplyTextOptions extends TextOptions {
   /** Also list successful changes. */
@@ -20,7 +20,7 @@ export interface ApplyTextOptions extends TextOptions {
   readonly dryRun?: boolean;
 }
 
-function toneOfState(state: AppliedChange['state']): Tone {
+function toneOfState(state: AppliedChange['state']): ColorRole {
   switch (state) {
     case 'done':
       return 'good';
@@ -88,10 +88,10 @@ function blockLines({ word, key, applied }: Block, options: ApplyTextOptions, al
 function blocksOf({ schedules, retention, works }: ApplyReport, { palette }: TextOptions): readonly Block[] {
   return [
     ...schedules.map(({ verdict: { code }, schedule: { key }, applied }) => {
-      return { word: palette[toneOf(code)](code), key, applied };
+      return { word: palette[colorOfVerdict(code)](code), key, applied };
     }),
     ...works.map(({ state, work: { key }, applied }) => {
-      return { word: palette[toneOfOrder(state)](state), key, applied };
+      return { word: palette[colorOfOrderState(state)](state), key, applied };
     }),
     ...retention.map(({ owner: { key }, applied }) => ({ word: palette.warning('prunes'), key, applied })),
   ];
@@ -108,7 +108,7 @@ function sum(report: ApplyReport, { dryRun = false }: ApplyTextOptions): string 
 }
 
 /** Renders the outcome of applying a change set. */
-export function applyText(report: ApplyReport, options: ApplyTextOptions): string {
+export function applyReportText(report: ApplyReport, options: ApplyTextOptions): string {
   const all = blocksOf(report, options);
   if (all.length === 0) return 'Nothing to do.\n';
   const blocks = all.flatMap((one) => blockLines(one, options, options.all === true));

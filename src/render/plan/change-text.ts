@@ -11,14 +11,14 @@ import type { KubeObject } from '#core/object/object.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { Tone } from '#render/text/palette.ts';
+import type { ColorRole } from '#render/text/palette.ts';
 import { conditionLines } from './condition-text.ts';
-import { diffText } from './diff-text.ts';
+import { fieldDiffText } from './diff-text.ts';
 
 /** A change as a symbol, a verb and lines of text. */
 export interface ChangeText {
   readonly label: string;
-  readonly tone: Tone;
+  readonly tone: ColorRole;
   readonly lines: readonly string[];
 }
 
@@ -88,7 +88,7 @@ export function changeText(change: Change | OrderChange): ChangeText {
           ...(change.precondition === undefined ? [objectText(change.key)] : []),
           ...diffs
             .filter(({ path }) => !/^\/status\/conditions(?:\/|$)/.test(path))
-            .map((diff) => diffText(diff, change.before, change.fields)),
+            .map((diff) => fieldDiffText(diff, change.before, change.fields)),
           ...conditionLines(change.before, change.fields),
         ],
       };

@@ -64,7 +64,7 @@ function readablePath(pointer: string, root: Json): string {
 }
 
 /** `lastScheduleTime: 2026-11-28T03:00:00Z → 2026-11-29T03:00:00Z`. */
-export function diffText(diff: FieldDiff, before: Json, after: Json): string {
+export function fieldDiffText(diff: FieldDiff, before: Json, after: Json): string {
   const path = readablePath(diff.path, diff.after === undefined ? { status: before } : { status: after });
   return `${path}: ${valueText(diff.before)} → ${valueText(diff.after)}`;
 }

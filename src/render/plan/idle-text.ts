@@ -7,7 +7,7 @@ import { momentText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { verdictCounts } from './summary-text.ts';
-import { hasNext, nextOf, nextText, toneOf, type VerdictView } from './verdict-text.ts';
+import { colorOfVerdict, hasNext, nextSlotOf, nextText, type VerdictView } from './verdict-text.ts';
 
 export interface IdleSchedule {
   readonly schedule: ScheduleChanges;
@@ -40,7 +40,7 @@ export function isIdle({ verdict, changes }: ScheduleChanges): boolean {
 }
 
 /** Like `isIdle`, but includes held and expired slots, which an earlier tick reported. */
-export function isQuiet(schedule: ScheduleChanges): boolean {
+export function hasNothingNew(schedule: ScheduleChanges): boolean {
   const { verdict, changes } = schedule;
   return (
     isIdle(schedule) || (changes.length === 0 && (verdict.code === 'held' || verdict.code === 'expired'))
@@ -65,7 +65,7 @@ function idleDetail(verdict: Verdict, view: VerdictView): string {
 }
 
 function soonest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
-  const at = ({ schedule }: IdleSchedule): number => nextOf(schedule.verdict) ?? Number.POSITIVE_INFINITY;
+  const at = ({ schedule }: IdleSchedule): number => nextSlotOf(schedule.verdict) ?? Number.POSITIVE_INFINITY;
   const first = idle.reduce<IdleSchedule | undefined>(
     (best, one) => (best === undefined || at(one) < at(best) ? one : best),
     undefined,
@@ -80,7 +80,7 @@ function nearest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
 
 /** Schedules with these verdicts are listed by name, not just counted. */
 function needsAttention(code: VerdictCode): boolean {
-  return ['warning', 'bad'].includes(toneOf(code));
+  return ['warning', 'bad'].includes(colorOfVerdict(code));
 }
 
 const MAX_NAMED = 5;
@@ -123,7 +123,8 @@ export function idleText(idle: readonly IdleSchedule[], limit: number, { palette
   const codeWidth = Math.max(...idle.map(({ schedule }) => schedule.verdict.code.length));
   const lines = idle.map(({ schedule, view }, index) => {
     const { verdict } = schedule;
-    const code = palette[toneOf(verdict.code)](verdict.code) + ' '.repeat(codeWidth - verdict.code.length);
+    const code =
+      palette[colorOfVerdict(verdict.code)](verdict.code) + ' '.repeat(codeWidth - verdict.code.length);
     return `${code}  ${(names[index] ?? '').padEnd(nameWidth)}  ${idleDetail(verdict, view)}`.trimEnd();
   });
   return lines.join('\n');

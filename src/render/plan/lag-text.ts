@@ -1,11 +1,11 @@
-import type { Lag, Minutes } from '#analysis/telemetry/lag.ts';
+import type { Lag, MinuteRange } from '#analysis/telemetry/lag.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { utcText } from '#render/text/moment-text.ts';
 
 /** Omits the date if both times are on the same day. */
-function minutesText({ first, last }: Minutes): string {
+function minutesText({ first, last }: MinuteRange): string {
   const [begin, end] = [formatInstant(first), formatInstant(last)];
   const clock = (text: string): string => text.slice(11, 16);
   if (first === last) return `${clock(begin)} UTC`;

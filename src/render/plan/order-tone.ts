@@ -1,7 +1,7 @@
 import type { OrderState } from '#core/kind/driver.ts';
-import type { Tone } from '#render/text/palette.ts';
+import type { ColorRole } from '#render/text/palette.ts';
 
-export function toneOfOrder(state: OrderState): Tone {
+export function colorOfOrderState(state: OrderState): ColorRole {
   switch (state) {
     case 'started':
     case 'succeeded':

@@ -1,5 +1,5 @@
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import { idleCountLines, isQuiet } from './idle-text.ts';
+import { hasNothingNew, idleCountLines } from './idle-text.ts';
 import { orderCountsText } from './order-counts-text.ts';
 import { zoneOf } from './plan-text.ts';
 
@@ -8,7 +8,7 @@ export function quietText(plan: Pick<Reconciliation, 'changeSet' | 'entries' | '
   const { schedules, retention, works, now } = plan.changeSet;
   // Waiting and running orders were reported when they entered that state.
   if (works.some(({ changes }) => changes.length > 0)) return undefined;
-  if (retention.length > 0 || !schedules.every(isQuiet)) return undefined;
+  if (retention.length > 0 || !schedules.every(hasNothingNew)) return undefined;
   const orders = orderCountsText(plan.works.values());
   if (schedules.length === 0) return orders === undefined ? undefined : `Nothing to do for ${orders}.\n`;
   const idle = schedules.map((schedule) => ({ schedule, view: { now, zone: zoneOf(plan, schedule) } }));

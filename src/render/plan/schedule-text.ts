@@ -2,17 +2,22 @@ import type { OrderChanges, RetentionChanges, ScheduleChanges } from '#core/chan
 import type { Change, OrderChange } from '#core/model/change.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { TextOptions, Tone } from '#render/text/palette.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { changeText } from './change-text.ts';
-import { toneOfOrder } from './order-tone.ts';
-import { hasNext, nextText, toneOf, type VerdictView, verdictFacts } from './verdict-text.ts';
+import { colorOfOrderState } from './order-tone.ts';
+import { colorOfVerdict, hasNext, nextText, type VerdictView, verdictFacts } from './verdict-text.ts';
 
 const INDENT = '    ';
 const LABEL = 16;
 
 /** Only the label is coloured, so that escape sequences do not affect wrapping. */
-export function labelled(label: string, text: string, options: TextOptions, tone: Tone = 'faint'): string {
+export function labelled(
+  label: string,
+  text: string,
+  options: TextOptions,
+  tone: ColorRole = 'faint',
+): string {
   const padded = `${INDENT}${label.padEnd(LABEL)}`;
   const plain = hanging(padded, text, options.width);
   return INDENT + options.palette[tone](label) + plain.slice(INDENT.length + label.length);
@@ -20,7 +25,7 @@ export function labelled(label: string, text: string, options: TextOptions, tone
 
 function headingText({ verdict, key }: ScheduleChanges, { palette }: TextOptions): string {
   const reason = verdict.reason === undefined ? '' : ` (${escapeText(verdict.reason)})`;
-  return `${palette[toneOf(verdict.code)](verdict.code)}  ${palette.strong(objectText(key))}${reason}`;
+  return `${palette[colorOfVerdict(verdict.code)](verdict.code)}  ${palette.strong(objectText(key))}${reason}`;
 }
 
 function changeLines(changes: readonly (Change | OrderChange)[], options: TextOptions): readonly string[] {
@@ -43,7 +48,7 @@ export function orderChangesText(
 ): string {
   const { palette } = options;
   const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
-  const heading = `${palette[toneOfOrder(state)](state)}  ${palette.strong(objectText(key))}${why}`;
+  const heading = `${palette[colorOfOrderState(state)](state)}  ${palette.strong(objectText(key))}${why}`;
   const facts = detail === undefined ? [] : [labelled('because', escapeText(detail), options)];
   return [heading, ...facts, ...changeLines(changes, options)].join('\n');
 }

@@ -1,8 +1,8 @@
-import type { Counts, OrderCounts } from '#core/change/change-set.ts';
+import type { ChangeCounts, OrderCounts } from '#core/change/change-set.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { grouped, plural } from '#core/text/plural.ts';
-import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { orderCountsText } from './order-counts-text.ts';
 
 /** Verdicts that need attention come first. */
@@ -40,7 +40,7 @@ function writesText({
   annotations = 0,
   statuses,
   events,
-}: Counts): string | undefined {
+}: ChangeCounts): string | undefined {
   const { releases = 0, ...more }: Partial<OrderCounts> = works ?? {};
   const created = creates + (more.creates ?? 0);
   const deleted = deletes + (more.deletes ?? 0);
@@ -71,7 +71,7 @@ export function summaryText(
   const orders = eventCount === undefined ? '' : ` ${eventCount}.`;
   const verdicts = `${plural(schedules.length, 'schedule')}${sums === '' ? '' : ': '}${sums}.${orders}`;
   const writes = writesText(counts);
-  const missing = partText(options);
+  const missing = incompleteText(options);
   const end = missing === undefined ? '' : `\n${missing}`;
   if (writes === undefined) return `${verdicts}\nNo changes.${end}`;
   const unchanged = schedules.filter(({ changes }) => changes.length === 0).length;

@@ -6,7 +6,7 @@ import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
-import type { Tone } from '#render/text/palette.ts';
+import type { ColorRole } from '#render/text/palette.ts';
 
 /** Context for formatting a verdict's times. */
 export interface VerdictView {
@@ -21,7 +21,7 @@ export interface Fact {
   readonly text: string;
 }
 
-export function toneOf(code: VerdictCode): Tone {
+export function colorOfVerdict(code: VerdictCode): ColorRole {
   switch (code) {
     case 'fired':
       return 'good';
@@ -46,7 +46,7 @@ export function toneOf(code: VerdictCode): Tone {
 
 /** Formats the next slot and the time until it, or states that there is none. */
 export function nextText(verdict: Verdict, view: VerdictView): string {
-  const next = nextOf(verdict);
+  const next = nextSlotOf(verdict);
   if (next === undefined) return 'none';
   const until = verdict.nextUntil ?? verdict.foreseen?.nextUntil;
   if (until !== undefined) {
@@ -148,6 +148,6 @@ export function hasNext(code: VerdictCode): boolean {
   }
 }
 
-export function nextOf(verdict: Verdict): Instant | undefined {
+export function nextSlotOf(verdict: Verdict): Instant | undefined {
   return verdict.next ?? verdict.foreseen?.next;
 }

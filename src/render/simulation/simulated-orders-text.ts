@@ -1,4 +1,4 @@
-import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
+import type { OrderSummary } from '#analysis/simulation/orders/order-recorder.ts';
 import { orderTotals } from '#analysis/simulation/orders/order-totals.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -6,12 +6,12 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { partRows } from './part-rows.ts';
+import { podChartLines } from './pod-chart.ts';
 
 /** Maximum Jobs shown individually. */
 const MAX_ORDERS = 10;
 
-function countText({ parts, restarts, waits }: Pick<OrderAccount, 'parts' | 'restarts' | 'waits'>): string {
+function countText({ parts, restarts, waits }: Pick<OrderSummary, 'parts' | 'restarts' | 'waits'>): string {
   const { started, succeeded, failed, stopped, running } = parts;
   return [
     `${plural(started, 'pod')} started`,
@@ -26,7 +26,7 @@ function countText({ parts, restarts, waits }: Pick<OrderAccount, 'parts' | 'res
   ].join(', ');
 }
 
-function totalLine(orders: readonly OrderAccount[]): string {
+function totalLine(orders: readonly OrderSummary[]): string {
   const totals = orderTotals(orders);
   const ends = [
     `${grouped(totals.succeeded)} succeeded`,
@@ -37,7 +37,7 @@ function totalLine(orders: readonly OrderAccount[]): string {
   return `${plural(totals.orders, 'managed Job')}: ${ends.join(', ')}; ${countText(totals)}`;
 }
 
-function headLine(order: OrderAccount, { palette }: TextOptions): string {
+function headLine(order: OrderSummary, { palette }: TextOptions): string {
   const { key, state, outcome, reason, detail, decidedAt, endedAt, deletedAt } = order;
   const word = outcome ?? state;
   const tone = word === 'succeeded' ? palette.good : word === 'failed' ? palette.bad : palette.warning;
@@ -51,8 +51,8 @@ function headLine(order: OrderAccount, { palette }: TextOptions): string {
 }
 
 /** Selects standalone Jobs, then failed Jobs, in order of appearance. */
-function ordersToShow(orders: readonly OrderAccount[]): readonly OrderAccount[] {
-  const rank = ({ schedule, outcome }: OrderAccount): number =>
+function ordersToShow(orders: readonly OrderSummary[]): readonly OrderSummary[] {
+  const rank = ({ schedule, outcome }: OrderSummary): number =>
     schedule === undefined ? 0 : outcome === 'failed' ? 1 : 2;
   const first = new Set([...orders].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_ORDERS));
   return orders.filter((order) => first.has(order));
@@ -60,8 +60,8 @@ function ordersToShow(orders: readonly OrderAccount[]): readonly OrderAccount[] 
 
 /** Renders the results of managed Jobs, with charts of their pods. */
 export function simulatedOrderLines(
-  orders: readonly OrderAccount[],
-  options: TextOptions & Pick<{ until: OrderAccount['seen'] }, 'until'>,
+  orders: readonly OrderSummary[],
+  options: TextOptions & Pick<{ until: OrderSummary['seen'] }, 'until'>,
 ): readonly string[] {
   if (orders.length === 0) return [];
   const shown = ordersToShow(orders);
@@ -72,7 +72,7 @@ export function simulatedOrderLines(
       '',
       headLine(order, options),
       `  ${countText(order)}`,
-      ...partRows(order, options).map((line) => `  ${line}`),
+      ...podChartLines(order, options).map((line) => `  ${line}`),
     ]),
     ...(left === 0
       ? []

@@ -1,6 +1,6 @@
 import type { ScheduleSimulation, Simulation } from '#analysis/simulation/simulate.ts';
 import type { SimulationDocument, SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
-import type { HeldTime, MissedSlots, Moments, OutcomeCode } from '#analysis/simulation/tally.ts';
+import type { HeldTime, MissedSlots, OutcomeCode, TimeSeriesSummary } from '#analysis/simulation/tally.ts';
 import { type SimulationTotals, simulationTotals } from '#analysis/simulation/totals.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -11,7 +11,7 @@ import { isUtc, localText, momentText, utcText } from '#render/text/moment-text.
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
-import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { simulatedOrderLines } from './simulated-orders-text.ts';
 
 export interface SimulationTextOptions extends TextOptions, UnreadOptions {
@@ -109,7 +109,7 @@ function endsText(schedules: readonly ScheduleSimulation[], outcome: SimulationD
     : `runs of managed Jobs end with their pods, every other run ${end}`;
 }
 
-function gapText({ count, longestGap }: Moments): string {
+function gapText({ count, longestGap }: TimeSeriesSummary): string {
   if (longestGap !== undefined) return spanText(longestGap.until - longestGap.from);
   return count === 0 ? 'never' : 'once';
 }
@@ -247,7 +247,7 @@ function onlyJobs(
   options: SimulationTextOptions,
 ): string {
   if (jobs.length === 0) return `${noneText(options)}\n`;
-  const part = partText(options);
+  const part = incompleteText(options);
   return `${[
     options.palette.strong(`${spanText(until - from)} from ${utcText(from)}, a tick every minute`),
     ...jobs,
@@ -264,7 +264,7 @@ export function simulationText(simulation: Simulation, options: SimulationTextOp
   const [head = '', ...lines] = table(HEAD, schedules.map(row));
   const missed = schedules.flatMap(missedLines);
   const remarks = remarkLines(schedules, options);
-  const part = partText(options);
+  const part = incompleteText(options);
   return `${[
     palette.strong(
       `${plural(schedules.length, 'schedule')}, ${spanText(until - from)} from ${utcText(from)}, a tick every minute; ${endsText(schedules, options.outcome)}`,

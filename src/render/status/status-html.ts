@@ -4,18 +4,18 @@ import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
+import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { healthBadge } from '#render/timeline/health-section.ts';
 import { pageHead } from '#render/timeline/page-head.ts';
-import { causeOf, HEALTH_TONES } from './status-table.ts';
+import { escapedCauseAndLogs, HEALTH_COLORS } from './status-table.ts';
 
 const MAX_RUNS = 10;
 const MARKS = { succeeded: ['good', '✓'], failed: ['bad', '✕'], active: ['accent', '…'] } as const;
 
 function safe(text: string): string {
-  return markup(maskedText(text));
+  return encodeEntities(maskedText(text));
 }
 
 function mark(outcome: RecentRun['outcome'], label: string): string {
@@ -39,13 +39,13 @@ function moment(at: Instant | undefined, now: Instant): string {
 
 function details(row: ScheduleHealth, now: Instant): readonly string[] {
   const { reason, message, since, verification, warnings = [] } = row;
-  const { cause, logs } = causeOf(row);
+  const { cause, logs } = escapedCauseAndLogs(row);
   const began = since === undefined ? '' : ` <span class="muted date">since ${utcText(since)}</span>`;
   const isObvious = reason === 'Succeeded' || reason === 'Suspended';
   return [
     ...(isObvious ? [] : [field('Status', `${safe(message)}${began && ','}${began}`)]),
-    ...(cause === undefined ? [] : [field('Cause', `<samp>${markup(cause)}</samp>`)]),
-    ...(logs === undefined ? [] : [field('Logs', `<code>${markup(logs)}</code>`)]),
+    ...(cause === undefined ? [] : [field('Cause', `<samp>${encodeEntities(cause)}</samp>`)]),
+    ...(logs === undefined ? [] : [field('Logs', `<code>${encodeEntities(logs)}</code>`)]),
     ...warnings.map((one) => field('Warning', `<span class="warning">${safe(one)}</span>`)),
     ...(verification === undefined
       ? []
@@ -75,7 +75,7 @@ export function statusHtml({ rows, now, complete }: HealthReport): string {
     rows.length === 0 ? 'No schedules found' : `${unhealthy} of ${plural(rows.length, 'schedule')} unhealthy`;
   const totals = countHealth(rows);
   const counts = [...new Set(rows.map(({ state }) => state))].map(
-    (state) => `<li class="health-${HEALTH_TONES[state]}"><b>${totals[state]}</b> ${state}</li>`,
+    (state) => `<li class="health-${HEALTH_COLORS[state]}"><b>${totals[state]}</b> ${state}</li>`,
   );
   const incomplete =
     '<p class="warning incomplete" role="alert">This report is incomplete. Some input could not be read, so schedules may be missing. See the error output of the command.</p>';

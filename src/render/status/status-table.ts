@@ -1,11 +1,9 @@
-import type { HealthState, ScheduleHealth } from '#analysis/health/health.ts';
-import { countHealth, isUnhealthy } from '#analysis/health/health.ts';
+import { countHealth, type HealthState, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { HealthReport } from '#analysis/health/status-document.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
@@ -13,11 +11,11 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { TextOptions, Tone } from '#render/text/palette.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
 
-export const HEALTH_TONES: Readonly<Record<HealthState, Tone>> = {
+export const HEALTH_COLORS: Readonly<Record<HealthState, ColorRole>> = {
   invalid: 'bad',
   stuck: 'bad',
   overdue: 'bad',
@@ -59,7 +57,7 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
 }
 
 /** Safe for a terminal. */
-export function causeOf({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
+export function escapedCauseAndLogs({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
   return { cause: cause && maskedText(cause), logs: logs && escapeText(logs) };
 }
 
@@ -79,9 +77,9 @@ export function statusText(report: HealthReport, { palette, width }: TextOptions
     rows.map((row) => healthCells(row, now)),
   );
   const colored = rows.flatMap((row, index) => {
-    const { cause, logs } = causeOf(row);
+    const { cause, logs } = escapedCauseAndLogs(row);
     return [
-      lines[index]?.replace(row.state, palette[HEALTH_TONES[row.state]](row.state)),
+      lines[index]?.replace(row.state, palette[HEALTH_COLORS[row.state]](row.state)),
       ...(cause ? [hanging('    cause: ', cause, width)] : []),
       // A wrapped command cannot be pasted.
       ...(logs ? [`    logs:  ${logs}`] : []),
@@ -109,7 +107,7 @@ export function statusMarkdown(report: HealthReport): string {
           rows,
         )}`;
   const causes = report.rows.flatMap((row) => {
-    const { cause, logs } = causeOf(row);
+    const { cause, logs } = escapedCauseAndLogs(row);
     const lines = Object.entries({ Cause: cause, Logs: logs }).flatMap(([label, text]) =>
       text ? `  - ${label}: ${codeSpan(text)}\n` : [],
     );

@@ -11,7 +11,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 const NO_CHARACTER = /[\ufffe\uffff]/g;
 
 /** Escapes the result of `escapeText` for HTML or XML content and quoted attributes. */
-export function markup(safe: string): string {
+export function encodeEntities(safe: string): string {
   return safe
     .replace(NO_CHARACTER, (character) => `\\u${character.charCodeAt(0).toString(16)}`)
     .replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
@@ -19,5 +19,5 @@ export function markup(safe: string): string {
 
 /** Escapes untrusted text for HTML or XML. */
 export function escapeMarkup(text: string): string {
-  return markup(escapeText(text));
+  return encodeEntities(escapeText(text));
 }

@@ -8,14 +8,14 @@ export interface Palette {
   readonly accent: (text: string) => string;
 }
 
-export type Tone = keyof Palette;
+export type ColorRole = keyof Palette;
 
 function same(text: string): string {
   return text;
 }
 
 /** Without a terminal, or with NO_COLOR. */
-export const PLAIN: Palette = {
+export const PLAIN_PALETTE: Palette = {
   strong: same,
   faint: same,
   good: same,
@@ -29,7 +29,7 @@ function style(on: number, off: number): (text: string) => string {
 }
 
 /** Uses only the eight basic ANSI colours. */
-export const ANSI: Palette = {
+export const ANSI_PALETTE: Palette = {
   strong: style(1, 22),
   faint: style(2, 22),
   good: style(32, 39),
@@ -44,4 +44,4 @@ export interface TextOptions {
   readonly width: number;
 }
 
-export const DEFAULT_TEXT: TextOptions = { palette: PLAIN, width: 100 };
+export const DEFAULT_TEXT: TextOptions = { palette: PLAIN_PALETTE, width: 100 };

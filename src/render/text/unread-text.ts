@@ -10,6 +10,6 @@ export function noneText({ failedReads = false }: UnreadOptions): string {
 }
 
 /** The footer for an incomplete report. */
-export function partText({ failedReads = false }: UnreadOptions): string | undefined {
+export function incompleteText({ failedReads = false }: UnreadOptions): string | undefined {
   return failedReads ? 'Some input could not be read, so this report is incomplete.' : undefined;
 }

@@ -1,10 +1,10 @@
 import type { CalendarDay } from '#analysis/timeline/days.ts';
 import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
-import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
+import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
 import { dayParts, dayText } from './day-text.ts';
 import { healthBadge } from './health-section.ts';
-import { pieceSlots } from './piece-text.ts';
-import { nameText, remarks, timingText, whyText } from './row-text.ts';
+import { slotCountOfMark } from './mark-text.ts';
+import { namespacedNameText, noSlotReasonText, scheduleNotes, timingText } from './row-text.ts';
 
 function dayHead(day: CalendarDay, today: number): string {
   const { date, weekday, day: number, month } = dayParts(day);
@@ -20,24 +20,24 @@ function rowHead(row: TimelineRow): string {
   const { key, health, observed } = row;
   const badges = ` ${health.state === 'unknown' && health.reason !== 'Unreadable' ? '' : healthBadge(health)}${observed ? badge('observed') : ''}`;
   const timing = timingText(row);
-  const when = timing === '' ? '' : `<span class="when">${markup(timing)}</span>`;
+  const when = timing === '' ? '' : `<span class="when">${encodeEntities(timing)}</span>`;
   const notes = row.why === undefined ? row.notes : [];
   const shownItems = notes.map((text) => `<span class="note">${escapeMarkup(text)}</span>`);
   return (
     `<th scope="row"><span class="kind">${escapeMarkup(key.kind)}</span> ` +
-    `<span class="name">${markup(nameText(key)).replace('/', '/<wbr>')}</span>${badges}${when}${shownItems.join('')}</th>`
+    `<span class="name">${encodeEntities(namespacedNameText(key)).replace('/', '/<wbr>')}</span>${badges}${when}${shownItems.join('')}</th>`
   );
 }
 
 /** Cells contain slot counts. The page's script draws the marks. */
 function cells(row: TimelineRow): string {
   if (row.why !== undefined) {
-    const text = [whyText(row), ...remarks(row)].map(markup).join('; ');
+    const text = [noSlotReasonText(row), ...scheduleNotes(row)].map(encodeEntities).join('; ');
     return `<td class="why" colspan="${row.days.length}">${text}</td>`;
   }
   return row.days
     .map((pieces) => {
-      const count = pieces.reduce((sum, piece) => sum + pieceSlots(piece), 0);
+      const count = pieces.reduce((sum, piece) => sum + slotCountOfMark(piece), 0);
       return count === 0 ? '<td>' : `<td>${count}`;
     })
     .join('');

@@ -1,13 +1,13 @@
 import { type CalendarDay, secondOfDay } from '#analysis/timeline/days.ts';
-import type { Piece, SlotBand } from '#analysis/timeline/pieces.ts';
+import type { SlotBand, TimelineMark } from '#analysis/timeline/marks.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
-import { pieceLook } from './piece-text.ts';
-import { heaviest, type SlotLook } from './slot-words.ts';
+import { styleOfMark } from './mark-text.ts';
+import { mostImportantStyle, type SlotStyle } from './slot-styles.ts';
 
 /** One character position in a text timeline. */
 export interface DayCell {
-  readonly looks: readonly SlotLook[];
+  readonly looks: readonly SlotStyle[];
   readonly count: number;
   /** The cell is within the range of a slot whose exact time is unknown. */
   readonly ranged: boolean;
@@ -26,23 +26,23 @@ function bandSlots({ slot, last, count }: SlotBand): readonly Instant[] {
 
 /** Divides a schedule's day into `width` cells of equal local time. */
 export function dayCells(
-  pieces: readonly Piece[],
+  pieces: readonly TimelineMark[],
   { from, end }: CalendarDay,
   { zone, width }: { readonly zone: Zone; readonly width: number },
 ): readonly DayCell[] {
   const cells: DayCell[] = Array.from({ length: width }, () => NOTHING);
   const placeOf = (at: Instant): number =>
     Math.min(width - 1, Math.floor((secondOfDay(zone, at) * width) / DAY));
-  const put = (index: number, look: SlotLook, ranged: boolean): void => {
+  const put = (index: number, look: SlotStyle, ranged: boolean): void => {
     const { looks, count, ranged: was } = cells[index] ?? NOTHING;
     cells[index] = { looks: [...looks, look], count: count + 1, ranged: was || ranged };
   };
-  const fill = (start: Instant, until: Instant, look: SlotLook): void => {
+  const fill = (start: Instant, until: Instant, look: SlotStyle): void => {
     const last = until >= end ? width - 1 : placeOf(until);
     for (let index = placeOf(start); index <= last; index += 1) put(index, look, true);
   };
   for (const piece of pieces) {
-    const look = pieceLook(piece);
+    const look = styleOfMark(piece);
     switch (piece.shape) {
       case 'mark':
         if (piece.until === undefined) put(placeOf(piece.slot), look, false);
@@ -63,10 +63,10 @@ export function dayCells(
 /** Returns an outcome letter, a slot count, `#` for ten or more, or `~` within a range. */
 export function cellText({ looks, count, ranged }: DayCell): {
   readonly character: string;
-  readonly tone: SlotLook['tone'];
+  readonly tone: SlotStyle['tone'];
 } {
   if (count === 0) return { character: '·', tone: 'faint' };
-  const { letter, tone, weight } = heaviest(looks);
+  const { letter, tone, weight } = mostImportantStyle(looks);
   if (ranged) return { character: '~', tone };
   if (count === 1 || weight > ORDINARY) return { character: letter, tone };
   return { character: count > 9 ? '#' : String(count), tone };

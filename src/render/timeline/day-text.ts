@@ -31,7 +31,7 @@ export function dayText(of: Pick<CalendarDay, 'number'>): string {
 }
 
 /** `Mon 30 Nov 2026 to Sun 6 Dec 2026`, or the one day. */
-export function daysText(days: readonly Pick<CalendarDay, 'number'>[]): string {
+export function dayRangeText(days: readonly Pick<CalendarDay, 'number'>[]): string {
   const first = days[0];
   const last = days.at(-1);
   if (first === undefined || last === undefined) return 'empty window';

@@ -1,26 +1,25 @@
 import { worstFirst } from '#analysis/health/assess.ts';
-import type { ScheduleHealth } from '#analysis/health/health.ts';
-import { isUnhealthy } from '#analysis/health/health.ts';
+import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { Timeline } from '#analysis/timeline/timeline.ts';
-import { HEALTH_COLUMNS, HEALTH_TONES, healthCells, healthSummary } from '#render/status/status-table.ts';
-import { markup } from '#render/text/escape-markup.ts';
+import { HEALTH_COLORS, HEALTH_COLUMNS, healthCells, healthSummary } from '#render/status/status-table.ts';
+import { encodeEntities } from '#render/text/escape-markup.ts';
 import type { UnreadOptions } from '#render/text/unread-text.ts';
 
 const MAX_ROWS = 50;
 
 export function healthBadge({ state }: ScheduleHealth): string {
-  return `<span class="badge health-${HEALTH_TONES[state]}">${state}</span>`;
+  return `<span class="badge health-${HEALTH_COLORS[state]}">${state}</span>`;
 }
 
 /** Renders the health totals and a table of unhealthy schedules, as the `status` command shows them. */
-export function healthSection({ rows, now }: Timeline, { failedReads }: UnreadOptions): string {
+export function healthSectionHtml({ rows, now }: Timeline, { failedReads }: UnreadOptions): string {
   if (rows.length === 0) return '';
   const all = worstFirst(rows.map(({ health }) => health));
   const unhealthy = all.filter(({ state }) => isUnhealthy(state));
   const lines = unhealthy.slice(0, MAX_ROWS).map((row) => {
     const cells = healthCells(row, now)
       .slice(1)
-      .map((cell) => `<td>${markup(cell)}</td>`);
+      .map((cell) => `<td>${encodeEntities(cell)}</td>`);
     return `<tr><td>${healthBadge(row)}</td>${cells.join('')}</tr>`;
   });
   const more = unhealthy.length > MAX_ROWS ? `: the first ${MAX_ROWS}; minutehand status lists all` : '';

@@ -1,8 +1,8 @@
-import type { Peak } from '#analysis/timeline/starts.ts';
+import type { StartPeak } from '#analysis/timeline/starts.ts';
 import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { plural } from '#core/text/plural.ts';
-import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
-import { heatLevel, LEVELS } from './heat-level.ts';
+import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
+import { HEAT_MAP_LEVELS, heatLevel } from './heat-level.ts';
 import { peakDay, peakMinute, peakSchedules } from './starts-text.ts';
 
 function twoDigits(value: number): string {
@@ -14,7 +14,7 @@ function range(length: number): readonly number[] {
 }
 
 /** Starts per minute of the day: a row for each hour, a column for each minute. */
-export function heatTable({ starts, zone }: Timeline): string {
+export function heatMapTable({ starts, zone }: Timeline): string {
   const head = range(60).map((minute) => `<th scope="col"><span>${twoDigits(minute)}</span></th>`);
   const lines = range(24).map((hour) => {
     const cells = range(60).map((minute) => {
@@ -35,21 +35,21 @@ ${lines.join('\n')}
 }
 
 /** The heat map's legend. */
-export function heatScale({ starts }: Timeline): string {
+export function heatMapLegend({ starts }: Timeline): string {
   if (starts.most === 0) return '';
-  const levels = range(LEVELS).map((index) => `<i class="h${index + 1}"></i>`);
+  const levels = range(HEAT_MAP_LEVELS).map((index) => `<i class="h${index + 1}"></i>`);
   return `<p class="scale" aria-hidden="true">1 ${levels.join('')} ${starts.most}</p>`;
 }
 
-function peakRow(peak: Peak, timeline: Timeline): string {
+function peakRow(peak: StartPeak, timeline: Timeline): string {
   return (
     `<tr><th scope="row">${peakMinute(peak)}</th><td class="number">${peak.most}</td>` +
-    `<td>${markup(peakDay(peak, timeline))}</td><td class="number">${peak.total}</td>` +
-    `<td class="objects">${markup(peakSchedules(peak))}</td></tr>`
+    `<td>${encodeEntities(peakDay(peak, timeline))}</td><td class="number">${peak.total}</td>` +
+    `<td class="objects">${encodeEntities(peakSchedules(peak))}</td></tr>`
   );
 }
 
-export function peakTable(timeline: Timeline): string {
+export function busiestMinutesTable(timeline: Timeline): string {
   const { peaks } = timeline.starts;
   if (peaks.length === 0) return '';
   return `<table id="peaks">

@@ -1,11 +1,11 @@
-import type { Piece, SlotMark } from '#analysis/timeline/pieces.ts';
+import type { SlotMark, TimelineMark } from '#analysis/timeline/marks.ts';
 import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { offsetAt, transitionsBetween, type Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapeJson } from '#render/text/json.ts';
-import { pieceDetail, pieceLook } from './piece-text.ts';
-import { LOOKS } from './slot-words.ts';
+import { markDetailText, styleOfMark } from './mark-text.ts';
+import { SLOT_STYLES } from './slot-styles.ts';
 
 /*
  * A compact slot for the page's script: [time, look, text index or -1, range end, band size, jitter]. Times
@@ -75,14 +75,14 @@ export function pageData(timeline: Timeline): PageData {
   const zoneIndex = indexer(zones);
   zoneIndex(timeline.zone);
   const since = (at: Instant): number => at - from;
-  const lookIndex = new Map(LOOKS.map((look, index) => [look.id, index]));
-  const textOf = (piece: Piece, row: TimelineRow): number => {
+  const lookIndex = new Map(SLOT_STYLES.map((look, index) => [look.id, index]));
+  const textOf = (piece: TimelineMark, row: TimelineRow): number => {
     // Jitter is stored as a number, because a distinct string per slot would bloat the page.
-    const detail = pieceDetail(piece.shape === 'mark' ? withoutBase(piece) : piece, row);
+    const detail = markDetailText(piece.shape === 'mark' ? withoutBase(piece) : piece, row);
     return detail === '' ? -1 : textIndex(detail);
   };
-  const toPiece = (piece: Piece, row: TimelineRow, day: Instant): PieceData => {
-    const look = lookIndex.get(pieceLook(piece).id) ?? 0;
+  const toPiece = (piece: TimelineMark, row: TimelineRow, day: Instant): PieceData => {
+    const look = lookIndex.get(styleOfMark(piece).id) ?? 0;
     const text = textOf(piece, row);
     switch (piece.shape) {
       case 'mark':
@@ -103,7 +103,7 @@ export function pageData(timeline: Timeline): PageData {
     from,
     now: since(now),
     zones: zones.map((zone) => zoneData(zone, timeline)),
-    looks: LOOKS.map(({ id, symbol, label, tone }) => [id, symbol, label, tone]),
+    looks: SLOT_STYLES.map(({ id, symbol, label, tone }) => [id, symbol, label, tone]),
     texts,
     days: days.map((day) => [since(day.from), since(day.end)]),
     rows: rowData,
@@ -114,7 +114,7 @@ export function pageData(timeline: Timeline): PageData {
 }
 
 /** Escapes JSON so that it cannot close a script element or open a comment. */
-export function inertJson(value: unknown): string {
+export function scriptSafeJson(value: unknown): string {
   return escapeJson(JSON.stringify(value)).replace(
     /[<>&]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

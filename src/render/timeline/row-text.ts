@@ -6,7 +6,7 @@ import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
 /** `harbor/nightly`, safe to print. */
-export function nameText(key: ObjectKey): string {
+export function namespacedNameText(key: ObjectKey): string {
   return escapeText(keyText(key).slice(key.kind.length + 1));
 }
 
@@ -24,7 +24,7 @@ export function timingText({ expression, zone }: TimelineRow): string {
 }
 
 /** Describes how slots are handled while suspended. Empty if the kind cannot be suspended. */
-export function pauseText({ suspendedSlots }: Pick<TimelineRow, 'suspendedSlots'>): string {
+export function suspendedSlotsText({ suspendedSlots }: Pick<TimelineRow, 'suspendedSlots'>): string {
   switch (suspendedSlots) {
     case 'consumed':
       return 'slots that pass while suspended do not run later';
@@ -36,16 +36,16 @@ export function pauseText({ suspendedSlots }: Pick<TimelineRow, 'suspendedSlots'
 }
 
 /** Returns escaped notes that apply to the whole schedule. */
-export function remarks(row: TimelineRow): readonly string[] {
+export function scheduleNotes(row: TimelineRow): readonly string[] {
   return [
-    ...(row.suspended ? [['suspended', pauseText(row)].filter(Boolean).join(': ')] : []),
+    ...(row.suspended ? [['suspended', suspendedSlotsText(row)].filter(Boolean).join(': ')] : []),
     ...(row.observed ? ['observed: managed by another controller'] : []),
     ...row.notes.map(escapeText),
   ];
 }
 
 /** Why a schedule has no slot in the window, safe to print. */
-export function whyText({ why = '', verdict }: TimelineRow): string {
+export function noSlotReasonText({ why = '', verdict }: TimelineRow): string {
   const escaped = escapeText(why);
   if (verdict === 'invalid') return why === 'invalid' ? 'invalid' : `invalid: ${escaped}`;
   if (verdict === 'unreadable') return why === 'unreadable' ? 'unreadable' : `unreadable: ${escaped}`;

@@ -1,32 +1,32 @@
 import { minuteText } from '#analysis/timeline/document.ts';
-import type { Peak } from '#analysis/timeline/starts.ts';
+import type { StartPeak } from '#analysis/timeline/starts.ts';
 import type { Timeline } from '#analysis/timeline/timeline.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { localText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 
 /** `03:00` */
-export function peakMinute({ minute }: Peak): string {
+export function peakMinute({ minute }: StartPeak): string {
   return minuteText(minute);
 }
 
 /** The day on which a peak is reached first, safe to print. */
-export function peakDay({ at }: Peak, { zone }: Timeline): string {
+export function peakDay({ at }: StartPeak, { zone }: Timeline): string {
   return localText(at, zone).slice(0, 'Sun 2026-11-29'.length);
 }
 
 /** The schedules of a peak, safe to print. */
-export function peakSchedules({ schedules }: Peak): string {
+export function peakSchedules({ schedules }: StartPeak): string {
   return listed(schedules.map(objectText));
 }
 
 /** Describes a peak without its minute. The result is escaped. */
-export function peakText(peak: Peak, timeline: Timeline): string {
+export function peakText(peak: StartPeak, timeline: Timeline): string {
   return `up to ${peak.most} at once, first on ${peakDay(peak, timeline)}; ${peak.total} across all days: ${peakSchedules(peak)}`;
 }
 
 /** The busiest minute in one sentence. */
-export function startsSentence(timeline: Timeline): string {
+export function busiestMinuteSentence(timeline: Timeline): string {
   const { starts } = timeline;
   const [first] = starts.peaks;
   const unplaced =

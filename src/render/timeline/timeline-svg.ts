@@ -1,16 +1,16 @@
 import { secondOfDay } from '#analysis/timeline/days.ts';
 import { minuteText } from '#analysis/timeline/document.ts';
 import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
-import { escapeMarkup, markup } from '#render/text/escape-markup.ts';
+import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
 import { objectText } from '#render/text/object-text.ts';
-import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { wrap } from '#render/text/wrap.ts';
-import { dayParts, daysText } from './day-text.ts';
+import { dayParts, dayRangeText } from './day-text.ts';
 import { heatLevel } from './heat-level.ts';
-import { barsText, usedLooks } from './piece-text.ts';
-import { countsText, remarks, timingText, whyText } from './row-text.ts';
-import { peakMinute, peakText, startsSentence } from './starts-text.ts';
-import { type DayBox, markShape, svgPiece } from './svg-piece.ts';
+import { barLegendText, usedSlotStyles } from './mark-text.ts';
+import { countsText, noSlotReasonText, scheduleNotes, timingText } from './row-text.ts';
+import { busiestMinuteSentence, peakMinute, peakText } from './starts-text.ts';
+import { type DayBox, markShape, markSvg } from './svg-mark.ts';
 import { SVG_STYLE } from './svg-style.ts';
 
 const MARGIN = 24;
@@ -44,7 +44,10 @@ function chunks(text: string, size: number): readonly string[] {
 
 function textLines(lines: readonly string[], kind: string, x: number, y: number): string {
   return lines
-    .map((line, index) => `<text class="${kind}" x="${x}" y="${y + index * LINE}">${markup(line)}</text>`)
+    .map(
+      (line, index) =>
+        `<text class="${kind}" x="${x}" y="${y + index * LINE}">${encodeEntities(line)}</text>`,
+    )
     .join('');
 }
 
@@ -69,15 +72,17 @@ function head(timeline: Timeline, y: number): string {
 
 function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
   const names = chunks(objectText(row.key), NAME_CHARACTERS);
-  const below = [timingText(row), ...(row.why === undefined ? remarks(row) : [])]
+  const below = [timingText(row), ...(row.why === undefined ? scheduleNotes(row) : [])]
     .filter((text) => text !== '')
     .flatMap((text) => chunks(text, NAME_CHARACTERS + 6));
   const lines =
-    row.why === undefined ? [] : chunks([whyText(row), ...remarks(row)].join('; '), LINE_CHARACTERS - 50);
+    row.why === undefined
+      ? []
+      : chunks([noSlotReasonText(row), ...scheduleNotes(row)].join('; '), LINE_CHARACTERS - 50);
   const height = Math.max(names.length + below.length, lines.length) * LINE + 8;
   const y = top + height / 2;
   const drawn = dayBoxes(timeline).flatMap((box, index) =>
-    (row.days[index] ?? []).map((piece) => svgPiece(piece, row, { ...box, y }, timeline)),
+    (row.days[index] ?? []).map((piece) => markSvg(piece, row, { ...box, y }, timeline)),
   );
   const text = [
     '<g>',
@@ -105,12 +110,12 @@ function grid(timeline: Timeline, top: number, bottom: number): string {
 
 function legend(timeline: Timeline, top: number): Block {
   let x = MARGIN + 8;
-  const items = usedLooks(timeline).map((look) => {
-    const item = `${markShape(look, x, top + 16)}<text x="${x + 12}" y="${top + 20}">${markup(look.label)}</text>`;
+  const items = usedSlotStyles(timeline).map((look) => {
+    const item = `${markShape(look, x, top + 16)}<text x="${x + 12}" y="${top + 20}">${encodeEntities(look.label)}</text>`;
     x += 40 + look.label.length * 6.5;
     return item;
   });
-  const bars = barsText(timeline);
+  const bars = barLegendText(timeline);
   if (bars !== undefined) items.push(`<text x="${x - 8}" y="${top + 20}">${bars}</text>`);
   return { text: items.join(''), bottom: items.length === 0 ? top : top + 32 };
 }
@@ -135,7 +140,7 @@ function heat(timeline: Timeline, top: number): Block {
     return [label, ...minutes];
   });
   const lines = [
-    startsSentence(timeline),
+    busiestMinuteSentence(timeline),
     ...starts.peaks.map((peak) => `${peakMinute(peak)}: ${peakText(peak, timeline)}`),
   ].flatMap((line) => chunks(line, LINE_CHARACTERS));
   const below = top + 44 + 24 * HEAT_ROW + 20;
@@ -149,9 +154,9 @@ function heat(timeline: Timeline, top: number): Block {
 /** Renders a self-contained SVG image. */
 export function timelineSvg(timeline: Timeline, options: UnreadOptions = {}): string {
   const { rows, days, zone } = timeline;
-  const title = `Timeline: ${daysText(days)}, ${zone.name}`;
-  const missing = rows.length === 0 ? noneText(options) : partText(options);
-  const lines = `${countsText(timeline)}. ${startsSentence(timeline)}`;
+  const title = `Timeline: ${dayRangeText(days)}, ${zone.name}`;
+  const missing = rows.length === 0 ? noneText(options) : incompleteText(options);
+  const lines = `${countsText(timeline)}. ${busiestMinuteSentence(timeline)}`;
   const description = missing === undefined ? lines : `${lines} ${missing}`;
   const top = 92;
   const blocks: Block[] = [];

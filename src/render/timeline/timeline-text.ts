@@ -1,17 +1,16 @@
-import type { CalendarDay } from '#analysis/timeline/days.ts';
-import { secondOfDay } from '#analysis/timeline/days.ts';
+import { type CalendarDay, secondOfDay } from '#analysis/timeline/days.ts';
 import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { Palette, TextOptions } from '#render/text/palette.ts';
-import { noneText, partText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { hanging, wrap } from '#render/text/wrap.ts';
 import { cellText, dayCells } from './day-cells.ts';
-import { dayParts, daysText } from './day-text.ts';
-import { usedLooks } from './piece-text.ts';
-import { countsText, whyText } from './row-text.ts';
-import { peakMinute, peakText, startsSentence } from './starts-text.ts';
+import { dayParts, dayRangeText } from './day-text.ts';
+import { usedSlotStyles } from './mark-text.ts';
+import { countsText, noSlotReasonText } from './row-text.ts';
+import { busiestMinuteSentence, peakMinute, peakText } from './starts-text.ts';
 
 const DAY = 86_400;
 const HOURS = 24;
@@ -83,7 +82,7 @@ function rowLines(row: TimelineRow, timeline: Timeline, layout: Layout): readonl
   const alone = shown.length > name ? [shown] : [];
   const label = `${(alone.length > 0 ? '' : shown).padEnd(name)}  `;
   if (row.why !== undefined) {
-    const text = `${row.suspended ? 'suspended; ' : ''}${whyText(row)}`;
+    const text = `${row.suspended ? 'suspended; ' : ''}${noSlotReasonText(row)}`;
     return [...alone, ...hanging(label, text, width).split('\n').map(palette.faint)];
   }
   return [...alone, `${label}${cellsText(row, timeline, layout)}`];
@@ -91,7 +90,7 @@ function rowLines(row: TimelineRow, timeline: Timeline, layout: Layout): readonl
 
 function legend(timeline: Timeline, { palette, width, day }: Layout): readonly string[] {
   const { rows, days } = timeline;
-  const words = usedLooks(timeline).map(({ letter, label }) => `${letter} = ${label}`);
+  const words = usedSlotStyles(timeline).map(({ letter, label }) => `${letter} = ${label}`);
   const isRanged = rows.some((row) =>
     row.days.flat().some((piece) => piece.shape === 'mark' && piece.until !== undefined),
   );
@@ -171,13 +170,13 @@ export function timelineText(timeline: Timeline, options: TextOptions & UnreadOp
   const { rows, days, zone } = timeline;
   if (rows.length === 0) return `${noneText(options)}\n`;
   const layout = layoutOf(timeline, options);
-  const title = `${daysText(days)}, ${escapeText(zone.name)}: ${countsText(timeline)}`;
+  const title = `${dayRangeText(days)}, ${escapeText(zone.name)}: ${countsText(timeline)}`;
   const starts = [
     ...hourLines(timeline, layout),
-    ...wrap(startsSentence(timeline), layout.width),
+    ...wrap(busiestMinuteSentence(timeline), layout.width),
     ...peakLines(timeline, layout),
   ];
-  const missing = partText(options);
+  const missing = incompleteText(options);
   return `${[
     ...wrap(title, layout.width).map(options.palette.strong),
     '',

@@ -1,9 +1,9 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { excludedBy } from './exclude.ts';
-import { fileDiagnostic, unreadable } from './file-fault.ts';
-import { isKustomization, nameOf, skippedDirectoriesNote } from './skipped-directories.ts';
-import { isStateDirectory, stateDirectoryNamed } from './state-directory.ts';
-import { isBelow, joinPath, type Tree, type TreeEntry } from './tree.ts';
+import { excludeMatcher } from './exclude.ts';
+import { fileDiagnostic, unreadable } from './file-diagnostics.ts';
+import { baseName, containsKustomization, skippedDirectoriesNote } from './skipped-directories.ts';
+import { isStateDirectory, stateDirectoryAsInputError } from './state-directory.ts';
+import { isInsideRoot, joinPath, type Tree, type TreeEntry } from './tree.ts';
 
 /** A file's display name and path. */
 export interface ManifestFile {
@@ -67,7 +67,7 @@ function stateDirectoryInWalk(
   root: string,
   state: string | undefined,
 ): string | undefined {
-  if (state === undefined || state === root || !isBelow(tree, root, state)) return undefined;
+  if (state === undefined || state === root || !isInsideRoot(tree, root, state)) return undefined;
   return joinPath(tree, path, state.slice(joinPath(tree, root, '').length));
 }
 
@@ -88,9 +88,9 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
     skippedDirectories: [],
     linked: [],
     rendererInputs: [],
-    isExcluded: excludedBy(request.exclude),
+    isExcluded: excludeMatcher(request.exclude),
   };
-  walkDirectory(path, shown, walk, () => walk.diagnostics.push(stateDirectoryNamed(shown)));
+  walkDirectory(path, shown, walk, () => walk.diagnostics.push(stateDirectoryAsInputError(shown)));
   if (request.hints === true && walk.files.length > 0) noteSkippedDirectories(request, walk);
   if (walk.files.length === 0 && walk.diagnostics.length === 0) {
     const what = `${shown} contains no *.yaml, *.yml or *.json`;
@@ -109,15 +109,15 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
 
 /** Whether a symbolic link that was followed points into this directory. */
 function isLinkedInto(directory: string, { tree, root, linked }: Walk): boolean {
-  const resolved = joinPath(tree, root, nameOf(directory, tree));
-  return linked.some((target) => isBelow(tree, resolved, target));
+  const resolved = joinPath(tree, root, baseName(directory, tree));
+  return linked.some((target) => isInsideRoot(tree, resolved, target));
 }
 
 function noteSkippedDirectories({ tree, path, shown }: DirectoryRequest, walk: Walk): void {
   const directories = walk.skippedDirectories.filter(
     (directory) => !MANIFEST.test(directory) && !isLinkedInto(directory, walk),
   );
-  if (directories.length === 0 || isKustomization(tree.entries(path))) return;
+  if (directories.length === 0 || containsKustomization(tree.entries(path))) return;
   const note = skippedDirectoriesNote(shown, directories, walk);
   if (note !== undefined) walk.diagnostics.push(note);
 }
@@ -181,7 +181,7 @@ function followLink(file: ManifestFile, walk: Walk): void {
     // The type of a target outside the commit is unknown.
     const isDirectory = target === undefined ? recursive && !wanted : tree.isFolder(target);
     if (isDirectory ? !recursive : !wanted) return;
-    if (target === undefined || !isBelow(tree, walk.root, target)) {
+    if (target === undefined || !isInsideRoot(tree, walk.root, target)) {
       walk.diagnostics.push(leavesTree(file.shown, tree.linkTarget(file.path)));
     } else if (!isDirectory) {
       walk.files.push(file);

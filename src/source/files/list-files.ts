@@ -1,14 +1,14 @@
 import { relative, resolve, sep } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { excludedBy } from './exclude.ts';
-import { fileDiagnostic, isAbsence, unreadable } from './file-fault.ts';
+import { excludeMatcher } from './exclude.ts';
+import { fileDiagnostic, isNotFoundError, unreadable } from './file-diagnostics.ts';
 import { listDirectory, type ManifestFile } from './list-directory.ts';
-import { isBelow } from './tree.ts';
+import { isInsideRoot } from './tree.ts';
 import { workTree } from './work-tree.ts';
 
 export const standardInput = '-';
 
-export interface Listing {
+export interface FileListing {
   readonly files: readonly ManifestFile[];
   readonly diagnostics: readonly Diagnostic[];
   /** Requested paths that do not exist and were not reported as errors. */
@@ -57,9 +57,9 @@ function linkedOutside(
   path: string,
   { folder: directory, root }: WorkingDirectory,
 ): string | undefined {
-  if (slashed(given).endsWith('/.') || !isBelow(workTree, directory, path)) return undefined;
+  if (slashed(given).endsWith('/.') || !isInsideRoot(workTree, directory, path)) return undefined;
   const target = realPath(path);
-  const isInside = root === undefined || target === undefined || isBelow(workTree, root, target);
+  const isInside = root === undefined || target === undefined || isInsideRoot(workTree, root, target);
   return isInside ? undefined : slashed(relative(root, target));
 }
 
@@ -72,18 +72,18 @@ function leavesWorkingDirectory(shown: string, target: string): Diagnostic {
   });
 }
 
-export const NO_FILES: Listing = { files: [], diagnostics: [], absent: [] };
+export const NO_FILES: FileListing = { files: [], diagnostics: [], absent: [] };
 
-export function oneFile(shown: string, path: string): Listing {
+export function singleFileListing(shown: string, path: string): FileListing {
   return { files: [{ shown, path, scanned: false }], diagnostics: [], absent: [] };
 }
 
 /** An empty listing with a diagnostic. */
-export function nothingOf(diagnostic: Diagnostic): Listing {
+export function failedListing(diagnostic: Diagnostic): FileListing {
   return { files: [], diagnostics: [diagnostic], absent: [] };
 }
 
-export function absentPath(given: string): Listing {
+export function missingPathListing(given: string): FileListing {
   return { files: [], diagnostics: [], absent: [given] };
 }
 
@@ -92,13 +92,13 @@ function listPath(
   request: ListRequest,
   working: WorkingDirectory,
   state: string | undefined,
-): Listing {
+): FileListing {
   const shown = slashed(given);
-  if (given === standardInput) return oneFile(shown, given);
-  if (excludedBy(request.exclude)(shown)) return NO_FILES;
+  if (given === standardInput) return singleFileListing(shown, given);
+  if (excludeMatcher(request.exclude)(shown)) return NO_FILES;
   const path = pathOf(given, request);
   const outside = linkedOutside(given, path, working);
-  if (outside !== undefined) return nothingOf(leavesWorkingDirectory(shown, outside));
+  if (outside !== undefined) return failedListing(leavesWorkingDirectory(shown, outside));
   try {
     if (workTree.isFolder(path)) {
       const listed = listDirectory({
@@ -112,10 +112,10 @@ function listPath(
       });
       return { ...listed, absent: [] };
     }
-    return oneFile(shown, path);
+    return singleFileListing(shown, path);
   } catch (error) {
-    if (request.mayBeAbsent === true && isAbsence(error)) return absentPath(given);
-    return nothingOf(unreadable(shown, error));
+    if (request.mayBeAbsent === true && isNotFoundError(error)) return missingPathListing(given);
+    return failedListing(unreadable(shown, error));
   }
 }
 
@@ -125,9 +125,9 @@ function identityOf(file: ManifestFile): string {
 
 /** Deduplicates files, keeping the first path. A file counts as explicitly named if any of its paths was. */
 export function uniqueFiles(
-  listings: readonly Listing[],
+  listings: readonly FileListing[],
   identityOf: (file: ManifestFile) => string,
-): Listing {
+): FileListing {
   const files = new Map<string, ManifestFile>();
   for (const file of listings.flatMap((listing) => listing.files)) {
     const identity = identityOf(file);
@@ -147,7 +147,7 @@ export function uniqueFiles(
 }
 
 /** Expands the requested paths to files, in order. */
-export function listFiles(request: ListRequest): Listing {
+export function listFiles(request: ListRequest): FileListing {
   const state = request.state === undefined ? undefined : realPath(pathOf(request.state, request));
   const directory = pathOf('.', request);
   const working = { folder: directory, root: realPath(directory) };

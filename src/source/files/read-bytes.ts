@@ -11,7 +11,7 @@ function isOpenPipe(path: string): boolean {
   return /^\/(?:dev|proc\/self)\/(?:fd\/\d+|stdin)$/.test(path);
 }
 
-export function tooLarge(limit: number): { readonly fault: Fault } {
+export function fileTooLarge(limit: number): { readonly fault: Fault } {
   const what = `is larger than ${limit} bytes`;
   const why = 'the limit prevents one file from stalling a tick';
   return { fault: { code: 'LimitExceeded', what, why, fix: 'split the file' } };
@@ -29,7 +29,7 @@ function readUpTo(file: number, size: number, limit: number): FileBytes {
     if (read === 0) return { bytes: Buffer.concat(chunks, length) };
     chunks.push(buffer.subarray(0, read));
     length += read;
-    if (length > limit) return tooLarge(limit);
+    if (length > limit) return fileTooLarge(limit);
   }
 }
 
@@ -49,7 +49,7 @@ export function readBytes(path: string, limit: number): FileBytes {
       const why = 'reading it could block forever';
       return { fault: { code: 'FileUnreadable', what, why, fix: 'use `-` to read from standard input' } };
     }
-    return stats.size > limit ? tooLarge(limit) : readUpTo(file, stats.size, limit);
+    return stats.size > limit ? fileTooLarge(limit) : readUpTo(file, stats.size, limit);
   } finally {
     closeSync(file);
   }

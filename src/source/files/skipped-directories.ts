@@ -1,7 +1,7 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { fileDiagnostic } from './file-fault.ts';
+import { fileDiagnostic } from './file-diagnostics.ts';
 import { isStateDirectory } from './state-directory.ts';
 import { joinPath, type Tree, type TreeEntry } from './tree.ts';
 
@@ -15,7 +15,7 @@ const YAML = /\.ya?ml$/;
 const JSON_FILE = /\.json$/;
 
 /** A kustomization selects its own directories. */
-export function isKustomization(entries: readonly TreeEntry[]): boolean {
+export function containsKustomization(entries: readonly TreeEntry[]): boolean {
   return entries.some(({ name }) => KUSTOMIZATION.test(name));
 }
 
@@ -23,7 +23,7 @@ function isHidden(name: string): boolean {
   return name.startsWith('.');
 }
 
-export function nameOf(path: string, { separator }: Tree): string {
+export function baseName(path: string, { separator }: Tree): string {
   return path.slice(path.lastIndexOf(separator) + 1);
 }
 
@@ -78,9 +78,9 @@ export function skippedDirectoriesNote(
   { tree, state }: Pick<Search, 'tree' | 'state'>,
 ): Diagnostic | undefined {
   const search = { tree, state, left: MAX_LOOKS };
-  const missed = directories.filter((path) => !isHidden(nameOf(path, tree)) && mayBeMissed(path, search));
+  const missed = directories.filter((path) => !isHidden(baseName(path, tree)) && mayBeMissed(path, search));
   if (missed.length === 0) return undefined;
-  const names = missed.slice(0, NAMED).map((path) => nameOf(path, tree));
+  const names = missed.slice(0, NAMED).map((path) => baseName(path, tree));
   const more = missed.length > NAMED ? ` and ${missed.length - NAMED} more` : '';
   const [subject, them] =
     missed.length === 1 ? ['a subdirectory', 'it'] : [`${missed.length} subdirectories`, 'them'];

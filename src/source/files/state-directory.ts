@@ -1,21 +1,21 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { fileDiagnostic } from './file-fault.ts';
+import { fileDiagnostic } from './file-diagnostics.ts';
 import { joinPath, type Tree, type TreeEntry } from './tree.ts';
 
 /** Every state directory has this file. */
-export const META = 'meta.json';
+export const STATE_META_FILE = 'meta.json';
 const META_FIELDS = ['formatVersion', 'resourceVersion'];
-export const META_BYTES = 4096;
+export const MAX_META_BYTES = 4096;
 
 /**
  * Recognizes a state directory by the exact two fields of its `meta.json`.
  * @param entries the directory's entries, to avoid needless reads
  */
 export function isStateDirectory(tree: Tree, path: string, entries: readonly TreeEntry[]): boolean {
-  if (!entries.some(({ name }) => name === META)) return false;
+  if (!entries.some(({ name }) => name === STATE_META_FILE)) return false;
   try {
-    const bytes = tree.readSmall(joinPath(tree, path, META), META_BYTES);
+    const bytes = tree.readSmall(joinPath(tree, path, STATE_META_FILE), MAX_META_BYTES);
     if (bytes === undefined) return false;
     const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
     return isObject(value) && Object.keys(value).sort().join() === META_FIELDS.join();
@@ -25,7 +25,7 @@ export function isStateDirectory(tree: Tree, path: string, entries: readonly Tre
 }
 
 /** Reports a state directory that was passed as manifests. */
-export function stateDirectoryNamed(shown: string): Diagnostic {
+export function stateDirectoryAsInputError(shown: string): Diagnostic {
   return fileDiagnostic(shown, {
     code: 'StateFolder',
     what: `${shown} is a state directory, not a directory of manifests`,

@@ -25,6 +25,6 @@ export function joinPath({ separator }: Tree, directory: string, name: string): 
 }
 
 /** Both paths must be resolved. */
-export function isBelow({ separator }: Tree, root: string, path: string): boolean {
+export function isInsideRoot({ separator }: Tree, root: string, path: string): boolean {
   return path === root || path.startsWith(root.endsWith(separator) ? root : root + separator);
 }

@@ -1,4 +1,4 @@
-import { type GitOutput, type GitPlace, runGit } from './git.ts';
+import { type GitOptions, type GitOutput, runGit } from './git.ts';
 
 /** A commit's blobs by id. */
 export interface Blobs {
@@ -45,7 +45,7 @@ function contentsIn(stdout: Uint8Array): ReadonlyMap<string, Uint8Array> {
 export async function openBlobs(
   ids: readonly string[],
   limit: number,
-  place: GitPlace,
+  place: GitOptions,
 ): Promise<OpenedBlobs> {
   const wanted = [...new Set(ids)];
   if (wanted.length === 0) return { blobs: { sizeOf: () => undefined, read: async () => undefined } };

@@ -27,7 +27,7 @@ function directoryIn(parent: CommitDirectory, name: string): CommitDirectory {
 }
 
 /** Parses `git ls-tree -r -z` records: `MODE TYPE ID`, a tab, the path and a NUL. */
-export function readListing(stdout: Uint8Array): CommitDirectory {
+export function parseLsTree(stdout: Uint8Array): CommitDirectory {
   const root = newDirectory();
   for (const line of new TextDecoder().decode(stdout).split('\0')) {
     const tab = line.indexOf('\t');
@@ -41,13 +41,13 @@ export function readListing(stdout: Uint8Array): CommitDirectory {
 }
 
 /** Yields each non-directory with its path from the root, such as `/apps/a.yaml`. */
-export function* nodesBelow(
+export function* walkCommitFiles(
   directory: CommitDirectory,
   path = '',
 ): Generator<readonly [path: string, node: Exclude<CommitNode, CommitDirectory>]> {
   for (const [name, node] of directory.children) {
     const at = `${path}/${name}`;
-    if (node.type === 'folder') yield* nodesBelow(node, at);
+    if (node.type === 'folder') yield* walkCommitFiles(node, at);
     else yield [at, node];
   }
 }

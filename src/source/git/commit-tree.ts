@@ -1,6 +1,6 @@
 import type { Tree, TreeEntry } from '#source/files/tree.ts';
 import type { CommitDirectory, CommitNode } from './commit-node.ts';
-import { followPath, systemError } from './follow-path.ts';
+import { resolveCommitPath, systemError } from './follow-path.ts';
 
 export interface CommitTree extends Tree {
   /** Returns the blob id if the path is a file. */
@@ -24,7 +24,7 @@ export function commitTree(
   }
 
   function at(path: string, last = true): CommitNode {
-    const found = followPath(path, { root, targetOf, last });
+    const found = resolveCommitPath(path, { root, targetOf, last });
     if (found === undefined) throw systemError('ENOENT');
     return found.node;
   }
@@ -42,7 +42,7 @@ export function commitTree(
   return {
     separator: '/',
     entries,
-    resolve: (path) => followPath(path, { root, targetOf })?.path,
+    resolve: (path) => resolveCommitPath(path, { root, targetOf })?.path,
     isFolder: (path) => ['folder', 'submodule'].includes(at(path).type),
     linkTarget: (path) => targetOf(at(path, false)),
     readSmall: (path, limit) => {

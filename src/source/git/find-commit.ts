@@ -1,5 +1,5 @@
 import type { Fault } from '#source/text/problem.ts';
-import { type GitPlace, runGit } from './git.ts';
+import { type GitOptions, runGit } from './git.ts';
 
 export interface Commit {
   readonly id: string;
@@ -53,7 +53,7 @@ function fetchHint(revision: string, isShallow: boolean): string {
     : `run \`${fetch}\` first, or check the spelling`;
 }
 
-export async function findCommit(revision: string, place: GitPlace): Promise<FoundCommit> {
+export async function findCommit(revision: string, place: GitOptions): Promise<FoundCommit> {
   if (!isRevision(revision)) {
     return revisionError(
       `${JSON.stringify(revision)} is not a Git revision`,

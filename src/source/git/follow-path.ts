@@ -2,15 +2,15 @@ import { posix } from 'node:path';
 import type { CommitDirectory, CommitNode } from './commit-node.ts';
 
 /** A resolved path and its node. */
-export interface Found {
+export interface ResolvedCommitPath {
   readonly path: string;
   readonly node: CommitNode;
 }
 
 interface Walk {
-  here: Found;
+  here: ResolvedCommitPath;
   /** The ancestors of `here`, nearest last. */
-  readonly around: Found[];
+  readonly around: ResolvedCommitPath[];
   /** The remaining path segments, next last. */
   readonly steps: string[];
   links: number;
@@ -23,7 +23,7 @@ export function systemError(code: string): Error {
   return Object.assign(new Error(code), { code });
 }
 
-function childOf({ node }: Found, name: string): CommitNode {
+function childOf({ node }: ResolvedCommitPath, name: string): CommitNode {
   if (node.type === 'submodule') throw systemError('ESUBMODULE');
   if (node.type !== 'folder') throw systemError('ENOTDIR');
   const child = node.children.get(name);
@@ -52,7 +52,7 @@ function goDown(name: string, node: CommitNode, walk: Walk): boolean {
 }
 
 /** Returns false if the step leaves the repository. */
-function goOn(step: string, walk: Walk, request: FollowRequest): boolean {
+function goOn(step: string, walk: Walk, request: PathResolutionRequest): boolean {
   if (step === '' || step === '.') return true;
   if (step === '..') return goUp(walk);
   const node = childOf(walk.here, step);
@@ -61,7 +61,7 @@ function goOn(step: string, walk: Walk, request: FollowRequest): boolean {
   return follows ? goThrough(targetOf(node), walk) : goDown(step, node, walk);
 }
 
-export interface FollowRequest {
+export interface PathResolutionRequest {
   readonly root: CommitDirectory;
   readonly targetOf: (link: CommitNode) => string;
   /** Whether to follow a link in the last segment (default: true). */
@@ -73,7 +73,10 @@ export interface FollowRequest {
  * @returns undefined if the path leaves the repository
  * @throws an error with a system error code
  */
-export function followPath(path: string, request: FollowRequest): Found | undefined {
+export function resolveCommitPath(
+  path: string,
+  request: PathResolutionRequest,
+): ResolvedCommitPath | undefined {
   const steps = path.split('/').reverse();
   const walk: Walk = { here: { path: '/', node: request.root }, around: [], steps, links: 0 };
   for (let step = steps.pop(); step !== undefined; step = steps.pop()) {

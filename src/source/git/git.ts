@@ -1,7 +1,7 @@
 import { runProgram } from '#source/run-program.ts';
 
 /** The working directory and extra environment variables for git. */
-export interface GitPlace {
+export interface GitOptions {
   readonly cwd?: string | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
@@ -41,7 +41,7 @@ const SAFE_ENV = {
 };
 
 /** Never throws. */
-export async function runGit(args: readonly string[], place: GitPlace, input?: string): Promise<GitOutput> {
+export async function runGit(args: readonly string[], place: GitOptions, input?: string): Promise<GitOutput> {
   const end = await runProgram('git', [...SAFE, ...args], {
     cwd: place.cwd,
     env: { ...place.env, ...SAFE_ENV },

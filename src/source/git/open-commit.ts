@@ -1,12 +1,12 @@
-import { META, META_BYTES } from '#source/files/state-directory.ts';
+import { MAX_META_BYTES, STATE_META_FILE } from '#source/files/state-directory.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { openBlobs } from './blobs.ts';
-import { type CommitDirectory, nodesBelow, readListing } from './commit-node.ts';
+import { type CommitDirectory, parseLsTree, walkCommitFiles } from './commit-node.ts';
 import { type CommitTree, commitTree } from './commit-tree.ts';
 import { type Commit, findCommit, firstLine } from './find-commit.ts';
-import { type GitPlace, runGit } from './git.ts';
+import { type GitOptions, runGit } from './git.ts';
 
-export interface RevisionPlace extends GitPlace {
+export interface RevisionOptions extends GitOptions {
   /** A branch, tag or commit: `origin/main`, `HEAD~1`. */
   readonly revision: string;
 }
@@ -18,7 +18,7 @@ export interface OpenedCommit {
   readonly tree: CommitTree;
 }
 
-export function unreadObjects({ revision }: RevisionPlace, message: string): Fault {
+export function unreadObjects({ revision }: RevisionOptions, message: string): Fault {
   return {
     code: 'RevisionUnreadable',
     what: `the files of ${revision} cannot be read: ${firstLine(message)}`,
@@ -30,12 +30,12 @@ export function unreadObjects({ revision }: RevisionPlace, message: string): Fau
 /** Preloads the blobs needed for listing: link targets and possible state directory markers. */
 async function smallContents(
   root: CommitDirectory,
-  place: RevisionPlace,
+  place: RevisionOptions,
 ): Promise<ReadonlyMap<string, Uint8Array> | { readonly fault: Fault }> {
-  const ids = [...nodesBelow(root)].flatMap(([path, node]) =>
-    node.type === 'link' || (node.type === 'file' && path.endsWith(`/${META}`)) ? [node.id] : [],
+  const ids = [...walkCommitFiles(root)].flatMap(([path, node]) =>
+    node.type === 'link' || (node.type === 'file' && path.endsWith(`/${STATE_META_FILE}`)) ? [node.id] : [],
   );
-  const opened = await openBlobs(ids, META_BYTES, place);
+  const opened = await openBlobs(ids, MAX_META_BYTES, place);
   if (!('blobs' in opened)) return { fault: unreadObjects(place, opened.message) };
   const small = new Map<string, Uint8Array>();
   try {
@@ -49,13 +49,13 @@ async function smallContents(
   return small;
 }
 
-export async function openCommit(place: RevisionPlace): Promise<OpenedCommit | { readonly fault: Fault }> {
+export async function openCommit(place: RevisionOptions): Promise<OpenedCommit | { readonly fault: Fault }> {
   const found = await findCommit(place.revision, place);
   if ('fault' in found) return found;
   const { commit } = found;
   const listed = await runGit(['ls-tree', '-r', '-z', '--full-tree', commit.id], place);
   if (!listed.ok) return { fault: unreadObjects(place, listed.message) };
-  const root = readListing(listed.stdout);
+  const root = parseLsTree(listed.stdout);
   const small = await smallContents(root, place);
   if ('fault' in small) return small;
   return { commit, root, tree: commitTree(root, small, place.revision) };

@@ -5,9 +5,9 @@ import type { Tree } from '#source/files/tree.ts';
 import { defaultLimits } from '#source/limits.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { type Blobs, openBlobs } from './blobs.ts';
-import { nodesBelow } from './commit-node.ts';
+import { walkCommitFiles } from './commit-node.ts';
 import { commitTree } from './commit-tree.ts';
-import { type OpenedCommit, type RevisionPlace, unreadObjects } from './open-commit.ts';
+import { type OpenedCommit, type RevisionOptions, unreadObjects } from './open-commit.ts';
 
 const MAX_FILES = 50_000;
 const MAX_BYTES = 512 * 1024 * 1024;
@@ -21,7 +21,7 @@ function isSafe(path: string): boolean {
     .every((step) => step !== '' && step !== '.' && step !== '..' && step.toLowerCase() !== '.git');
 }
 
-function tooMuch({ revision }: RevisionPlace): Fault {
+function tooMuch({ revision }: RevisionOptions): Fault {
   const what = `${revision} contains more than ${MAX_FILES} files or ${MAX_BYTES} bytes`;
   const why = 'a build can need any file, so the whole revision must be extracted';
   const fix = `check it out with \`git worktree add DIR ${revision}\`, and specify that directory`;
@@ -37,9 +37,9 @@ interface Contents {
 async function openContents(
   { root }: OpenedCommit,
   types: readonly string[],
-  place: RevisionPlace,
+  place: RevisionOptions,
 ): Promise<Contents | Fault> {
-  const files = [...nodesBelow(root)].flatMap(([path, node]) =>
+  const files = [...walkCommitFiles(root)].flatMap(([path, node]) =>
     'id' in node && types.includes(node.type) && isSafe(path) ? [{ path, id: node.id }] : [],
   );
   const opened = await openBlobs(
@@ -54,7 +54,7 @@ async function openContents(
 }
 
 /** Reads a commit into memory, which is much faster than extracting it. Undefined if it is too large or unreadable. */
-export async function loadCommit(opened: OpenedCommit, place: RevisionPlace): Promise<Tree | undefined> {
+export async function loadCommit(opened: OpenedCommit, place: RevisionOptions): Promise<Tree | undefined> {
   const contents = await openContents(opened, ['file', 'link'], place);
   if (!('blobs' in contents) || contents.bytes > MAX_BYTES_IN_MEMORY) return undefined;
   const loaded = new Map<string, Uint8Array>();
@@ -71,10 +71,10 @@ export async function loadCommit(opened: OpenedCommit, place: RevisionPlace): Pr
  * Skips submodules, oversized files and links that leave the repository.
  * @returns the error, if any
  */
-export async function writeCommit(
+export async function extractCommit(
   opened: OpenedCommit,
   directory: string,
-  place: RevisionPlace,
+  place: RevisionOptions,
 ): Promise<Fault | undefined> {
   const contents = await openContents(opened, ['file'], place);
   if (!('blobs' in contents)) return contents;
@@ -88,7 +88,7 @@ export async function writeCommit(
     return unreadObjects(place, error instanceof Error ? error.message : String(error));
   }
   // Create links last, so that no file is written through one.
-  for (const [path, node] of nodesBelow(opened.root)) {
+  for (const [path, node] of walkCommitFiles(opened.root)) {
     if (node.type === 'link' && isSafe(path)) await writeLink(path, opened.tree, directory);
   }
   return undefined;

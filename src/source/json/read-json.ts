@@ -1,10 +1,16 @@
 import type { DiagnosticCode } from '#core/model/diagnostic.ts';
-import { type BuildContext, refuse, reportIf, spotAt } from '#source/text/build-context.ts';
-import { type Built, builtList, builtMap, builtScalar, type Entries } from '#source/text/built.ts';
-import { duplicateKey, impreciseNumber, tooDeep } from '#source/text/describe.ts';
+import { type BuildContext, positionAt, refuse, reportIf } from '#source/text/build-context.ts';
+import { duplicateKey, impreciseNumber, tooDeepProblem } from '#source/text/describe.ts';
+import {
+  type MappingEntries,
+  type ParsedValue,
+  parsedList,
+  parsedMap,
+  parsedScalar,
+} from '#source/text/parsed-value.ts';
 
 /** A syntax error or exceeded limit at offset `at`. */
-export class JsonFault extends Error {
+export class JsonParseError extends Error {
   readonly code: DiagnosticCode;
   readonly at: number;
 
@@ -31,14 +37,14 @@ function skipSpace(cursor: Cursor): string {
   return cursor.text.charAt(cursor.at);
 }
 
-function fail(cursor: Cursor, expected: string): JsonFault {
+function fail(cursor: Cursor, expected: string): JsonParseError {
   const found = cursor.at < cursor.text.length ? `\`${cursor.text.charAt(cursor.at)}\`` : 'the end';
-  return new JsonFault('InvalidYaml', cursor.at, `${expected} expected, ${found} found`);
+  return new JsonParseError('InvalidYaml', cursor.at, `${expected} expected, ${found} found`);
 }
 
 /** A JSON value and the offset after it. */
-export interface JsonReading {
-  readonly built: Built;
+export interface JsonParseResult {
+  readonly built: ParsedValue;
   readonly next: number;
 }
 
@@ -47,46 +53,47 @@ export interface JsonReading {
  * the YAML parser, records the same positions and rejects duplicate keys.
  * @throws JsonFault if the text is not JSON
  */
-export function readJson(context: BuildContext, from: number): JsonReading {
+export function readJson(context: BuildContext, from: number): JsonParseResult {
   const cursor: Cursor = { context, text: context.text, at: from };
   const built = readValue(cursor, 0);
   skipSpace(cursor);
   return { built, next: cursor.at };
 }
 
-function readValue(cursor: Cursor, depth: number): Built {
+function readValue(cursor: Cursor, depth: number): ParsedValue {
   const at = cursor.context.start + cursor.at;
   const first = cursor.text.charAt(cursor.at);
-  if (first === '"') return builtScalar(readString(cursor), at);
+  if (first === '"') return parsedScalar(readString(cursor), at);
   if (first !== '{' && first !== '[') return readLiteral(cursor) ?? readNumber(cursor);
   if (depth >= cursor.context.limits.depth) {
-    throw new JsonFault('LimitExceeded', cursor.at, tooDeep(cursor.context.limits.depth).what);
+    throw new JsonParseError('LimitExceeded', cursor.at, tooDeepProblem(cursor.context.limits.depth).what);
   }
   cursor.at += 1;
   return first === '{' ? readMap(cursor, depth + 1) : readList(cursor, depth + 1);
 }
 
-function readLiteral(cursor: Cursor): Built | undefined {
+function readLiteral(cursor: Cursor): ParsedValue | undefined {
   LITERAL.lastIndex = cursor.at;
   const word = LITERAL.exec(cursor.text)?.[0];
   if (word === undefined) return undefined;
-  const built = builtScalar(word === 'null' ? null : word === 'true', cursor.context.start + cursor.at);
+  const built = parsedScalar(word === 'null' ? null : word === 'true', cursor.context.start + cursor.at);
   cursor.at += word.length;
   return built;
 }
 
-function readNumber(cursor: Cursor): Built {
+function readNumber(cursor: Cursor): ParsedValue {
   NUMBER.lastIndex = cursor.at;
   const digits = NUMBER.exec(cursor.text)?.[0];
   if (digits === undefined) throw fail(cursor, 'a value');
   const value = Number(digits);
-  if (!Number.isFinite(value)) throw new JsonFault('InvalidYaml', cursor.at, `${digits} is out of range`);
+  if (!Number.isFinite(value))
+    throw new JsonParseError('InvalidYaml', cursor.at, `${digits} is out of range`);
   const at = cursor.context.start + cursor.at;
   cursor.at += digits.length;
   if (Number.isSafeInteger(value) || !/^-?[0-9]+$/.test(digits))
-    return builtScalar(value === 0 ? 0 : value, at);
-  reportIf(cursor.context, impreciseNumber(BigInt(digits), value, spotAt(cursor.context, at)));
-  return builtScalar(value, at);
+    return parsedScalar(value === 0 ? 0 : value, at);
+  reportIf(cursor.context, impreciseNumber(BigInt(digits), value, positionAt(cursor.context, at)));
+  return parsedScalar(value, at);
 }
 
 function endOfString(cursor: Cursor): { readonly end: number; readonly escaped: boolean } {
@@ -101,14 +108,14 @@ function endOfString(cursor: Cursor): { readonly end: number; readonly escaped: 
       end += 1;
     }
   }
-  throw new JsonFault('InvalidYaml', cursor.at, 'a string without its closing quote');
+  throw new JsonParseError('InvalidYaml', cursor.at, 'a string without its closing quote');
 }
 
 function readString(cursor: Cursor): string {
   const { end, escaped } = endOfString(cursor);
   const value = escaped ? withoutEscapes(cursor, end) : cursor.text.slice(cursor.at + 1, end);
   if (!value.isWellFormed())
-    throw new JsonFault('InvalidYaml', cursor.at, 'a string with half of a surrogate pair');
+    throw new JsonParseError('InvalidYaml', cursor.at, 'a string with half of a surrogate pair');
   cursor.at = end + 1;
   return value;
 }
@@ -117,14 +124,14 @@ function withoutEscapes(cursor: Cursor, end: number): string {
   try {
     return String(JSON.parse(cursor.text.slice(cursor.at, end + 1)));
   } catch {
-    throw new JsonFault('InvalidYaml', cursor.at, 'a string with an unknown escape');
+    throw new JsonParseError('InvalidYaml', cursor.at, 'a string with an unknown escape');
   }
 }
 
-function readList(cursor: Cursor, depth: number): Built {
+function readList(cursor: Cursor, depth: number): ParsedValue {
   const { context } = cursor;
   const at = context.start + cursor.at - 1;
-  const items: Built[] = [];
+  const items: ParsedValue[] = [];
   let next = skipSpace(cursor);
   while (next !== ']') {
     context.path.push(items.length);
@@ -133,7 +140,7 @@ function readList(cursor: Cursor, depth: number): Built {
     next = afterPart(cursor, ']');
   }
   cursor.at += 1;
-  return builtList(items, at);
+  return parsedList(items, at);
 }
 
 /** Advances to the closing bracket or the first character of the next entry. */
@@ -147,19 +154,19 @@ function afterPart(cursor: Cursor, close: string): string {
   return first;
 }
 
-function readMap(cursor: Cursor, depth: number): Built {
+function readMap(cursor: Cursor, depth: number): ParsedValue {
   const at = cursor.context.start + cursor.at - 1;
-  const entries: Entries = new Map();
+  const entries: MappingEntries = new Map();
   let next = skipSpace(cursor);
   while (next !== '}') {
     readEntry(cursor, entries, depth);
     next = afterPart(cursor, '}');
   }
   cursor.at += 1;
-  return builtMap(entries, at);
+  return parsedMap(entries, at);
 }
 
-function readEntry(cursor: Cursor, entries: Entries, depth: number): void {
+function readEntry(cursor: Cursor, entries: MappingEntries, depth: number): void {
   const { context } = cursor;
   const keyAt = context.start + cursor.at;
   if (cursor.text.charAt(cursor.at) !== '"') throw fail(cursor, 'a key in quotes');

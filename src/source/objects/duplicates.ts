@@ -3,7 +3,7 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 
-export interface Unique {
+export interface DeduplicatedObjects {
   readonly objects: readonly SourcedObject[];
   readonly diagnostics: readonly Diagnostic[];
   /** Duplicated objects, none of whose copies is used. */
@@ -40,7 +40,7 @@ function identity(source: SourcedObject): string {
 }
 
 /** Objects that differ only in API version are duplicates. */
-export function rejectDuplicates(objects: readonly SourcedObject[]): Unique {
+export function rejectDuplicates(objects: readonly SourcedObject[]): DeduplicatedObjects {
   const byKey = new Map<string, SourcedObject[]>();
   for (const sourced of objects) {
     const id = identity(sourced);

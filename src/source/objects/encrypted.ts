@@ -1,6 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
-import { PIPED_IN } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/piped-in.ts';
 import type { Fault } from '#source/text/problem.ts';
 
 /** Fields of the `sops` metadata block. */
@@ -16,22 +16,22 @@ const SOPS_FIELDS = [
   'hc_vault',
 ];
 /** The prefix of a SOPS-encrypted value. */
-export const CIPHERTEXT = 'ENC[AES256_GCM,';
+export const SOPS_VALUE_PREFIX = 'ENC[AES256_GCM,';
 
-export function isEncrypted(value: JsonObject): boolean {
+export function hasSopsMetadata(value: JsonObject): boolean {
   const sops = value['sops'];
   return isObject(sops) && SOPS_FIELDS.some((field) => Object.hasOwn(sops, field));
 }
 
 /** Finds an encrypted value in a document without SOPS metadata. */
-export function encryptedPath(value: Json): FieldPath | undefined {
-  if (typeof value === 'string') return value.startsWith(CIPHERTEXT) ? [] : undefined;
+export function findEncryptedField(value: Json): FieldPath | undefined {
+  if (typeof value === 'string') return value.startsWith(SOPS_VALUE_PREFIX) ? [] : undefined;
   if (value === null || typeof value !== 'object') return undefined;
   const steps: readonly (readonly [string | number, Json])[] = isObject(value)
     ? Object.entries(value)
     : [...value.entries()];
   for (const [step, inner] of steps) {
-    const path = encryptedPath(inner);
+    const path = findEncryptedField(inner);
     if (path !== undefined) return [step, ...path];
   }
   return undefined;
@@ -40,11 +40,11 @@ export function encryptedPath(value: Json): FieldPath | undefined {
 const ENVELOPE = /^\s*(?:\$ANSIBLE_VAULT;|-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE)-----)/;
 
 /** Detects whole-file encryption. */
-export function isEnvelope(text: string): boolean {
+export function isWholeFileEncrypted(text: string): boolean {
   return ENVELOPE.test(text);
 }
 
-export const envelope: Fault = {
+export const encryptedFileProblem: Fault = {
   code: 'EncryptedFile',
   what: 'the whole file is encrypted',
   why: 'its objects cannot be read',
@@ -55,10 +55,13 @@ export const encrypted: Fault = {
   code: 'EncryptedFile',
   what: 'the document is encrypted (SOPS)',
   why: 'its values are not the ones that would be applied',
-  fix: `decrypt first, for example \`sops decrypt FILE ${PIPED_IN}\`, or exclude the file`,
+  fix: `decrypt first, for example \`sops decrypt FILE ${PIPE_HINT}\`, or exclude the file`,
 };
 
 /** The message never includes the value. */
-export function encryptedValue(path: FieldPath): Fault {
-  return { ...encrypted, what: `${path.join('.')} is encrypted (SOPS), but the sops metadata is missing` };
+export function encryptedValueProblem(path: FieldPath): Fault {
+  return {
+    ...encrypted,
+    what: `${path.join('.')} is encrypted (SOPS), but the sops metadata is missing`,
+  };
 }

@@ -1,13 +1,13 @@
 import type { Severity } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
-import type { Built } from '#source/text/built.ts';
-import { childMarks, findMark, type Marks, markAt } from '#source/text/marks.ts';
-import type { Fault, Problem, Report } from '#source/text/problem.ts';
-import { encrypted, encryptedPath, encryptedValue, isEncrypted } from './encrypted.ts';
-import { isKustomization, kustomization } from './kustomization-file.ts';
+import { childOffsets, type OffsetTree, offsetOfPath, startOffset } from '#source/text/offset-tree.ts';
+import type { ParsedValue } from '#source/text/parsed-value.ts';
+import type { Fault, Problem, ReportProblem } from '#source/text/problem.ts';
+import { encrypted, encryptedValueProblem, findEncryptedField, hasSopsMetadata } from './encrypted.ts';
+import { isKustomization, skippedKustomizationProblem } from './kustomization-file.ts';
 import { listItems } from './list-items.ts';
-import { statedKey } from './object-key.ts';
+import { declaredKey } from './object-key.ts';
 import { readObject } from './read-object.ts';
 
 export interface DocumentContext {
@@ -17,35 +17,44 @@ export interface DocumentContext {
   /** The file contains a SOPS-encrypted value. */
   readonly hasCiphertext: boolean;
   readonly place: (at: number) => Place;
-  readonly report: Report;
+  readonly report: ReportProblem;
 }
 
 /** Returns a document's objects, or undefined if it is not a Kubernetes manifest. */
-export function interpret(built: Built, context: DocumentContext): readonly SourcedObject[] | undefined {
+export function objectsInDocument(
+  built: ParsedValue,
+  context: DocumentContext,
+): readonly SourcedObject[] | undefined {
   const { value, marks } = built;
   if (value === null) return [];
   if (!isObject(value)) return foreign(marks, context, notAMapping(value));
-  if (isEncrypted(value)) return rejectEncrypted(encrypted, value, marks, context);
-  if (isKustomization(value, context.file)) return reported(kustomization, 'note', marks, context);
-  if (isForeign(value)) return foreign(marks, context, untyped(value));
+  if (hasSopsMetadata(value)) return rejectEncrypted(encrypted, value, marks, context);
+  if (isKustomization(value, context.file))
+    return reported(skippedKustomizationProblem, 'note', marks, context);
+  if (isNonKubernetesDocument(value)) return foreign(marks, context, untyped(value));
   return objectsIn(value, marks, context);
 }
 
 /** Points at the object, so that the encrypted line is not shown. */
-function rejectEncrypted(fault: Fault, value: JsonObject, marks: Marks, context: DocumentContext): undefined {
+function rejectEncrypted(
+  fault: Fault,
+  value: JsonObject,
+  marks: OffsetTree,
+  context: DocumentContext,
+): undefined {
   const severity = context.scanned && value['kind'] === 'Secret' ? 'warning' : 'error';
-  const object = statedKey(value);
-  context.report({ ...fault, severity, at: markAt(marks), ...(object === undefined ? {} : { object }) });
+  const object = declaredKey(value);
+  context.report({ ...fault, severity, at: startOffset(marks), ...(object === undefined ? {} : { object }) });
   return undefined;
 }
 
-function reported(fault: Fault, severity: Severity, marks: Marks, context: DocumentContext): undefined {
-  context.report({ ...fault, severity, at: markAt(marks) });
+function reported(fault: Fault, severity: Severity, marks: OffsetTree, context: DocumentContext): undefined {
+  context.report({ ...fault, severity, at: startOffset(marks) });
   return undefined;
 }
 
 /** Handles values files, CI files and similar. kubectl rejects them, but they are normal in a scanned directory. */
-function foreign(marks: Marks, context: DocumentContext, what: string): undefined {
+function foreign(marks: OffsetTree, context: DocumentContext, what: string): undefined {
   const fault: Fault = {
     code: 'NotAnObject',
     what,
@@ -96,41 +105,42 @@ function untyped(value: JsonObject): string {
 }
 
 /** A document with metadata is meant as an object, so its problems are always errors. */
-export function isForeign(value: Json): boolean {
+export function isNonKubernetesDocument(value: Json): boolean {
   if (!isObject(value)) return value !== null;
   return (
     (value['apiVersion'] === undefined || value['kind'] === undefined) && value['metadata'] === undefined
   );
 }
 
-function objectsIn(value: JsonObject, marks: Marks, context: DocumentContext): readonly SourcedObject[] {
+function objectsIn(value: JsonObject, marks: OffsetTree, context: DocumentContext): readonly SourcedObject[] {
   const items = listItems(value);
   if (items === undefined) {
     const mismatch = itemsFault(value);
     return mismatch === undefined
       ? sourced(value, marks, context)
-      : (reported(mismatch, 'error', childMarks(marks, 'items') ?? marks, context) ?? []);
+      : (reported(mismatch, 'error', childOffsets(marks, 'items') ?? marks, context) ?? []);
   }
-  const itemMarks = childMarks(marks, 'items') ?? marks;
+  const itemMarks = childOffsets(marks, 'items') ?? marks;
   return items.flatMap((item, index) => {
-    const mark = childMarks(itemMarks, index) ?? itemMarks;
+    const mark = childOffsets(itemMarks, index) ?? itemMarks;
     if (isObject(item)) return objectsIn(item, mark, context);
     reported(itemFault(item, index), 'error', mark, context);
     return [];
   });
 }
 
-function sourced(value: JsonObject, marks: Marks, context: DocumentContext): readonly SourcedObject[] {
+function sourced(value: JsonObject, marks: OffsetTree, context: DocumentContext): readonly SourcedObject[] {
   const { place, report, hasCiphertext } = context;
-  const hidden = hasCiphertext ? encryptedPath(value) : undefined;
-  if (hidden !== undefined) return rejectEncrypted(encryptedValue(hidden), value, marks, context) ?? [];
+  const hidden = hasCiphertext ? findEncryptedField(value) : undefined;
+  if (hidden !== undefined)
+    return rejectEncrypted(encryptedValueProblem(hidden), value, marks, context) ?? [];
   const reading = readObject(value);
   if ('object' in reading) {
-    return [{ object: reading.object, placeOf: (path: FieldPath) => place(findMark(marks, path)) }];
+    return [{ object: reading.object, placeOf: (path: FieldPath) => place(offsetOfPath(marks, path)) }];
   }
-  const key = statedKey(value);
+  const key = declaredKey(value);
   const about: Partial<Problem> = key === undefined ? {} : { object: key };
   for (const fault of reading.faults)
-    report({ ...fault, ...about, severity: 'error', at: findMark(marks, fault.path) });
+    report({ ...fault, ...about, severity: 'error', at: offsetOfPath(marks, fault.path) });
   return [];
 }

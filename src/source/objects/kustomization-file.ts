@@ -1,19 +1,19 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { PIPED_IN } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/piped-in.ts';
 import { groupOf } from '#core/object/resource.ts';
 import type { Fault } from '#source/text/problem.ts';
-import { textOf } from './object-key.ts';
+import { asNonEmptyString } from './object-key.ts';
 
 /** kustomize allows a kustomization to omit apiVersion and kind. */
 export function isKustomization(value: JsonObject, file: string): boolean {
-  const apiVersion = textOf(value['apiVersion']);
+  const apiVersion = asNonEmptyString(value['apiVersion']);
   if (apiVersion !== undefined) return groupOf(apiVersion) === 'kustomize.config.k8s.io';
   return value['kind'] === undefined && /(?:^|\/)kustomization\.ya?ml$|(?:^|\/)Kustomization$/.test(file);
 }
 
-export const kustomization: Fault = {
+export const skippedKustomizationProblem: Fault = {
   code: 'NotAnObject',
   what: 'a kustomization file, skipped',
   why: 'it configures kustomize and is not a Kubernetes object',
-  fix: `to read what it builds, build it first: \`kustomize build DIR ${PIPED_IN}\``,
+  fix: `to read what it builds, build it first: \`kustomize build DIR ${PIPE_HINT}\``,
 };

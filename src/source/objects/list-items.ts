@@ -1,10 +1,10 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { textOf } from './object-key.ts';
+import { asNonEmptyString } from './object-key.ts';
 
 /** Returns a List's items, defaulting their type from the list. */
 export function listItems(value: JsonObject): readonly Json[] | undefined {
-  const kind = textOf(value['kind']);
+  const kind = asNonEmptyString(value['kind']);
   if (kind === undefined || !kind.endsWith('List')) return undefined;
   const items = value['items'];
   if (kind === 'List' && value['apiVersion'] === 'v1')

@@ -2,12 +2,12 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Metadata } from '#core/object/object.ts';
 
 /** A value of the wrong type, by its path below `metadata`. */
-export interface Mismatch {
+export interface TypeMismatch {
   readonly path: FieldPath;
   readonly what: string;
 }
 
-type Check = (value: Json | undefined, path: FieldPath) => readonly Mismatch[];
+type Check = (value: Json | undefined, path: FieldPath) => readonly TypeMismatch[];
 
 function shown(value: Json | undefined): string {
   if (value === undefined) return 'missing';
@@ -22,7 +22,7 @@ function shown(value: Json | undefined): string {
 function expect(
   holds: boolean,
   wanted: string,
-): (value: Json | undefined, path: FieldPath) => readonly Mismatch[] {
+): (value: Json | undefined, path: FieldPath) => readonly TypeMismatch[] {
   return (value, path) =>
     holds ? [] : [{ path, what: `metadata.${path.join('.')} is ${shown(value)}, not ${wanted}` }];
 }
@@ -106,19 +106,19 @@ function withoutNull([key, value]: readonly [string, Json]): readonly [string, J
 const SERVER_ASSIGNED = new Set(['uid', 'resourceVersion']);
 
 /** Like the API server, treats null as unset, or as an empty string in a string map. */
-export function cleanMetadata(metadata: JsonObject): JsonObject {
+export function dropNullMetadata(metadata: JsonObject): JsonObject {
   const present = Object.entries(metadata).filter(
     ([key, value]) => value !== null && !(value === '' && SERVER_ASSIGNED.has(key)),
   );
   return Object.fromEntries(present.map(withoutNull));
 }
 
-export function mismatches(metadata: JsonObject): readonly Mismatch[] {
+export function metadataTypeMismatches(metadata: JsonObject): readonly TypeMismatch[] {
   return Object.entries(metadata).flatMap(([key, value]) =>
     Object.hasOwn(CHECKS, key) ? (CHECKS[key]?.(value, [key]) ?? []) : [],
   );
 }
 
 export function isMetadata(metadata: JsonObject): metadata is JsonObject & Metadata {
-  return typeof metadata['name'] === 'string' && mismatches(metadata).length === 0;
+  return typeof metadata['name'] === 'string' && metadataTypeMismatches(metadata).length === 0;
 }

@@ -2,15 +2,15 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, JsonObject, KubeObject } from '#core/object/object.ts';
 import { placeholderIn } from '#core/object/placeholder.ts';
 import type { Fault } from '#source/text/problem.ts';
-import { cleanMetadata, isMetadata, mismatches } from './metadata.ts';
-import { textOf } from './object-key.ts';
+import { dropNullMetadata, isMetadata, metadataTypeMismatches } from './metadata.ts';
+import { asNonEmptyString } from './object-key.ts';
 
 /** An error that makes an object unusable, with its path. */
-export interface ObjectFault extends Fault {
+export interface ObjectProblem extends Fault {
   readonly path: FieldPath;
 }
 
-export type ObjectReading = { readonly object: KubeObject } | { readonly faults: readonly ObjectFault[] };
+export type ObjectReading = { readonly object: KubeObject } | { readonly faults: readonly ObjectProblem[] };
 
 function invalidObject(code: Fault['code'], path: FieldPath, what: string, fix: string): ObjectReading {
   return { faults: [{ code, path, what, fix }] };
@@ -18,7 +18,7 @@ function invalidObject(code: Fault['code'], path: FieldPath, what: string, fix: 
 
 function checkType(value: JsonObject): ObjectReading | undefined {
   for (const field of ['apiVersion', 'kind']) {
-    if (textOf(value[field]) !== undefined) continue;
+    if (asNonEmptyString(value[field]) !== undefined) continue;
     const what = value[field] === undefined ? `the object has no ${field}` : `${field} is not a string`;
     return invalidObject(
       'NotAnObject',
@@ -27,7 +27,7 @@ function checkType(value: JsonObject): ObjectReading | undefined {
       'set both, for example apiVersion: batch/v1 and kind: CronJob',
     );
   }
-  const apiVersion = textOf(value['apiVersion']) ?? '';
+  const apiVersion = asNonEmptyString(value['apiVersion']) ?? '';
   if (/^(?:[^/]+\/)?[^/]+$/.test(apiVersion)) return undefined;
   return invalidObject(
     'NotAnObject',
@@ -57,7 +57,7 @@ function checkPlaceholders(value: JsonObject): ObjectReading | undefined {
 function checkName(metadata: JsonObject): ObjectReading | undefined {
   if (metadata['name'] !== undefined && metadata['name'] !== '') return undefined;
   const what =
-    textOf(metadata['generateName']) === undefined
+    asNonEmptyString(metadata['generateName']) === undefined
       ? 'metadata.name is missing'
       : 'the object has metadata.generateName and no name';
   return invalidObject(
@@ -82,12 +82,12 @@ export function readObject(value: JsonObject): ObjectReading {
       'add metadata with at least a name',
     );
   }
-  const metadata = cleanMetadata(value['metadata']);
+  const metadata = dropNullMetadata(value['metadata']);
   const unnamed = checkName(metadata);
   if (unnamed !== undefined) return unnamed;
   if (isMetadata(metadata)) return { object: { ...value, apiVersion, kind, metadata } };
-  const faults = mismatches(metadata).map(
-    ({ path, what }): ObjectFault => ({
+  const faults = metadataTypeMismatches(metadata).map(
+    ({ path, what }): ObjectProblem => ({
       code: 'InvalidMetadata',
       path: ['metadata', ...path],
       what,

@@ -10,7 +10,7 @@ export interface Relevance {
   readonly checksOtherKinds: boolean;
 }
 
-export function statedKinds(text: string): readonly string[] {
+export function kindsMentionedIn(text: string): readonly string[] {
   const topLevel = [...text.matchAll(/^["']?kind["']?[ \t]*:[ \t]*["']?(\w*)/gm)];
   const isWhole = topLevel.length > 0 && !topLevel.some(([, kind]) => kind?.endsWith('List'));
   const found = isWhole ? topLevel : [...text.matchAll(/\bkind["']?[ \t]*:[ \t]*["']?(\w*)/g)];
@@ -19,7 +19,7 @@ export function statedKinds(text: string): readonly string[] {
 
 /** Searches the raw text for a relevant kind, because the document may not parse. Templated kinds match. */
 export function mayBeRelevant(text: string, { kinds }: Relevance): boolean {
-  const stated = statedKinds(text);
+  const stated = kindsMentionedIn(text);
   if (stated.length === 0) return /^(?:metadata|spec):|\bapiVersion["']?:[ \t]*\S+\//m.test(text);
   return stated.some(
     (kind) => ['', 'ENC'].includes(kind) || kinds.includes(kind) || nearestName(kind, kinds) !== undefined,
@@ -57,12 +57,12 @@ export function skipReason(
   if (has('EncryptedFile')) return 'encrypted with SOPS';
   if (!scanned) return undefined;
   if (has('TemplateSyntax')) return 'a template';
-  if (statedKinds(text).length === 0 || !/\bmetadata\b/.test(text)) return 'not a Kubernetes object';
+  if (kindsMentionedIn(text).length === 0 || !/\bmetadata\b/.test(text)) return 'not a Kubernetes object';
   return relevance.checksOtherKinds ? undefined : 'a malformed object of an unrelated kind';
 }
 
 /** Returns a function that gives a file's path inside its Helm chart, or undefined outside of charts. */
-export function chartPaths(files: readonly string[]): (file: string) => string | undefined {
+export function chartPathResolver(files: readonly string[]): (file: string) => string | undefined {
   const charts = files
     .filter((file) => /(?:^|[/:])Chart\.yaml$/.test(file))
     .map((file) => file.slice(0, -'Chart.yaml'.length))

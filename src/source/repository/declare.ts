@@ -27,7 +27,7 @@ export const text = orElse(
 export const flag = z.transform((value: unknown) => (typeof value === 'boolean' ? value : undefined));
 
 /** A map that is passed on as it is. */
-export const data = orElse({}, z.custom<JsonObject>(isObject, 'must be a map'));
+export const mapField = orElse({}, z.custom<JsonObject>(isObject, 'must be a map'));
 
 export function list<T extends z.ZodMiniType>(item: T) {
   return orElse([], z.array(item, 'must be a list'));
@@ -53,7 +53,7 @@ export function ifSet<T extends z.ZodMiniType>(schema: T) {
 const results = new WeakMap<JsonObject, Map<z.ZodMiniType, unknown>>();
 
 /** Parses an object only once, because both sides of a diff share the unchanged ones. */
-export function parsed<T extends z.ZodMiniType>(
+export function safeParseCached<T extends z.ZodMiniType>(
   schema: T,
   value: Json | undefined,
 ): z.util.SafeParseResult<z.output<T>> {
@@ -64,8 +64,12 @@ export function parsed<T extends z.ZodMiniType>(
 }
 
 /** Parses a value, or throws a build error that names the invalid field. */
-export function read<T extends z.ZodMiniType>(schema: T, value: Json | undefined, prefix = ''): z.output<T> {
-  const result = parsed(schema, value);
+export function parseAs<T extends z.ZodMiniType>(
+  schema: T,
+  value: Json | undefined,
+  prefix = '',
+): z.output<T> {
+  const result = safeParseCached(schema, value);
   if (result.success) return result.data;
   const [{ path, message } = { path: [], message: 'is invalid' }] = result.error.issues;
   throw buildFailed(`${[prefix, ...path].filter((step) => step !== '').join('.')} ${message}`);

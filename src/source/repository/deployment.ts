@@ -4,28 +4,30 @@ import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { Application, ApplicationSet, Metadata } from './argo-cd/objects.ts';
-import { fields, flag, parsed, read } from './declare.ts';
-import type { Delivered, PackagedChart } from './delivery.ts';
-import { Dependent, Kustomization } from './flux/objects.ts';
+import { fields, flag, parseAs, safeParseCached } from './declare.ts';
+import { FluxDependencies, Kustomization } from './flux/objects.ts';
+import type { PackagedChart, RenderedObject } from './rendered-object.ts';
 
-export type Deliverer = Delivered & { readonly packaged?: PackagedChart };
+export type GitOpsOwner = RenderedObject & { readonly packaged?: PackagedChart };
 /** The Flux and Argo CD objects of one side of a diff, by cluster and ID. */
-export type Deliverers = ReadonlyMap<string, Deliverer>;
+export type GitOpsOwners = ReadonlyMap<string, GitOpsOwner>;
 
-export function delivererId({ cluster, key }: Delivered): string {
+export function gitOpsOwnerId({ cluster, key }: RenderedObject): string {
   return `${cluster} ${keyId(key)}`;
 }
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const Suspendable = fields({ suspend: flag });
 
-function isSuspended(object: Delivered | undefined): boolean {
-  return read(Suspendable, object?.value['spec']).suspend === true;
+function isSuspended(object: RenderedObject | undefined): boolean {
+  return parseAs(Suspendable, object?.value['spec']).suspend === true;
 }
 
 /** Returns the keys in `spec.dependsOn`, and the GitRepository in `spec.sourceRef`. */
-export function dependenciesOf({ key, value }: Delivered): readonly ObjectKey[] {
-  const spec = key.group.endsWith('.toolkit.fluxcd.io') ? parsed(Dependent, value['spec']).data : undefined;
+export function dependenciesOf({ key, value }: RenderedObject): readonly ObjectKey[] {
+  const spec = key.group.endsWith('.toolkit.fluxcd.io')
+    ? safeParseCached(FluxDependencies, value['spec']).data
+    : undefined;
   if (spec === undefined) return [];
   const { kind, name } = spec.sourceRef;
   // The bootstrap creates flux-system, so it need not be in Git.
@@ -48,7 +50,7 @@ function awaitsGarbageCollection(why: string): Undeployed {
   return { reason: 'awaits-prune', message: `it keeps running until someone syncs with pruning: ${why}` };
 }
 
-function marked({ key, value }: Delivered, name: string, pattern: RegExp): Undeployed | undefined {
+function marked({ key, value }: RenderedObject, name: string, pattern: RegExp): Undeployed | undefined {
   const { labels, annotations } = Metadata.safeParse(value['metadata']).data ?? {};
   const [mark] = pattern.exec(String(annotations?.[name] ?? labels?.[name] ?? '')) ?? [];
   return mark === undefined ? undefined : notPruned(`${keyText(key)} has ${name}: ${mark}`);
@@ -58,11 +60,15 @@ function marked({ key, value }: Delivered, name: string, pattern: RegExp): Undep
  * Why the parent does not delete the child, if it does not.
  * @param isDeleted the parent is deleted itself; otherwise it only no longer lists the child
  */
-type Retention = (parent: Delivered, child: Delivered, isDeleted: boolean) => Undeployed | undefined;
+type Retention = (
+  parent: RenderedObject,
+  child: RenderedObject,
+  isDeleted: boolean,
+) => Undeployed | undefined;
 
 const RETENTION: Readonly<Record<string, Retention>> = {
   Kustomization: ({ key, value }, child, isDeleted) => {
-    const { prune, deletionPolicy } = read(Kustomization, value['spec']);
+    const { prune, deletionPolicy } = parseAs(Kustomization, value['spec']);
     const policy = (isDeleted && deletionPolicy) || 'MirrorPrune';
     if (policy === 'Orphan') return notPruned(`${keyText(key)} has deletionPolicy: Orphan`);
     if (policy === 'MirrorPrune' && prune === false) return notPruned(`${keyText(key)} has prune: false`);
@@ -73,7 +79,7 @@ const RETENTION: Readonly<Record<string, Retention>> = {
     const owner = keyText(parent.key);
     if (isDeleted && !cascades(parent)) return notPruned(`${owner} has no resources finalizer`);
     if (isDeleted) return marked(child, SYNC_OPTIONS, /\bDelete=false\b/);
-    const { enabled, prune } = read(Application, parent.value['spec']).syncPolicy.automated;
+    const { enabled, prune } = parseAs(Application, parent.value['spec']).syncPolicy.automated;
     return (
       marked(child, SYNC_OPTIONS, /\bPrune=false\b/) ??
       (prune && enabled !== false
@@ -84,13 +90,13 @@ const RETENTION: Readonly<Record<string, Retention>> = {
 };
 
 /** An ApplicationSet adds the finalizer to Applications that have none, unless it preserves their resources. */
-function cascades({ value, parent }: Delivered): boolean {
+function cascades({ value, parent }: RenderedObject): boolean {
   const { finalizers = [] } = Metadata.safeParse(value['metadata']).data ?? {};
   return (
     finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io')) ||
     (finalizers.length === 0 &&
       parent?.key.kind === 'ApplicationSet' &&
-      !read(ApplicationSet, parent.value['spec']).syncPolicy.preserveResourcesOnDeletion)
+      !parseAs(ApplicationSet, parent.value['spec']).syncPolicy.preserveResourcesOnDeletion)
   );
 }
 
@@ -98,15 +104,15 @@ function cascades({ value, parent }: Delivered): boolean {
  * Why an object that was removed from Git stays in the cluster. If several owners prevent pruning, the outermost
  * is reported.
  */
-export function whyKept(object: Delivered, head: Deliverers): Undeployed | undefined {
+export function whyNotPruned(object: RenderedObject, head: GitOpsOwners): Undeployed | undefined {
   const { parent } = object;
   if (parent === undefined) return undefined;
-  const remaining = head.get(delivererId(parent));
+  const remaining = head.get(gitOpsOwnerId(parent));
   if (remaining !== undefined) return RETENTION[parent.key.kind]?.(remaining, object, false);
   // It is not known how the outermost Application is deleted.
   if (parent.parent === undefined && parent.key.kind === 'Application') return undefined;
   return (
-    whyKept(parent, head) ??
+    whyNotPruned(parent, head) ??
     (isSuspended(parent)
       ? notPruned(`${keyText(parent.key)} is deleted while it is suspended`)
       : RETENTION[parent.key.kind]?.(parent, object, true))
@@ -114,13 +120,13 @@ export function whyKept(object: Delivered, head: Deliverers): Undeployed | undef
 }
 
 /** Why a change to an object is not applied on merge. */
-export function whyPostponed(
-  { parent }: Delivered,
-  base: Deliverers,
-  head: Deliverers,
+export function whyNotAppliedOnMerge(
+  { parent }: RenderedObject,
+  base: GitOpsOwners,
+  head: GitOpsOwners,
 ): Undeployed | undefined {
   if (parent === undefined) return undefined;
-  const [before, after] = [base.get(delivererId(parent)), head.get(delivererId(parent))];
+  const [before, after] = [base.get(gitOpsOwnerId(parent)), head.get(gitOpsOwnerId(parent))];
   const owner = keyText(parent.key);
   if (isSuspended(after))
     return { reason: 'suspended', message: `nothing changes until ${owner} is resumed` };
@@ -132,5 +138,5 @@ export function whyPostponed(
       : { reason: 'partly-deployed', message: `the new values apply, but Flux keeps the old chart ${until}` };
   }
   // A suspended Kustomization further up does not stop the parent. It only delays edits of the parent itself.
-  return sameValue(before?.value, after?.value) ? undefined : whyPostponed(parent, base, head);
+  return sameValue(before?.value, after?.value) ? undefined : whyNotAppliedOnMerge(parent, base, head);
 }

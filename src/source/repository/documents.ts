@@ -1,10 +1,10 @@
 import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { comparableText } from '#source/comparable.ts';
+import { parseIfYaml } from '#source/comparable.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { listItems } from '#source/objects/list-items.ts';
-import { mayBeRelevant, statedKinds } from '#source/objects/unrelated.ts';
+import { kindsMentionedIn, mayBeRelevant } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
@@ -12,7 +12,7 @@ import { buildFailed } from './errors.ts';
 import { mapAt, memoized, textAt } from './fields.ts';
 import { digest, type Workspace } from './workspace.ts';
 
-export interface Origin {
+export interface DocumentOrigin {
   /** The manifest or template in the repository. */
   readonly file?: string | undefined;
   /** The ID of the remote chart or base that contains it. If that is unavailable, its gap has the same ID. */
@@ -20,13 +20,13 @@ export interface Origin {
 }
 
 /** One rendered object, not parsed yet. */
-export interface Document extends Origin {
+export interface RenderedDocument extends DocumentOrigin {
   readonly kind: string;
   readonly text: string;
 }
 
 /** A chart, base or file that could not be rendered and was left out. */
-export interface Gap {
+export interface RenderGap {
   readonly id: string;
   readonly reason: UnresolvedReason;
   readonly message: string;
@@ -35,12 +35,12 @@ export interface Gap {
   readonly content: JsonObject;
 }
 
-export interface Rendering {
-  readonly documents: readonly Document[];
-  readonly gaps: readonly Gap[];
+export interface RenderResult {
+  readonly documents: readonly RenderedDocument[];
+  readonly gaps: readonly RenderGap[];
 }
 
-export const DELIVERY_KINDS = [
+export const GITOPS_KINDS = [
   'Kustomization',
   'HelmRelease',
   'ResourceSet',
@@ -97,9 +97,13 @@ export function documentTexts(stream: string): readonly string[] {
 }
 
 /** Reports the first YAML syntax error in a file. Most kinds are not parsed anywhere else. */
-export function syntaxError(file: string, checkout: Checkout, workspace: Workspace): Gap | undefined {
+export function findSyntaxError(
+  file: string,
+  checkout: Checkout,
+  workspace: Workspace,
+): RenderGap | undefined {
   const text = checkout.text(file);
-  if (text.length > MAX_SHOWN && !isChanged(file, workspace)) return undefined;
+  if (text.length > MAX_SHOWN && !isFileChanged(file, workspace)) return undefined;
   const error = workspace.cached(`syntax ${digest(file, text)}`, () => {
     for (const { value, text: piece, lines } of parseDocuments(file, text, 'kubectl'))
       try {
@@ -122,14 +126,14 @@ export function syntaxError(file: string, checkout: Checkout, workspace: Workspa
 }
 
 /** An item of `collect` is a kind, or `KIND/TEXT` for the objects of that kind that contain the text. */
-export function isCollected(kind: string, text: string, { collect = [] }: Workspace): boolean {
+export function shouldCollect(kind: string, text: string, { collect = [] }: Workspace): boolean {
   return collect.some(
     (one) => one === kind || (one.startsWith(`${kind}/`) && text.includes(one.slice(kind.length + 1))),
   );
 }
 
 function isWanted(kind: string, text: string, workspace: Workspace): boolean {
-  return isCollected(kind, text, workspace) || canAffectSchedules(kind, text, workspace);
+  return shouldCollect(kind, text, workspace) || canAffectSchedules(kind, text, workspace);
 }
 
 export function canAffectSchedules(kind: string, text: string, workspace: Workspace): boolean {
@@ -137,7 +141,7 @@ export function canAffectSchedules(kind: string, text: string, workspace: Worksp
   if (kind === 'Job' || kind === 'Pod') return /\b(?:managedBy|ownerReferences)\b/.test(text);
   if (kind === '' || kind === 'CustomResourceDefinition') return false;
   return (
-    DELIVERY_KINDS.includes(kind) ||
+    GITOPS_KINDS.includes(kind) ||
     LOOKUP_KINDS.includes(kind) ||
     isKnownKind(kind, workspace) ||
     mentionsCron(text)
@@ -152,19 +156,19 @@ export function isKnownKind(kind: string, { once, types }: Workspace): boolean {
 }
 
 /** The documents of a YAML stream that can matter for schedules. Lists are flattened. */
-export function wantedDocuments(
+export function relevantDocuments(
   stream: string,
   workspace: Workspace,
-  originOf: (text: string) => Origin,
-): readonly Document[] {
-  return documentTexts(stream).flatMap((text): readonly Document[] => {
+  originOf: (text: string) => DocumentOrigin,
+): readonly RenderedDocument[] {
+  return documentTexts(stream).flatMap((text): readonly RenderedDocument[] => {
     const [, kind] = /^kind: *["']?(\w+)/m.exec(text) ?? [];
     // The copy lets the rest of a large stream be garbage-collected.
     if (kind !== undefined && !kind.endsWith('List'))
       return isWanted(kind, text, workspace)
         ? [{ kind, text: Buffer.from(text).toString(), ...originOf(text) }]
         : [];
-    if (!statedKinds(text).some((one) => isWanted(one, text, workspace))) return [];
+    if (!kindsMentionedIn(text).some((one) => isWanted(one, text, workspace))) return [];
     const origin = originOf(text);
     const value = mapAt(parseValue(text, origin.file ?? 'the output'));
     return (listItems(value) ?? [value])
@@ -173,7 +177,7 @@ export function wantedDocuments(
   });
 }
 
-export function isChanged(file: string, { sides: [base, head] }: Workspace): boolean {
+export function isFileChanged(file: string, { sides: [base, head] }: Workspace): boolean {
   if (base === undefined || head === undefined) return false;
   return base.has(file) !== head.has(file) || base.text(file) !== head.text(file);
 }
@@ -188,10 +192,11 @@ export function fingerprints(files: Iterable<string>, checkout: Checkout, worksp
     .map((file) => {
       const text = checkout.text(file);
       const id = digest(text);
-      const isShown = isChanged(file, workspace) || workspace.cached(`cron ${id}`, () => mentionsCron(text));
+      const isShown =
+        isFileChanged(file, workspace) || workspace.cached(`cron ${id}`, () => mentionsCron(text));
       if (!isShown || text.length > MAX_SHOWN) return [file, id];
       const isData = /\.(?:ya?ml|json)$|\bKustomization$/.test(file);
-      return [file, isData ? workspace.cached(`data ${id}`, () => comparableText(text)) : text];
+      return [file, isData ? workspace.cached(`data ${id}`, () => parseIfYaml(text)) : text];
     });
   return Object.fromEntries(entries);
 }

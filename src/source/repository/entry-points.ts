@@ -1,32 +1,32 @@
 import { posix } from 'node:path';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
-import { comparableText } from '#source/comparable.ts';
-import { statedKinds } from '#source/objects/unrelated.ts';
+import { parseIfYaml } from '#source/comparable.ts';
+import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { readPlainFiles } from './argo-cd/application.ts';
-import { ARGOCD_APPS, declaredApplications } from './argo-cd/apps-chart.ts';
+import { ARGOCD_APPS_CHART, declaredApplications } from './argo-cd/apps-chart.ts';
 import { isValuesVariant, readInputFile, renderChart } from './builders/helm.ts';
 import {
+  findKustomizationFile,
   isKustomizationFile,
-  kustomizationIn,
   readKustomizationFile,
 } from './builders/kustomization-file.ts';
 import { kustomize } from './builders/kustomize.ts';
 import { ancestors, type Checkout, filesBelow, isWithin, joinPaths } from './checkout.ts';
-import type { Render } from './delivery.ts';
-import { DELIVERY_KINDS, type Document, mentionsCron } from './documents.ts';
-import { RepositoryError, recover } from './errors.ts';
+import { GITOPS_KINDS, mentionsCron, type RenderedDocument } from './documents.ts';
+import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { at, memoized, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
-import { inArtifact } from './flux/sources.ts';
-import type { Hole } from './hole.ts';
-import { type WalkContext, type Walked, walkFrom } from './walk.ts';
+import { pathInBootstrapArtifact } from './flux/sources.ts';
+import type { RenderStep } from './rendered-object.ts';
+import type { UnresolvedRender } from './unresolved-render.ts';
+import { renderRecursively, type WalkContext, type WalkResult } from './walk.ts';
 
 export interface EntryPoint {
   readonly name: string;
   /** An entry point is dropped if another one renders this file. */
   readonly file: string;
-  readonly render: Render;
+  readonly render: RenderStep;
   /** The chart that `file` holds values for. */
   readonly chart?: string;
   /** Entry points of one group form one target, unless they define the same schedule. */
@@ -37,7 +37,7 @@ export interface EntryPoint {
   readonly mayLackValues?: boolean;
 }
 
-export type Root = EntryPoint & Walked;
+export type RenderedEntryPoint = EntryPoint & WalkResult;
 
 export const FLUX = /^\W*apiVersion\W+kustomize\.toolkit\.fluxcd\.io\//m;
 const ARGO = /^(?:\{.*| *")?kind\W+Application(?:Set)?\b/m;
@@ -67,7 +67,7 @@ export function chartOf(file: string, checkout: Checkout): string | undefined {
 function clusterEntry(directory: string, checkout: Checkout, file = directory): EntryPoint {
   return {
     name: directory,
-    file: kustomizationIn(directory, checkout) ?? file,
+    file: findKustomizationFile(directory, checkout) ?? file,
     isCluster: true,
     render: (scope) => buildDirectory(directory, scope),
   };
@@ -81,13 +81,13 @@ function overlayEntry(file: string, { workspace }: WalkContext): EntryPoint {
   const name = posix.dirname(file);
   const groups = workspace.scheduleTypes.map(({ group }) => group).filter((group) => group.includes('.'));
   const kinds = [
-    ...DELIVERY_KINDS,
+    ...GITOPS_KINDS,
     ...workspace.scheduleTypes.map(({ kind }) => kind),
     'PersistentVolumeClaim',
   ];
   const onlyIf = (text: string): boolean =>
     !text.includes('"kustomize.config.k8s.io/') &&
-    (statedKinds(text).some((kind) => kinds.includes(kind)) ||
+    (kindsMentionedIn(text).some((kind) => kinds.includes(kind)) ||
       groups.some((group) => text.includes(`: ${group}/`)) ||
       mentionsCron(text));
   return {
@@ -140,7 +140,7 @@ function syncPaths(file: string, checkout: Checkout): readonly string[] {
       if (at(value, 'kind') === 'Kustomization') return isBootstrap && isWithin(own, file) ? [own] : [];
       return leavesOf(value)
         .filter(({ label }) => /(?:^spec|\binstance)\.sync\.path$/.test(label))
-        .map((leaf) => inArtifact(joinPaths('.', String(leaf.value)), file, checkout));
+        .map((leaf) => pathInBootstrapArtifact(joinPaths('.', String(leaf.value)), file, checkout));
     })
     .filter(checkout.isDirectory);
 }
@@ -157,7 +157,7 @@ async function findOverlays(files: readonly string[], context: WalkContext): Pro
   const overlays: string[] = [];
   for (const file of files.filter(isKustomizationFile)) {
     const directory = posix.dirname(file);
-    const kustomization = await recover(
+    const kustomization = await catchUnresolvable(
       () => readKustomizationFile(directory, context),
       () => ({}),
     );
@@ -176,7 +176,7 @@ async function findOverlays(files: readonly string[], context: WalkContext): Pro
       ...patches,
     ]) {
       const path = joinPaths(directory, reference);
-      memoized(parents, kustomizationIn(path, context.checkout) ?? path, () => []).push(file);
+      memoized(parents, findKustomizationFile(path, context.checkout) ?? path, () => []).push(file);
     }
   }
   const above = (file: string): readonly string[] => {
@@ -192,22 +192,25 @@ async function findOverlays(files: readonly string[], context: WalkContext): Pro
   };
 }
 
-export function reaches({ used, deployed }: Walked, file: string): boolean {
+export function rendersOrDeploysFile({ used, deployed }: WalkResult, file: string): boolean {
   return used.has(file) || ancestors(file).some((directory) => directory !== '.' && deployed.has(directory));
 }
 
-function supersedes(root: Root, { file, chart }: EntryPoint): boolean {
-  if (chart === undefined) return reaches(root, file);
+function supersedes(root: RenderedEntryPoint, { file, chart }: EntryPoint): boolean {
+  if (chart === undefined) return rendersOrDeploysFile(root, file);
   // A chart that deploys itself with one values file does not replace the entry points for its other values files.
   return root.used.has(file) || (root.chart !== chart && root.used.has(joinPaths(chart, 'Chart.yaml')));
 }
 
 /** The Argo CD objects in a values file for the argocd-apps chart, or for a chart that depends on it. */
-function applicationsInValues(file: string, checkout: Checkout): readonly Document[] {
+function applicationsInValues(file: string, checkout: Checkout): readonly RenderedDocument[] {
   const text = checkout.text(file);
   if (!/^ *application(?:set)?s:/m.test(text)) return [];
-  const values = comparableText(text);
-  return declaredApplications(chartOf(file, checkout) === undefined ? values : at(values, ARGOCD_APPS), file);
+  const values = parseIfYaml(text);
+  return declaredApplications(
+    chartOf(file, checkout) === undefined ? values : at(values, ARGOCD_APPS_CHART),
+    file,
+  );
 }
 
 /** The entry points that would deploy a file containing Flux Kustomizations or Argo CD Applications. */
@@ -218,7 +221,7 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
   const documents = applicationsInValues(file, checkout);
   if (documents.length > 0) {
     if (chart !== undefined) return [{ ...chartEntry(chart, file), isCluster: false, mayLackValues: true }];
-    const render: Render = async ({ inputs }) => {
+    const render: RenderStep = async ({ inputs }) => {
       inputs.add(file);
       return { documents, gaps: [] };
     };
@@ -227,31 +230,31 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
   const including = overlays.including(file);
   if (including !== undefined) return including.map((one) => overlayEntry(one, context));
   if (!FLUX.test(checkout.text(file))) return [filesEntry(file, [file], directory)];
-  if (kustomizationIn(directory, checkout) !== undefined) return [];
+  if (findKustomizationFile(directory, checkout) !== undefined) return [];
   // Without a sync path, it is not known whether subdirectories are applied too.
   const siblings = checkout.children(directory).filter((one) => /\.ya?ml$/.test(one));
   return [{ ...filesEntry(directory, siblings, directory), file }];
 }
 
-async function walkAll(entries: readonly EntryPoint[], context: WalkContext): Promise<Root[]> {
+async function walkAll(entries: readonly EntryPoint[], context: WalkContext): Promise<RenderedEntryPoint[]> {
   return Promise.all(
-    entries.map(async (entry) => ({ ...entry, ...(await walkFrom(entry.render, context)) })),
+    entries.map(async (entry) => ({ ...entry, ...(await renderRecursively(entry.render, context)) })),
   );
 }
 
 /** Adds entry points for the Flux and Argo CD objects that no known entry point deploys, shallowest path first. */
 async function addUndeployed(
-  known: readonly Root[],
+  known: readonly RenderedEntryPoint[],
   files: readonly string[],
   overlays: Overlays,
   context: WalkContext,
-): Promise<Root[]> {
+): Promise<RenderedEntryPoint[]> {
   const entries = new Map(
     files.flatMap((file) => entriesFor(file, overlays, context)).map((entry) => [entry.name, entry]),
   );
   const rank = ({ file }: EntryPoint): number =>
     file.split('/').length - (/cluster|bootstrap|root/.test(file) ? 100 : 0);
-  let found: Root[] = [];
+  let found: RenderedEntryPoint[] = [];
   for (const [, group] of [...Map.groupBy(entries.values(), rank)].sort(([a], [b]) => a - b)) {
     const isNew = (entry: EntryPoint): boolean =>
       ![...known, ...found].some((root) => supersedes(root, entry));
@@ -261,15 +264,15 @@ async function addUndeployed(
   return [...known, ...found];
 }
 
-function mayDeployFiles({ reason, file, message, content, hidesGitOpsObjects }: Hole): boolean {
+function mayDeployFiles({ reason, file, message, content, hidesGitOpsObjects }: UnresolvedRender): boolean {
   if (hidesGitOpsObjects) return true;
   if (reason === 'remote-chart')
-    return message.includes(`/${ARGOCD_APPS} `) && at(content, 'dependency') === undefined;
+    return message.includes(`/${ARGOCD_APPS_CHART} `) && at(content, 'dependency') === undefined;
   return reason === 'generator' || (reason === 'plugin' && file === undefined);
 }
 
 /** Whether Flux or Argo CD may deploy files that were not rendered, for example through an unsupported generator. */
-export function isOpenEnded(roots: readonly Root[]): boolean {
+export function mayDeployUnrenderedFiles(roots: readonly RenderedEntryPoint[]): boolean {
   return (
     roots.every(({ deployed, isCluster }) => deployed.size === 0 && !isCluster) ||
     roots.some(({ unresolvedRenders }) => unresolvedRenders.some(mayDeployFiles))
@@ -280,7 +283,10 @@ export function isOpenEnded(roots: readonly Root[]): boolean {
  * The destination namespaces of Argo CD objects that could not be followed, by the directories that they name. A
  * templated path counts up to its first parameter.
  */
-function destinations(roots: readonly Root[], checkout: Checkout): ReadonlyMap<string, ReadonlySet<string>> {
+function destinations(
+  roots: readonly RenderedEntryPoint[],
+  checkout: Checkout,
+): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   for (const { reason, owner } of roots.flatMap(({ unresolvedRenders }) => unresolvedRenders)) {
     if (owner?.key.group !== 'argoproj.io' || (reason !== 'generator' && reason !== 'plugin')) continue;
@@ -317,7 +323,7 @@ function looseEntries(
     const isBuilt =
       overlays.including(file) !== undefined ||
       chartOf(file, checkout) !== undefined ||
-      ancestors(file).some((one) => kustomizationIn(one, checkout));
+      ancestors(file).some((one) => findKustomizationFile(one, checkout));
     return !isBuilt && !isTemplate && text.includes('apiVersion');
   });
   return [...Map.groupBy(loose, (file) => posix.dirname(file))].map(([directory, group]) =>
@@ -326,7 +332,7 @@ function looseEntries(
 }
 
 /** Finds the entry points of a repository and walks them. */
-export async function discoverRoots(context: WalkContext): Promise<readonly Root[]> {
+export async function discoverEntryPoints(context: WalkContext): Promise<readonly RenderedEntryPoint[]> {
   const { checkout } = context;
   const files = manifestFiles(context);
   const clusters = [...new Set(files.flatMap((file) => syncPaths(file, checkout)))];
@@ -334,7 +340,7 @@ export async function discoverRoots(context: WalkContext): Promise<readonly Root
     clusters.map((directory) => clusterEntry(directory, checkout)),
     context,
   );
-  const isUnreached = (file: string): boolean => !roots.some((root) => reaches(root, file));
+  const isUnreached = (file: string): boolean => !roots.some((root) => rendersOrDeploysFile(root, file));
   const candidates = files.filter(isUnreached).filter((file) => {
     const text = checkout.text(file);
     if (ARGO.test(text) && text.includes('argoproj.io/')) return true;
@@ -343,10 +349,10 @@ export async function discoverRoots(context: WalkContext): Promise<readonly Root
       clusters.length === 0 || clusters.some((one) => posix.dirname(one) === ancestors(file)[1]);
     return mayBeCluster && FLUX.test(text) && !isKustomizationFile(file);
   });
-  if (candidates.length === 0 && !isOpenEnded(roots)) return roots;
+  if (candidates.length === 0 && !mayDeployUnrenderedFiles(roots)) return roots;
   const overlays = await findOverlays(files, context);
   roots = await addUndeployed(roots, candidates, overlays, context);
-  if (!isOpenEnded(roots)) return roots;
+  if (!mayDeployUnrenderedFiles(roots)) return roots;
   const plugins = roots.flatMap(({ unresolvedRenders }) =>
     unresolvedRenders.filter(({ reason }) => reason === 'plugin'),
   );
@@ -372,7 +378,10 @@ export async function discoverRoots(context: WalkContext): Promise<readonly Root
 }
 
 /** Walks the entry points that the user named. One side of a diff may lack some. */
-export function namedRoots(paths: readonly string[], context: WalkContext): Promise<readonly Root[]> {
+export function namedRoots(
+  paths: readonly string[],
+  context: WalkContext,
+): Promise<readonly RenderedEntryPoint[]> {
   const { checkout } = context;
   const entries = paths
     .map((path) => joinPaths('.', path))
@@ -387,7 +396,7 @@ export function namedRoots(paths: readonly string[], context: WalkContext): Prom
   return walkAll(entries, context);
 }
 
-export function requireEntries(paths: readonly string[], checkouts: readonly Checkout[]): void {
+export function assertEntryPointsExist(paths: readonly string[], checkouts: readonly Checkout[]): void {
   const missing = paths.find((path) => !checkouts.some(({ has }) => has(joinPaths('.', path))));
   if (missing !== undefined)
     throw new RepositoryError({

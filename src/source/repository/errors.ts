@@ -25,7 +25,7 @@ export function buildFailed(message: string): Unresolvable {
   return new Unresolvable('build-failed', message);
 }
 
-export async function recover<T>(
+export async function catchUnresolvable<T>(
   work: () => T | Promise<T>,
   fallback: (error: Unresolvable) => T,
 ): Promise<T> {

@@ -45,10 +45,10 @@ export function omit(value: JsonObject, ...keys: readonly string[]): JsonObject 
 }
 
 /** Merges maps recursively. Lists and scalars of the patch replace those of the base. */
-export function merged(base: JsonObject, patch: JsonObject): JsonObject {
+export function deepMerge(base: JsonObject, patch: JsonObject): JsonObject {
   const entries = Object.entries(patch).map(([key, value]) => [
     key,
-    isObject(value) ? merged(mapAt(base, key), value) : value,
+    isObject(value) ? deepMerge(mapAt(base, key), value) : value,
   ]);
   return { ...base, ...Object.fromEntries(entries) };
 }

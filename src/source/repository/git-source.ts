@@ -1,15 +1,15 @@
 import { resolve } from 'node:path';
 import type { Checkout } from './checkout.ts';
-import type { Output, Scope } from './delivery.ts';
 import { RepositoryError, Unresolvable } from './errors.ts';
-import { branchName, cloneIdentity, DEFAULT_REVISIONS } from './identity.ts';
+import { branchName, DEFAULT_REVISIONS, identityOfClone } from './identity.ts';
 import { openSide } from './open-side.ts';
-import { normalizeUrl, remoteRepository } from './remote.ts';
+import { fetchRemoteRepository, normalizeUrl } from './remote.ts';
+import type { RenderOutput, Scope } from './rendered-object.ts';
 import type { Workspace } from './workspace.ts';
 
 /** The default and current branches are read from the working tree. Any other revision must be in the clone. */
 async function mappedCheckout(dir: string, revision: string, workspace: Workspace): Promise<Checkout> {
-  const { revisions } = await cloneIdentity(resolve(workspace.cwd, dir));
+  const { revisions } = await identityOfClone(resolve(workspace.cwd, dir));
   if ([...DEFAULT_REVISIONS, ...revisions.map(branchName)].includes(branchName(revision)))
     return (await openSide({ dir }, workspace)).checkout;
   for (const name of [`origin/${branchName(revision)}`, revision])
@@ -33,13 +33,13 @@ export async function gitSource(url: string, revision: string, scope: Scope): Pr
   const [, dir] =
     Object.entries(workspace.checkouts ?? {}).find(([one]) => normalizeUrl(one) === address) ?? [];
   const checkout = await (dir === undefined
-    ? remoteRepository(url, revision || 'HEAD', workspace)
+    ? fetchRemoteRepository(url, revision || 'HEAD', workspace)
     : workspace.once(`mapped ${dir} ${revision}`, () => mappedCheckout(dir, revision, workspace)));
   return { ...scope, checkout, home: scope.checkout, inputs: new Set(), deployed: new Set() };
 }
 
 /** Findings in another repository's files are reported at the Flux or Argo CD object that deploys them. */
-export function placedIn({ home }: Scope, output: Output): Output {
+export function dropExternalFilePaths({ home }: Scope, output: RenderOutput): RenderOutput {
   if (home === undefined) return output;
   return {
     ...output,

@@ -24,7 +24,7 @@ export async function gitLines(args: readonly string[], cwd: string): Promise<re
 }
 
 /** The remotes, the default branch and the current branch of a clone. */
-export async function cloneIdentity(directory: string): Promise<Identity> {
+export async function identityOfClone(directory: string): Promise<Identity> {
   const [remotes, ...branches] = await Promise.all([
     gitLines(['config', '--get-regexp', '^remote\\..*\\.url$'], directory),
     gitLines(['symbolic-ref', '--short', 'refs/remotes/origin/HEAD'], directory),
@@ -46,7 +46,7 @@ function usesBootstrapSource(texts: readonly string[]): boolean {
  * Forks, mirrors and plain directories have no remote that the manifests mention. For those, the repository is the
  * one that the manifests most often name together with a path that exists here.
  */
-export function completeIdentity(
+export function inferRepositoryIdentity(
   { urls, revisions }: Identity,
   files: readonly string[],
   checkout: Checkout,

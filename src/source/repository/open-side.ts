@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
-import { nodesBelow } from '#source/git/commit-node.ts';
+import { walkCommitFiles } from '#source/git/commit-node.ts';
 import { openCommit } from '#source/git/open-commit.ts';
-import { loadCommit, writeCommit } from '#source/git/write-commit.ts';
+import { extractCommit, loadCommit } from '#source/git/write-commit.ts';
 import { type Checkout, openCheckout } from './checkout.ts';
 import { RepositoryError } from './errors.ts';
 import { gitLines } from './identity.ts';
 import { digest, type Workspace } from './workspace.ts';
 
-export interface RepositorySide {
+export interface RepositoryVersion {
   readonly dir: string;
   /** Read the directory as of this Git revision. */
   readonly revision?: string | undefined;
@@ -31,7 +31,10 @@ export function requireDirectory(dir: string, cwd: string): void {
 }
 
 /** Opens a working tree without the files that Git ignores, or a revision of it. */
-export async function openSide({ dir, revision }: RepositorySide, workspace: Workspace): Promise<OpenedSide> {
+export async function openSide(
+  { dir, revision }: RepositoryVersion,
+  workspace: Workspace,
+): Promise<OpenedSide> {
   requireDirectory(dir, workspace.cwd);
   const path = resolve(workspace.cwd, dir);
   if (revision === undefined) {
@@ -58,12 +61,12 @@ export async function openSide({ dir, revision }: RepositorySide, workspace: Wor
   const { id, prefix } = opened.commit;
   const directory = async (): Promise<string> => {
     const top = join(workspace.directory, digest(id));
-    const fault = await workspace.once(`commit ${id}`, () => writeCommit(opened, top, place));
+    const fault = await workspace.once(`commit ${id}`, () => extractCommit(opened, top, place));
     if (fault !== undefined) throw new RepositoryError(fault);
     mkdirSync(join(top, prefix), { recursive: true });
     return join(top, prefix);
   };
-  const isPresent = [...nodesBelow(opened.root)].some(([file]) => file.startsWith(`/${prefix}`));
+  const isPresent = [...walkCommitFiles(opened.root)].some(([file]) => file.startsWith(`/${prefix}`));
   const tree = isPresent ? await loadCommit(opened, place) : undefined;
   const checkout = openCheckout(tree === undefined ? await directory() : `/${prefix}`, undefined, tree);
   return { directory, checkout, shown: (file) => `${revision}:${prefix}${file}` };

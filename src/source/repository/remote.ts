@@ -13,7 +13,11 @@ export const HELM: Tool = {
   version: [['helm', 'version', '--short']],
   install: 'install Helm 3.16 or later: https://helm.sh/docs/intro/install/',
 };
-const GIT: Tool = { name: 'git', commands: [['git']], install: 'install Git: https://git-scm.com/downloads' };
+const GIT: Tool = {
+  name: 'git',
+  commands: [['git']],
+  install: 'install Git: https://git-scm.com/downloads',
+};
 const CURL: Tool = {
   name: 'curl',
   commands: [['curl']],
@@ -90,7 +94,7 @@ function curl(url: string, args: readonly string[], workspace: Workspace): Promi
 }
 
 /** The path of a chart's archive in the cache. */
-export function chartArchive(
+export function fetchChartArchive(
   { repository, name, version }: RemoteChart,
   workspace: Workspace,
 ): Promise<string> {
@@ -205,7 +209,7 @@ function clone(
   );
 }
 
-export async function remoteBase(
+export async function fetchRemoteBase(
   url: string,
   workspace: Workspace,
 ): Promise<{ readonly checkout: Checkout; readonly path: string }> {
@@ -214,7 +218,7 @@ export async function remoteBase(
   return { checkout: await clone(repository, ref, names, workspace), path };
 }
 
-export function remoteRepository(url: string, ref: string, workspace: Workspace): Promise<Checkout> {
+export function fetchRemoteRepository(url: string, ref: string, workspace: Workspace): Promise<Checkout> {
   const label = `${normalizeUrl(url)} is another repository and has no --checkout: revision ${ref}`;
   return clone(url, ref, { reason: 'other-repository', label }, workspace);
 }

@@ -1,17 +1,23 @@
 import { resolve } from 'node:path';
-import { excludedBy } from '#source/files/exclude.ts';
-import { unreadable } from '#source/files/file-fault.ts';
-import { statedKinds } from '#source/objects/unrelated.ts';
+import { excludeMatcher } from '#source/files/exclude.ts';
+import { unreadable } from '#source/files/file-diagnostics.ts';
+import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { joinPaths } from './checkout.ts';
-import { wantedDocuments } from './documents.ts';
-import { discoverRoots, isOpenEnded, manifestFiles, namedRoots, requireEntries } from './entry-points.ts';
-import { RepositoryError, recover } from './errors.ts';
-import { cloneIdentity, completeIdentity, type Identity } from './identity.ts';
-import { type OpenedSide, openSide, type RepositorySide, requireDirectory } from './open-side.ts';
-import { type Target, targetsOf } from './targets.ts';
-import { type Unreached, unreachedFiles } from './unreached.ts';
-import { type WalkContext, walkFrom } from './walk.ts';
+import { relevantDocuments } from './documents.ts';
+import {
+  assertEntryPointsExist,
+  discoverEntryPoints,
+  manifestFiles,
+  mayDeployUnrenderedFiles,
+  namedRoots,
+} from './entry-points.ts';
+import { catchUnresolvable, RepositoryError } from './errors.ts';
+import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
+import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
+import { groupIntoTargets, type Target } from './targets.ts';
+import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
+import { renderRecursively, type WalkContext } from './walk.ts';
 import { openWorkspace, type Tool, type Workspace, type WorkspaceOptions } from './workspace.ts';
 
 export interface RepositoryRequest extends WorkspaceOptions, Identity {
@@ -25,7 +31,7 @@ export interface RepositoryRequest extends WorkspaceOptions, Identity {
 export interface Repository {
   readonly targets: readonly Target[];
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
-  readonly unreached: readonly Unreached[];
+  readonly unreached: readonly UnrenderedFile[];
   /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
   readonly isOpenEnded: boolean;
   readonly isRendered: (path: string) => boolean;
@@ -42,10 +48,10 @@ async function runRenderer(
     commands: [['sh', '-c']],
     install: 'install a POSIX shell as sh',
   };
-  const documents = await recover(
+  const documents = await catchUnresolvable(
     async () => {
       const stream = await workspace.run(shell, () => [command], { cwd: await directory() });
-      if (statedKinds(stream).length > 0) return wantedDocuments(stream, workspace, () => ({}));
+      if (kindsMentionedIn(stream).length > 0) return relevantDocuments(stream, workspace, () => ({}));
       throw new RepositoryError({
         code: 'BuildFailed',
         what: 'the renderer printed no Kubernetes object',
@@ -61,9 +67,9 @@ async function runRenderer(
     },
   );
   const render = async () => ({ documents, gaps: [] });
-  const root = { name: '.', file: '-', render, ...(await walkFrom(render, context)) };
+  const root = { name: '.', file: '-', render, ...(await renderRecursively(render, context)) };
   return {
-    targets: targetsOf([root], context, (file) => file),
+    targets: groupIntoTargets([root], context, (file) => file),
     unreached: [],
     isOpenEnded: false,
     isRendered: () => true,
@@ -78,26 +84,26 @@ async function readSide(
 ): Promise<Repository> {
   const { checkout } = side;
   const { entries, renderer } = request;
-  const base = { checkout, workspace, isExcluded: excludedBy(request.exclude) };
+  const base = { checkout, workspace, isExcluded: excludeMatcher(request.exclude) };
   if (renderer !== undefined)
     return runRenderer(renderer, side, { ...base, identity: known, follows: false });
   const context = {
     ...base,
-    identity: completeIdentity(known, manifestFiles(base), checkout),
+    identity: inferRepositoryIdentity(known, manifestFiles(base), checkout),
     follows: true,
   };
-  const roots = await (entries.length > 0 ? namedRoots(entries, context) : discoverRoots(context));
+  const roots = await (entries.length > 0 ? namedRoots(entries, context) : discoverEntryPoints(context));
   return {
-    targets: targetsOf(roots, context, side.shown),
-    unreached: unreachedFiles(roots, context, side.shown, entries.length > 0),
-    isOpenEnded: isOpenEnded(roots),
+    targets: groupIntoTargets(roots, context, side.shown),
+    unreached: findUnrenderedFiles(roots, context, side.shown, entries.length > 0),
+    isOpenEnded: mayDeployUnrenderedFiles(roots),
     isRendered: (path) => roots.some(({ used }) => used.has(path) || used.has(joinPaths(path, 'Chart.yaml'))),
   };
 }
 
 /** Renders one or more states of a GitOps repository as Flux and Argo CD would deploy them. */
 export async function readRepositories(
-  sides: readonly RepositorySide[],
+  sides: readonly RepositoryVersion[],
   request: RepositoryRequest,
 ): Promise<readonly Repository[] | { readonly fault: Fault }> {
   const { cwd } = request;
@@ -108,9 +114,9 @@ export async function readRepositories(
     for (const side of sides) opened.push(await openSide(side, workspace));
     for (const dir of Object.values(request.checkouts ?? {})) requireDirectory(dir, cwd);
     const checkouts = opened.map(({ checkout }) => checkout);
-    requireEntries(request.entries, checkouts);
+    assertEntryPointsExist(request.entries, checkouts);
     workspace.sides.push(...checkouts);
-    const clone = await cloneIdentity(head);
+    const clone = await identityOfClone(head);
     const identity = {
       urls: [...request.urls, ...clone.urls],
       revisions: [

@@ -4,15 +4,15 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
-import { type Delivered, idOf, lineage } from './delivery.ts';
-import { type Deliverers, whyKept } from './deployment.ts';
-import type { Root } from './entry-points.ts';
+import { type GitOpsOwners, whyNotPruned } from './deployment.ts';
+import type { RenderedEntryPoint } from './entry-points.ts';
 import { at, memoized, omit } from './fields.ts';
-import type { Hole } from './hole.ts';
-import { openPlaces, type Places } from './places.ts';
+import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
+import { createSourceLocator, type SourceLocator } from './source-locator.ts';
+import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
-export interface Traced {
+export interface HasOwnerChain {
   /**
    * The IDs of the object and its owners. If the other side of a diff could not render one, the object does not
    * count as removed.
@@ -21,7 +21,7 @@ export interface Traced {
 }
 
 /** An object of one of the kinds in `collect`. Uncertain values contain `unknown-variable-`. */
-export interface Collected extends Traced {
+export interface Collected extends HasOwnerChain {
   readonly key: ObjectKey;
   readonly value: JsonObject;
   readonly placeOf: (path: FieldPath) => Place;
@@ -31,43 +31,43 @@ export interface Collected extends Traced {
   readonly isGarbageCollected: boolean;
 }
 
-export interface Rendered extends SourcedObject, Traced {
-  readonly rendered: Delivered;
+export interface TargetObject extends SourcedObject, HasOwnerChain {
+  readonly rendered: RenderedObject;
   readonly isSchedule: boolean;
 }
 
 /** One cluster or overlay. Object names are unique within it. */
 export interface Target {
   readonly name: string;
-  readonly objects: readonly Rendered[];
+  readonly objects: readonly TargetObject[];
   /** @param head the Flux and Argo CD objects that decide `isGarbageCollected` (default: its own) */
-  readonly collected: (head?: Deliverers) => readonly Collected[];
+  readonly collected: (head?: GitOpsOwners) => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
   readonly uncompared?: () => readonly Collected[];
-  readonly owners: Deliverers;
-  readonly unresolved: readonly (UnresolvedInput & Traced)[];
+  readonly owners: GitOpsOwners;
+  readonly unresolved: readonly (UnresolvedInput & HasOwnerChain)[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
 interface Context extends WalkContext {
-  readonly places: Places;
-  readonly roots: readonly Root[];
+  readonly places: SourceLocator;
+  readonly roots: readonly RenderedEntryPoint[];
   readonly shown: (file: string) => string;
 }
 
 /** The objects that one entry point deploys to one cluster. */
 interface TargetShare {
-  readonly root: Root;
+  readonly root: RenderedEntryPoint;
   readonly cluster: string;
-  readonly objects: readonly Delivered[];
-  readonly unresolvedRenders: readonly Hole[];
+  readonly objects: readonly RenderedObject[];
+  readonly unresolvedRenders: readonly UnresolvedRender[];
 }
 
-function isSchedule({ key }: Delivered, { workspace }: Context): boolean {
+function isSchedule({ key }: RenderedObject, { workspace }: Context): boolean {
   return workspace.scheduleTypes.some(({ group, kind }) => group === key.group && kind === key.kind);
 }
 
-function sharesOf(root: Root): readonly TargetShare[] {
+function sharesOf(root: RenderedEntryPoint): readonly TargetShare[] {
   const objects = Map.groupBy(root.objects, ({ cluster }) => cluster);
   const unresolvedRenders = Map.groupBy(root.unresolvedRenders, ({ owner }) => owner?.cluster ?? '');
   return [
@@ -85,7 +85,10 @@ function sharesOf(root: Root): readonly TargetShare[] {
   }));
 }
 
-function groupShares(roots: readonly Root[], context: Context): ReadonlyMap<string, readonly TargetShare[]> {
+function groupShares(
+  roots: readonly RenderedEntryPoint[],
+  context: Context,
+): ReadonlyMap<string, readonly TargetShare[]> {
   const nameOf = (base: string, { cluster }: TargetShare): string =>
     cluster === '' ? base : `${base}@${cluster}`;
   const groups = Map.groupBy(roots.flatMap(sharesOf), (share) =>
@@ -101,7 +104,7 @@ function groupShares(roots: readonly Root[], context: Context): ReadonlyMap<stri
   return Map.groupBy(named, ({ name }) => name);
 }
 
-function refersTo({ key, value }: Delivered, other: Delivered): boolean {
+function refersTo({ key, value }: RenderedObject, other: RenderedObject): boolean {
   if (key.group !== other.key.group || key.kind === other.key.kind) return false;
   const leaves = leavesOf(value['spec'] ?? null);
   const isVisible =
@@ -138,7 +141,10 @@ function withoutDependents(share: TargetShare): TargetShare {
 }
 
 /** Returns the referents that only other overlays define, because overlays often share a cluster. */
-function sharedReferents(own: readonly Delivered[], shared: readonly Delivered[]): readonly Delivered[] {
+function sharedReferents(
+  own: readonly RenderedObject[],
+  shared: readonly RenderedObject[],
+): readonly RenderedObject[] {
   const all = new Map(own.map((one) => [idOf(one), one]));
   const { size } = all;
   const others = shared.filter((one) => !all.has(idOf(one)));
@@ -148,7 +154,7 @@ function sharedReferents(own: readonly Delivered[], shared: readonly Delivered[]
 }
 
 function locate(
-  object: Delivered | undefined,
+  object: RenderedObject | undefined,
   path: FieldPath,
   root: string,
   { places, shown }: Context,
@@ -162,10 +168,10 @@ function locate(
 }
 
 function toUnresolved(
-  item: Hole,
-  { file: root, mayLackValues }: Root,
+  item: UnresolvedRender,
+  { file: root, mayLackValues }: RenderedEntryPoint,
   context: Context,
-): UnresolvedInput & Traced {
+): UnresolvedInput & HasOwnerChain {
   const { id, owner, message } = item;
   const lacksValues = item.reason === 'build-failed' && mayLackValues;
   // Changes to files that another entry point renders are evaluated there.
@@ -197,13 +203,13 @@ function toUnresolved(
     line,
     placeOf,
     holdsSchedule: owner !== undefined && isSchedule(owner, context),
-    lineage: lineage(owner),
+    lineage: ownerChainIds(owner),
     ...(owner && { object: owner.key }),
   };
 }
 
 /** If several sources of one Application render the same object, the last one wins. */
-function withoutOverridden(copies: readonly Delivered[]): readonly Delivered[] {
+function withoutOverridden(copies: readonly RenderedObject[]): readonly RenderedObject[] {
   return copies.filter(
     ({ parent, inputs }, index) =>
       parent?.key.kind !== 'Application' ||
@@ -214,7 +220,7 @@ function withoutOverridden(copies: readonly Delivered[]): readonly Delivered[] {
 function toTarget(
   name: string,
   shares: readonly TargetShare[],
-  shared: readonly Delivered[],
+  shared: readonly RenderedObject[],
   context: Context,
 ): Target {
   const own = shares.flatMap(({ objects }) => objects);
@@ -238,7 +244,7 @@ function toTarget(
       return {
         object: reading.object,
         placeOf,
-        lineage: lineage(one),
+        lineage: ownerChainIds(one),
         rendered: one,
         isSchedule: isSchedule(one, context),
       };
@@ -257,31 +263,31 @@ function toTarget(
     share.root.collected.filter(({ cluster }) => cluster === share.cluster),
   );
   const unique = [...new Map(found.map((one) => [idOf(one), one])).values()];
-  const collectedFor = (head: Deliverers): readonly Collected[] =>
+  const collectedFor = (head: GitOpsOwners): readonly Collected[] =>
     unique.map((one) => ({
       key: one.key,
       value: one.value,
       placeOf: (path) => locate(one, path, root, context),
       get lineage() {
-        return lineage(one);
+        return ownerChainIds(one);
       },
       isManaged: one.parent !== undefined,
       get isGarbageCollected() {
-        return whyKept(one, head) === undefined;
+        return whyNotPruned(one, head) === undefined;
       },
     }));
-  const known = new Map<Deliverers, readonly Collected[]>();
+  const known = new Map<GitOpsOwners, readonly Collected[]>();
   const collected: Target['collected'] = (head = owners) => memoized(known, head, () => collectedFor(head));
   return { name, objects, collected, owners, unresolved, diagnostics };
 }
 
 /** Groups the rendered objects of all entry points into clusters and overlays. */
-export function targetsOf(
-  roots: readonly Root[],
+export function groupIntoTargets(
+  roots: readonly RenderedEntryPoint[],
   walkContext: WalkContext,
   shown: Context['shown'],
 ): readonly Target[] {
-  const context = { ...walkContext, roots, shown, places: openPlaces(walkContext.checkout) };
+  const context = { ...walkContext, roots, shown, places: createSourceLocator(walkContext.checkout) };
   const referents = roots.flatMap(({ objects, isCluster }) =>
     isCluster ? [] : objects.filter(({ key }) => key.group.includes('.')),
   );

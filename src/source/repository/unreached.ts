@@ -1,15 +1,23 @@
 /** A file that no build read, but that may affect schedules. A diff lists it as unresolved. */
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
-import { statedKinds } from '#source/objects/unrelated.ts';
-import { isKustomizationFile, kustomizationIn } from './builders/kustomization-file.ts';
+import { kindsMentionedIn } from '#source/objects/unrelated.ts';
+import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
 import { ancestors, filesBelow, joinPaths } from './checkout.ts';
-import { canAffectSchedules, fingerprints, isChanged, mentionsCron } from './documents.ts';
-import { chartOf, FLUX, isOpenEnded, isTestData, manifestFiles, type Root, reaches } from './entry-points.ts';
-import type { Hole } from './hole.ts';
+import { canAffectSchedules, fingerprints, isFileChanged, mentionsCron } from './documents.ts';
+import {
+  chartOf,
+  FLUX,
+  isTestData,
+  manifestFiles,
+  mayDeployUnrenderedFiles,
+  type RenderedEntryPoint,
+  rendersOrDeploysFile,
+} from './entry-points.ts';
+import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
-export interface Unreached extends UnresolvedInput {
+export interface UnrenderedFile extends UnresolvedInput {
   /** The kustomization next to it was rendered and does not list it. */
   readonly isUnlisted: boolean;
 }
@@ -25,7 +33,7 @@ function looksLikeSchedule(
   const text = checkout.text(file);
   // A dependency can hold schedules that no file here mentions.
   if (mayBeDeployed && posix.basename(file) === 'Chart.yaml' && /^dependencies:/m.test(text)) return true;
-  const stated = statedKinds(text);
+  const stated = kindsMentionedIn(text);
   // CI workflows and other tools' settings have cron expressions too.
   if (/\.json$|(?:^|\/)\./.test(file) && stated.length === 0) return false;
   return (
@@ -40,15 +48,15 @@ function canFeedBuild(file: string, { checkout, workspace }: WalkContext): boole
   if (/(?:^|\/)\.|\.(?:md|png|jpe?g|svg|gif)$/.test(file)) return false;
   if (isKustomizationFile(file) || chartOf(file, checkout) !== undefined) return true;
   const text = checkout.text(file);
-  const stated = text.includes('apiVersion') ? statedKinds(text) : [];
+  const stated = text.includes('apiVersion') ? kindsMentionedIn(text) : [];
   if (stated.length > 0)
     return /\bbuiltin\b/.test(text) || stated.some((kind) => canAffectSchedules(kind, text, workspace));
   // Patches, values and generator inputs have no kind.
-  return CONFIGURATION.test(file) || ancestors(file).some((one) => kustomizationIn(one, checkout));
+  return CONFIGURATION.test(file) || ancestors(file).some((one) => findKustomizationFile(one, checkout));
 }
 
 /** Whether the unresolved input could refer to files of this repository that were not read. */
-function hidesFiles({ reason, owner, file }: Hole): boolean {
+function hidesFiles({ reason, owner, file }: UnresolvedRender): boolean {
   if (['unsupported-kind', 'unset-variable', 'missing-path', 'remote-chart'].includes(reason)) return false;
   // An unavailable remote chart or base hides no local files, and neither does an unresolved schedule.
   if (file !== undefined) return reason === 'build-failed';
@@ -60,21 +68,21 @@ function hidesFiles({ reason, owner, file }: Hole): boolean {
  * could feed a build is included too.
  * @param isScoped the user named the entry points, so the rest of the repository does not count
  */
-export function unreachedFiles(
-  roots: readonly Root[],
+export function findUnrenderedFiles(
+  roots: readonly RenderedEntryPoint[],
   context: WalkContext,
   shown: (file: string) => string,
   isScoped: boolean,
-): readonly Unreached[] {
+): readonly UnrenderedFile[] {
   const { checkout, workspace } = context;
   const used = new Set(roots.flatMap((root) => [...root.used]));
   const unread = checkout.files.filter(
     (file) => !used.has(file) && !checkout.isLink(file) && !context.isExcluded(file) && !isTestData(file),
   );
   const unresolvedRenders = roots.flatMap((root) => root.unresolvedRenders);
-  const mayBeDeployed = isOpenEnded(roots);
+  const mayBeDeployed = mayDeployUnrenderedFiles(roots);
   const isUndiscovered = (file: string): boolean =>
-    !roots.some((root) => reaches(root, file)) && FLUX.test(checkout.text(file));
+    !roots.some((root) => rendersOrDeploysFile(root, file)) && FLUX.test(checkout.text(file));
   const isIncomplete =
     unresolvedRenders.some(hidesFiles) ||
     roots.some(({ otherRepositories }) => otherRepositories.size > 0) ||
@@ -82,7 +90,7 @@ export function unreachedFiles(
   const listsSchedules = !isScoped || unresolvedRenders.some(({ reason }) => reason === 'generator');
   const files = unread.filter(
     (file) =>
-      (isIncomplete && canFeedBuild(file, context) && isChanged(file, workspace)) ||
+      (isIncomplete && canFeedBuild(file, context) && isFileChanged(file, workspace)) ||
       (listsSchedules && looksLikeSchedule(file, mayBeDeployed, context)),
   );
   // A chart that is never rendered counts as a whole.
@@ -92,7 +100,7 @@ export function unreachedFiles(
   });
   return [...new Set(units)].map((path) => ({
     id: path,
-    isUnlisted: used.has(kustomizationIn(posix.dirname(path), checkout) ?? ''),
+    isUnlisted: used.has(findKustomizationFile(posix.dirname(path), checkout) ?? ''),
     reason: 'not-rendered',
     message: `${path} may hold a schedule, but nothing was found that deploys it; list it in a kustomization or Application, or pass --entry`,
     file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),

@@ -1,44 +1,48 @@
 import pLimit from 'p-limit';
-import { isTiming, leavesOf } from '#core/model/unresolved.ts';
+import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { groupOf } from '#core/object/resource.ts';
-import { unsupportedSchedule } from '#source/comparable.ts';
-import { CIPHERTEXT } from '#source/objects/encrypted.ts';
-import { application } from './argo-cd/application.ts';
-import { applicationSet } from './argo-cd/application-set.ts';
-import {
-  type Delivered,
-  type Find,
-  type Followed,
-  type Follower,
-  idOf,
-  lineage,
-  type Output,
-  type Render,
-  type Scope,
-} from './delivery.ts';
-import { type Deliverer, delivererId } from './deployment.ts';
+import { describeUnsupportedSchedule } from '#source/comparable.ts';
+import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
+import { planApplicationRender } from './argo-cd/application.ts';
+import { planApplicationSetRender } from './argo-cd/application-set.ts';
+import { type GitOpsOwner, gitOpsOwnerId } from './deployment.ts';
 import {
   canAffectSchedules,
-  type Document,
-  isCollected,
   isKnownKind,
   LOOKUP_KINDS,
   parseMap,
+  type RenderedDocument,
+  shouldCollect,
 } from './documents.ts';
-import { buildFailed, RepositoryError, recover, Unresolvable } from './errors.ts';
-import { mapAt, memoized, merged, omit, pick, textAt } from './fields.ts';
-import { helmRelease } from './flux/helm-release.ts';
-import { fluxKustomization, resourceSet } from './flux/kustomization.ts';
-import { substitute, UNKNOWN_VALUE } from './flux/substitute.ts';
-import { failure, type Hole, withVariables } from './hole.ts';
+import { buildFailed, catchUnresolvable, RepositoryError, Unresolvable } from './errors.ts';
+import { deepMerge, mapAt, memoized, omit, pick, textAt } from './fields.ts';
+import { planHelmReleaseRender } from './flux/helm-release.ts';
+import { planKustomizationRender, planResourceSetRender } from './flux/kustomization.ts';
+import { substitute, UNKNOWN_VALUE_PATTERN } from './flux/substitute.ts';
+import {
+  type FindRendered,
+  idOf,
+  ownerChainIds,
+  type RenderedObject,
+  type RenderOutput,
+  type RenderPlan,
+  type RenderPlanner,
+  type RenderStep,
+  type Scope,
+} from './rendered-object.ts';
+import {
+  describeFailedRender,
+  type UnresolvedRender,
+  withSubstitutionConfigMaps,
+} from './unresolved-render.ts';
 import { MAX_DEPTH } from './workspace.ts';
 
-const PLANNERS = new Map<string, Follower>([
-  ['kustomize.toolkit.fluxcd.io/Kustomization', fluxKustomization],
-  ['helm.toolkit.fluxcd.io/HelmRelease', helmRelease],
-  ['fluxcd.controlplane.io/ResourceSet', resourceSet],
-  ['argoproj.io/Application', application],
-  ['argoproj.io/ApplicationSet', applicationSet],
+const PLANNERS = new Map<string, RenderPlanner>([
+  ['kustomize.toolkit.fluxcd.io/Kustomization', planKustomizationRender],
+  ['helm.toolkit.fluxcd.io/HelmRelease', planHelmReleaseRender],
+  ['fluxcd.controlplane.io/ResourceSet', planResourceSetRender],
+  ['argoproj.io/Application', planApplicationRender],
+  ['argoproj.io/ApplicationSet', planApplicationSetRender],
 ]);
 const MAX_FOLLOWED = 20_000;
 /** Enough to keep every process busy without holding all staged builds in memory. */
@@ -52,12 +56,12 @@ const DECISIVE_FOR_GITOPS = /^spec\.(?:path|components.*|sourceRef\..*|source\.p
 const NO_NAMESPACE =
   'Flux rejects an object without a namespace; set metadata.namespace, or targetNamespace in its Kustomization';
 
-export interface Walked {
-  readonly objects: Delivered[];
+export interface WalkResult {
+  readonly objects: RenderedObject[];
   /** The objects of the kinds in `collect`. */
-  readonly collected: Delivered[];
-  readonly owners: Map<string, Deliverer>;
-  readonly unresolvedRenders: Hole[];
+  readonly collected: RenderedObject[];
+  readonly owners: Map<string, GitOpsOwner>;
+  readonly unresolvedRenders: UnresolvedRender[];
   readonly otherRepositories: Set<string>;
   /** The files that were rendered. */
   readonly used: Set<string>;
@@ -71,23 +75,23 @@ export interface WalkContext extends Pick<Scope, 'checkout' | 'workspace' | 'ide
   readonly follows: boolean;
 }
 
-type Source = Pick<Delivered, 'parent' | 'inputs' | 'cluster'> & { readonly output: Output };
+type Source = Pick<RenderedObject, 'parent' | 'inputs' | 'cluster'> & { readonly output: RenderOutput };
 /** Candidates by cluster and kind, and again by name. They are parsed on demand. */
-type Index = Map<string, (() => Delivered)[]>;
+type Index = Map<string, (() => RenderedObject)[]>;
 
-interface Walk extends WalkContext, Walked {
+interface Walk extends WalkContext, WalkResult {
   readonly index: Index;
   readonly doubts: Map<string, string>;
   readonly followed: Set<string>;
-  pending: (readonly [Delivered, Followed])[];
+  pending: (readonly [RenderedObject, RenderPlan])[];
 }
 
 function toRenderedObject(
-  document: Document,
+  document: RenderedDocument,
   { output, ...source }: Source,
   walk: Walk,
   variant: 'marked' | 'likely' = 'marked',
-): Delivered {
+): RenderedObject {
   const substituted = substitute(document.text, output.variables);
   for (const [marker, doubt] of substituted.doubts) walk.doubts.set(marker, doubt);
   const parsed = parseMap(
@@ -101,7 +105,7 @@ function toRenderedObject(
   );
   const stated = textAt(parsed, 'metadata', 'namespace') || output.namespace;
   const namespace = isClusterScoped ? '' : stated || (group.includes('fluxcd') ? 'flux-system' : 'default');
-  const metadata = merged(omit(mapAt(parsed, 'metadata'), 'namespace'), {
+  const metadata = deepMerge(omit(mapAt(parsed, 'metadata'), 'namespace'), {
     ...output.metadata,
     ...(isClusterScoped ? {} : { namespace }),
   });
@@ -118,8 +122,8 @@ function addToIndex(index: Index, source: Source, walk: Walk): Index {
   for (const document of source.output.documents) {
     if (!LOOKUP_KINDS.includes(document.kind) && document.kind !== 'HelmChart') continue;
     const [, name = '?'] = /^metadata:\n(?: .*\n)*? {2}name: ([\w.-]+)$/m.exec(document.text) ?? [];
-    let rendered: Delivered | undefined;
-    const open = (): Delivered => {
+    let rendered: RenderedObject | undefined;
+    const open = (): RenderedObject => {
       rendered ??= toRenderedObject(document, source, walk);
       return rendered;
     };
@@ -130,7 +134,7 @@ function addToIndex(index: Index, source: Source, walk: Walk): Index {
 }
 
 /** Returns an empty list if the object cannot be parsed. An object that refers to it then reports it as missing. */
-function attempt(open: () => Delivered): readonly Delivered[] {
+function attempt(open: () => RenderedObject): readonly RenderedObject[] {
   try {
     return [open()];
   } catch (error) {
@@ -139,7 +143,7 @@ function attempt(open: () => Delivered): readonly Delivered[] {
   }
 }
 
-function finder(index: Index, cluster: string): Find {
+function finder(index: Index, cluster: string): FindRendered {
   return (kind, namespace, name) =>
     (name === undefined ? ['*'] : [name, '?'])
       .flatMap((key) => index.get(`${cluster} ${kind} ${key}`) ?? [])
@@ -148,25 +152,26 @@ function finder(index: Index, cluster: string): Find {
 }
 
 /** Explains the first unknown value in a field that decides the object's effect. */
-function unknownField({ value }: Delivered, isFollowed: boolean, { doubts }: Walk): string | undefined {
-  const isUnknown = (text: string): boolean => UNKNOWN_VALUE.test(text) || text.includes(CIPHERTEXT);
+function unknownField({ value }: RenderedObject, isFollowed: boolean, { doubts }: Walk): string | undefined {
+  const isUnknown = (text: string): boolean =>
+    UNKNOWN_VALUE_PATTERN.test(text) || text.includes(SOPS_VALUE_PREFIX);
   if (!isUnknown(JSON.stringify(value))) return undefined;
   const leaf = leavesOf(value).find((one) => {
     if (!isUnknown(String(one.value))) return false;
     if (isFollowed) return DECISIVE_FOR_GITOPS.test(one.label);
-    return DECISIVE.test(one.label) || (isTiming(one) && !/template\./i.test(one.label));
+    return DECISIVE.test(one.label) || (isTimingLeaf(one) && !/template\./i.test(one.label));
   });
   if (leaf === undefined) return undefined;
-  const [marker = 'an encrypted value'] = UNKNOWN_VALUE.exec(String(leaf.value)) ?? [];
+  const [marker = 'an encrypted value'] = UNKNOWN_VALUE_PATTERN.exec(String(leaf.value)) ?? [];
   const doubt = doubts.get(marker) ?? [...doubts].find(([known]) => marker.startsWith(known))?.[1];
   return `${leaf.label} is not known: ${doubt ?? `it contains ${marker}`}`;
 }
 
-function enqueue(object: Delivered, planner: Follower, walk: Walk): readonly Hole[] {
+function enqueue(object: RenderedObject, planner: RenderPlanner, walk: Walk): readonly UnresolvedRender[] {
   // The root Flux or Argo CD object usually deploys itself, so it is rendered twice. Skip the second copy.
   const id = JSON.stringify([object.cluster, idOf(object), object.value['spec']]);
-  if (walk.followed.has(id) || lineage(object.parent).includes(idOf(object))) return [];
-  if (lineage(object).length > 2 * MAX_DEPTH)
+  if (walk.followed.has(id) || ownerChainIds(object.parent).includes(idOf(object))) return [];
+  if (ownerChainIds(object).length > 2 * MAX_DEPTH)
     throw buildFailed(`Flux or Argo CD objects are nested more than ${MAX_DEPTH} levels deep`);
   if (walk.followed.add(id).size > MAX_FOLLOWED) {
     const what = `one entry point leads to more than ${MAX_FOLLOWED} Flux or Argo CD objects`;
@@ -178,7 +183,7 @@ function enqueue(object: Delivered, planner: Follower, walk: Walk): readonly Hol
   }
   try {
     walk.pending.push([object, planner(object)]);
-    walk.owners.set(delivererId(object), object);
+    walk.owners.set(gitOpsOwnerId(object), object);
     return [];
   } catch (error) {
     if (!(error instanceof Unresolvable)) throw error;
@@ -188,7 +193,7 @@ function enqueue(object: Delivered, planner: Follower, walk: Walk): readonly Hol
 }
 
 /** Reports unset variables, which are usually shell variables in a script. The schedule is still forecast. */
-function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[] {
+function unsetVariables(owner: RenderedObject, { variables }: RenderOutput): readonly UnresolvedRender[] {
   return [...substitute(owner.document.text, variables).unset].map((name) => ({
     id: `${idOf(owner)} \${${name}}`,
     reason: 'unset-variable',
@@ -199,7 +204,7 @@ function unsetVariables(owner: Delivered, { variables }: Output): readonly Hole[
 }
 
 /** Queues a Flux or Argo CD object for rendering, or stores any other relevant object. Returns what is unresolved. */
-function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[] {
+function classify(owner: RenderedObject, source: Source, walk: Walk): readonly UnresolvedRender[] {
   const { document } = owner;
   const { group, kind } = owner.key;
   const planner = PLANNERS.get(`${group}/${kind}`);
@@ -207,7 +212,7 @@ function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[]
   const likely =
     source.output.variables === undefined ? owner : toRenderedObject(document, source, walk, 'likely');
   const content = { spec: likely.value['spec'] ?? null };
-  const report = (item: Pick<Hole, 'reason' | 'message'>): Hole[] => [
+  const report = (item: Pick<UnresolvedRender, 'reason' | 'message'>): UnresolvedRender[] => [
     { id: idOf(owner), owner, content, ...item },
   ];
   const isKnown = walk.workspace.types.some((type) => type.group === group && type.kind === kind);
@@ -216,7 +221,7 @@ function classify(owner: Delivered, source: Source, walk: Walk): readonly Hole[]
   if (planner !== undefined) return enqueue(owner, planner, walk);
   if (group === 'helm.cattle.io')
     return report({ reason: 'not-rendered', message: 'charts of the K3s Helm controller are not rendered' });
-  const unsupported = isKnown ? undefined : unsupportedSchedule(group, content.spec);
+  const unsupported = isKnown ? undefined : describeUnsupportedSchedule(group, content.spec);
   if (unsupported !== undefined) return report(unsupported);
   if (isKnown && owner.lacksNamespace && source.parent?.key.kind === 'Kustomization')
     return report({ reason: 'build-failed', message: NO_NAMESPACE });
@@ -232,8 +237,8 @@ async function accept(source: Source, walk: Walk): Promise<void> {
   for (const document of output.documents) {
     const { kind, file, text } = document;
     if (file !== undefined && walk.isExcluded(file)) continue;
-    let found: readonly Delivered[] = [];
-    if (isCollected(kind, text, walk.workspace)) {
+    let found: readonly RenderedObject[] = [];
+    if (shouldCollect(kind, text, walk.workspace)) {
       // A script that Flux cannot substitute must not hide the object.
       const plain = { ...source, output: { ...output, variables: undefined } };
       found = attempt(() => toRenderedObject(document, source, walk));
@@ -243,7 +248,7 @@ async function accept(source: Source, walk: Walk): Promise<void> {
       if (!canAffectSchedules(kind, text, walk.workspace)) continue;
     }
     if (LOOKUP_KINDS.includes(kind)) continue;
-    const unresolvedRenders = await recover(
+    const unresolvedRenders = await catchUnresolvable(
       () => classify(found[0] ?? toRenderedObject(document, source, walk), source, walk),
       ({ reason, message }) => [
         { id: `${idOf(owner)} ${file}`, reason, message, content: text, owner, file },
@@ -253,7 +258,11 @@ async function accept(source: Source, walk: Walk): Promise<void> {
   }
 }
 
-async function run(render: Render, parent: Delivered | undefined, walk: Walk): Promise<Source | Hole> {
+async function run(
+  render: RenderStep,
+  parent: RenderedObject | undefined,
+  walk: Walk,
+): Promise<Source | UnresolvedRender> {
   const { checkout, workspace, identity } = walk;
   const cluster = parent?.cluster ?? '';
   const inputs = new Set<string>();
@@ -268,14 +277,14 @@ async function run(render: Render, parent: Delivered | undefined, walk: Walk): P
     find: finder(walk.index, cluster),
     findIn: (output) => finder(addToIndex(new Map(), { output, parent, inputs, cluster }, walk), cluster),
   };
-  const result = await recover<Source | Hole>(
+  const result = await catchUnresolvable<Source | UnresolvedRender>(
     async () => {
       const output = await render(scope);
       const { packaged } = output;
-      if (parent && packaged) walk.owners.set(delivererId(parent), { ...parent, packaged });
+      if (parent && packaged) walk.owners.set(gitOpsOwnerId(parent), { ...parent, packaged });
       return { output, parent, inputs, cluster: output.cluster || cluster };
     },
-    (error) => failure(error, parent, scope),
+    (error) => describeFailedRender(error, parent, scope),
   );
   for (const file of inputs) walk.used.add(file);
   if (parent !== undefined && !('reason' in result && result.reason === 'plugin'))
@@ -284,7 +293,7 @@ async function run(render: Render, parent: Delivered | undefined, walk: Walk): P
 }
 
 /** Dequeues the objects to render next: those with the fewest references that are still missing. */
-function nextWave(walk: Walk): readonly (readonly [Render, Delivered])[] {
+function nextWave(walk: Walk): readonly (readonly [RenderStep, RenderedObject])[] {
   const missing = walk.pending.map(
     ([object, followed]) => followed.missing?.(finder(walk.index, object.cluster)) ?? 0,
   );
@@ -295,8 +304,8 @@ function nextWave(walk: Walk): readonly (readonly [Render, Delivered])[] {
 }
 
 /** Renders an entry point, and then recursively every Flux and Argo CD object in the output. */
-export async function walkFrom(entry: Render, context: WalkContext): Promise<Walked> {
-  const walked: Walked = {
+export async function renderRecursively(entry: RenderStep, context: WalkContext): Promise<WalkResult> {
+  const walked: WalkResult = {
     objects: [],
     collected: [],
     owners: new Map(),
@@ -314,7 +323,7 @@ export async function walkFrom(entry: Render, context: WalkContext): Promise<Wal
     pending: [],
   };
   const limit = context.workspace.once('renders', () => pLimit(CONCURRENT_RENDERS));
-  let wave: readonly (readonly [Render, Delivered?])[] = [[entry]];
+  let wave: readonly (readonly [RenderStep, RenderedObject?])[] = [[entry]];
   while (wave.length + walk.pending.length > 0) {
     // Results are accepted in order, so the outcome does not depend on which process ends first.
     for (const result of await limit.map(wave, ([render, parent]) => run(render, parent, walk))) {
@@ -324,7 +333,7 @@ export async function walkFrom(entry: Render, context: WalkContext): Promise<Wal
     wave = nextWave(walk);
   }
   const unresolvedRenders = walked.unresolvedRenders.map((item) =>
-    withVariables(item, context.checkout, (name) =>
+    withSubstitutionConfigMaps(item, context.checkout, (name) =>
       (walk.index.get(`${item.owner?.cluster ?? ''} ConfigMap ${name}`) ?? []).flatMap(attempt),
     ),
   );

@@ -39,7 +39,7 @@ export interface WorkspaceOptions {
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
 }
 
-export type Files = ReadonlyMap<string, string | Uint8Array>;
+export type FileContents = ReadonlyMap<string, string | Uint8Array>;
 
 /** A program, with the command lines that can start it in order of preference. */
 export interface Tool {
@@ -61,7 +61,7 @@ export interface Workspace extends WorkspaceOptions {
   /** The versions of the repository that are being read: one, or two in a diff. */
   readonly sides: Checkout[];
   /** Writes files to the directory of this name, unless that was done before. */
-  readonly write: (name: string, files: Files) => string;
+  readonly write: (name: string, files: FileContents) => string;
   readonly run: (
     tool: Tool,
     args: () => readonly string[],

@@ -1,12 +1,12 @@
 import type { Limits } from '#source/limits.ts';
 import type { ScalarRules } from '#source/yaml/scalar.ts';
-import { type Built, builtScalar } from './built.ts';
-import type { PlaceAt } from './line-index.ts';
-import type { Fault, Problem, Report, Spot } from './problem.ts';
+import type { OffsetToPosition } from './line-index.ts';
+import { type ParsedValue, parsedScalar } from './parsed-value.ts';
+import type { Fault, Problem, ReportProblem, TextPosition } from './problem.ts';
 
 /** A YAML anchor. `built` is unset while its node is being read, which is how a recursive alias is detected. */
-export interface Anchor {
-  built?: Built;
+export interface YamlAnchor {
+  built?: ParsedValue;
 }
 
 /** State for converting one document's nodes to data. */
@@ -17,16 +17,16 @@ export interface BuildContext {
   readonly start: number;
   readonly limits: Limits;
   readonly scalars: ScalarRules;
-  readonly placeAt: PlaceAt;
-  readonly report: Report;
-  readonly anchors: Map<string, Anchor>;
+  readonly placeAt: OffsetToPosition;
+  readonly report: ReportProblem;
+  readonly anchors: Map<string, YamlAnchor>;
   readonly path: (string | number)[];
   /** Characters added by aliases so far. See `Limits.aliasExpansion`. */
   expansion: number;
   exhausted: boolean;
 }
 
-export function spotAt(context: BuildContext, at: number): Spot {
+export function positionAt(context: BuildContext, at: number): TextPosition {
   return { at, path: [...context.path] };
 }
 
@@ -40,10 +40,10 @@ export function tagAt({ text, start }: BuildContext, valueAt: number): number {
 }
 
 /** Reports an error and continues with null. The document is discarded anyway. */
-export function refuse(context: BuildContext, at: number, { code, what, why, fix }: Fault): Built {
+export function refuse(context: BuildContext, at: number, { code, what, why, fix }: Fault): ParsedValue {
   const reason = { ...(why === undefined ? {} : { why }), ...(fix === undefined ? {} : { fix }) };
-  context.report({ code, severity: 'error', what, ...reason, ...spotAt(context, at) });
-  return builtScalar(null, at);
+  context.report({ code, severity: 'error', what, ...reason, ...positionAt(context, at) });
+  return parsedScalar(null, at);
 }
 
 export function reportIf(context: BuildContext, problem: Problem | undefined): void {

@@ -1,4 +1,4 @@
-import type { Fault, Problem, Spot } from './problem.ts';
+import type { Fault, Problem, TextPosition } from './problem.ts';
 
 const YAML_1_1 =
   'kubectl reads unquoted scalars by YAML 1.1 rules (sigs.k8s.io/yaml), most other tools by YAML 1.2';
@@ -8,7 +8,7 @@ function named(value: null | boolean | number): string {
   return typeof value === 'boolean' ? `the boolean ${value}` : `the number ${value}`;
 }
 
-export function ambiguousValue(text: string, value: null | boolean | number, spot: Spot): Problem {
+export function ambiguousValue(text: string, value: null | boolean | number, spot: TextPosition): Problem {
   return {
     ...spot,
     code: 'AmbiguousScalar',
@@ -19,7 +19,7 @@ export function ambiguousValue(text: string, value: null | boolean | number, spo
   };
 }
 
-export function ambiguousKey(text: string, key: string, spot: Spot): Problem {
+export function ambiguousKeyWarning(text: string, key: string, spot: TextPosition): Problem {
   return {
     ...spot,
     code: 'AmbiguousScalar',
@@ -31,7 +31,7 @@ export function ambiguousKey(text: string, key: string, spot: Spot): Problem {
 }
 
 /** Returns undefined if the number survives a JSON round trip. */
-export function impreciseNumber(exact: bigint, value: number, spot: Spot): Problem | undefined {
+export function impreciseNumber(exact: bigint, value: number, spot: TextPosition): Problem | undefined {
   if (BigInt(value) === exact || String(value) === String(exact)) return undefined;
   return {
     ...spot,
@@ -43,7 +43,7 @@ export function impreciseNumber(exact: bigint, value: number, spot: Spot): Probl
   };
 }
 
-export function notInJson(text: string): Fault {
+export function nonFiniteNumberProblem(text: string): Fault {
   return {
     code: 'InvalidYaml',
     what: `\`${text}\` cannot be represented in JSON`,
@@ -62,7 +62,7 @@ export function notAKey(shown: string): Fault {
 }
 
 /** @param depth the nesting limit */
-export function tooDeep(depth: number): Fault {
+export function tooDeepProblem(depth: number): Fault {
   return {
     code: 'LimitExceeded',
     what: `mappings and lists are nested more than ${depth} levels deep`,
@@ -84,14 +84,14 @@ export function duplicateKey(key: string, lines: readonly [number, number]): Fau
   };
 }
 
-export const notMergeable: Fault = {
+export const invalidMergeProblem: Fault = {
   code: 'InvalidYaml',
   what: 'the merge key `<<` needs a mapping or a list of mappings',
   why: 'only mappings can be merged',
   fix: 'quote it as "<<" if it is an ordinary key',
 };
 
-export function lateMerge(key: string, lines: readonly [number, number]): Fault {
+export function lateMergeProblem(key: string, lines: readonly [number, number]): Fault {
   return {
     code: 'DuplicateKey',
     what: `the key \`${key}\` of line ${lines[0]} is set again by the merge key of line ${lines[1]}`,

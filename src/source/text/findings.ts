@@ -1,7 +1,7 @@
-import type { Problem, Report } from './problem.ts';
+import type { Problem, ReportProblem } from './problem.ts';
 
-export interface Findings {
-  readonly report: Report;
+export interface ProblemCollector {
+  readonly report: ReportProblem;
   readonly problems: () => readonly Problem[];
   /** Whether any error was reported, including errors beyond the listing limit. */
   readonly failed: () => boolean;
@@ -10,7 +10,7 @@ export interface Findings {
 const LISTED = 1000;
 
 /** Lists the first thousand findings and only counts the rest. */
-export function collectFindings(): Findings {
+export function createProblemCollector(): ProblemCollector {
   const listed: Problem[] = [];
   let unlisted = 0;
   let failed = false;

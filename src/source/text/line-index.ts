@@ -1,7 +1,7 @@
 import type { Place } from '#core/object/object.ts';
 
 /** Converts an offset to a line and column. The line table is built lazily. */
-export type PlaceAt = (at: number, document?: number) => Place;
+export type OffsetToPosition = (at: number, document?: number) => Place;
 
 function lineStarts(text: string): readonly number[] {
   const starts = [0];
@@ -20,7 +20,7 @@ function lastNotAfter(starts: readonly number[], at: number): number {
   return low;
 }
 
-export function placesIn(file: string, text: string): PlaceAt {
+export function createLineIndex(file: string, text: string): OffsetToPosition {
   let starts: readonly number[] | undefined;
   return (at, document) => {
     starts ??= lineStarts(text);

@@ -9,7 +9,7 @@ export interface Fault {
   readonly fix?: string;
 }
 
-export interface Spot {
+export interface TextPosition {
   /** Offset into the text of the file. */
   readonly at: number;
   /** Relative to the document until the object is identified. */
@@ -17,9 +17,9 @@ export interface Spot {
 }
 
 /** A diagnostic whose position is a file offset. */
-export interface Problem extends Fault, Spot {
+export interface Problem extends Fault, TextPosition {
   readonly severity: Severity;
   readonly object?: ObjectKey;
 }
 
-export type Report = (problem: Problem) => void;
+export type ReportProblem = (problem: Problem) => void;

@@ -1,19 +1,19 @@
 import type { Alias } from 'yaml';
 import { type BuildContext, refuse, reportInDocument } from '#source/text/build-context.ts';
-import { type Built, builtScalar } from '#source/text/built.ts';
-import { tooDeep } from '#source/text/describe.ts';
-import { movedTo } from '#source/text/marks.ts';
-import { cronProblem } from './explain-fault.ts';
+import { tooDeepProblem } from '#source/text/describe.ts';
+import { withStartOffset } from '#source/text/offset-tree.ts';
+import { type ParsedValue, parsedScalar } from '#source/text/parsed-value.ts';
+import { unquotedCronProblem } from './explain-syntax-error.ts';
 
-export function rejectDepth(context: BuildContext, at: number): Built {
-  return refuse(context, at, tooDeep(context.limits.depth));
+export function rejectTooDeep(context: BuildContext, at: number): ParsedValue {
+  return refuse(context, at, tooDeepProblem(context.limits.depth));
 }
 
-function unknownAlias(name: string, context: BuildContext, at: number): Built {
-  const cron = cronProblem(context.text, at - context.start);
+function unknownAlias(name: string, context: BuildContext, at: number): ParsedValue {
+  const cron = unquotedCronProblem(context.text, at - context.start);
   if (cron !== undefined) {
     reportInDocument(context, cron);
-    return builtScalar(null, at);
+    return parsedScalar(null, at);
   }
   return refuse(context, at, {
     code: 'UnknownAlias',
@@ -23,8 +23,8 @@ function unknownAlias(name: string, context: BuildContext, at: number): Built {
   });
 }
 
-function rejectAliasBomb(context: BuildContext, at: number): Built {
-  if (context.exhausted) return builtScalar(null, at);
+function rejectAliasBomb(context: BuildContext, at: number): ParsedValue {
+  if (context.exhausted) return parsedScalar(null, at);
   context.exhausted = true;
   return refuse(context, at, {
     code: 'LimitExceeded',
@@ -35,7 +35,7 @@ function rejectAliasBomb(context: BuildContext, at: number): Built {
 }
 
 /** Shares the anchor's value instead of copying it, and counts its expanded size to reject alias bombs. */
-export function buildAlias(node: Alias.Parsed, context: BuildContext, depth: number): Built {
+export function buildAlias(node: Alias.Parsed, context: BuildContext, depth: number): ParsedValue {
   const at = context.start + node.range[0];
   const anchor = context.anchors.get(node.source);
   if (anchor === undefined) return unknownAlias(node.source, context, at);
@@ -49,8 +49,8 @@ export function buildAlias(node: Alias.Parsed, context: BuildContext, depth: num
       fix: 'inline the value, or put the anchor on another value',
     });
   }
-  if (depth + built.height > context.limits.depth) return rejectDepth(context, at);
+  if (depth + built.height > context.limits.depth) return rejectTooDeep(context, at);
   if (context.expansion + built.size > context.limits.aliasExpansion) return rejectAliasBomb(context, at);
   context.expansion += built.size;
-  return { ...built, marks: movedTo(built.marks, at) };
+  return { ...built, marks: withStartOffset(built.marks, at) };
 }

@@ -1,9 +1,9 @@
 import { Composer, type ParsedNode, Parser, Schema } from 'yaml';
 import type { Limits } from '#source/limits.ts';
-import { boundFaults, TooManyFaults } from './bound-faults.ts';
 import { lexemes } from './lexemes.ts';
+import { limitComposerErrors, TooManySyntaxErrors } from './limit-errors.ts';
 
-export interface SyntaxFault {
+export interface YamlSyntaxError {
   /** The parser's error code, such as `TAB_AS_INDENT`. */
   readonly code: string;
   readonly message: string;
@@ -11,11 +11,11 @@ export interface SyntaxFault {
   readonly at: number;
 }
 
-export interface Composed {
+export interface ComposedDocument {
   /** Partial after an error, and then used only to identify the objects. */
   readonly contents: ParsedNode | null;
   /** Only the first error, because it usually causes the others. */
-  readonly fault?: SyntaxFault;
+  readonly fault?: YamlSyntaxError;
   /** The offset of a second document after `...`, which kubectl ignores. */
   readonly secondAt?: number;
   /** Where reading stopped because of a limit. */
@@ -25,7 +25,7 @@ export interface Composed {
 interface Stream {
   readonly lenient: boolean;
   /** The first value that YAML 1.2 allows and kubectl rejects. */
-  unquoted?: SyntaxFault;
+  unquoted?: YamlSyntaxError;
   readonly parser: Parser;
   readonly composer: Composer;
   readonly documents: ReturnType<Composer['next']> extends Generator<infer D> ? D[] : never;
@@ -55,7 +55,7 @@ function advance({ parser, composer, documents }: Stream, lexeme?: string): numb
  * Checks the parser's stack depth before the recursive composer runs, allowing for entries that are not
  * collections.
  */
-function run(stream: Stream, text: string, limits: Limits): Composed['limit'] {
+function run(stream: Stream, text: string, limits: Limits): ComposedDocument['limit'] {
   let faults = 0;
   let tokens = 0;
   const onFlowScalar = (value: string, at: number): void => {
@@ -70,7 +70,7 @@ function run(stream: Stream, text: string, limits: Limits): Composed['limit'] {
     faults += advance(stream, lexeme);
     if (stream.parser.stack.length > 2 * limits.depth + 8) return { at, name: 'depth' };
     if (tokens > limits.tokens) return { at, name: 'tokens' };
-    if (faults > FAULTS) throw new TooManyFaults();
+    if (faults > FAULTS) throw new TooManySyntaxErrors();
   }
   advance(stream);
   stream.documents.push(...stream.composer.end(true, text.length));
@@ -78,7 +78,7 @@ function run(stream: Stream, text: string, limits: Limits): Composed['limit'] {
 }
 
 /** Parses one document into nodes. */
-export function composeDocument(text: string, limits: Limits): Composed {
+export function composeDocument(text: string, limits: Limits): ComposedDocument {
   // The strict pass comes first because it locates an unclosed quote or bracket better.
   const strict = compose(text, limits, false);
   if (strict.fault === undefined) return strict;
@@ -86,16 +86,16 @@ export function composeDocument(text: string, limits: Limits): Composed {
   return lenient.fault === undefined || lenient.fault.code === 'FLOW_INDICATOR' ? lenient : strict;
 }
 
-function compose(text: string, limits: Limits, lenient: boolean): Composed {
+function compose(text: string, limits: Limits, lenient: boolean): ComposedDocument {
   const composer = newComposer();
-  boundFaults(composer, FAULTS);
+  limitComposerErrors(composer, FAULTS);
   const stream: Stream = { lenient, parser: new Parser(), composer, documents: [] };
   try {
     const limit = run(stream, text, limits);
     if (limit !== undefined)
       return { contents: limit.name === 'depth' ? partialContents(stream, text) : null, limit };
   } catch (error) {
-    if (!(error instanceof TooManyFaults)) throw error;
+    if (!(error instanceof TooManySyntaxErrors)) throw error;
     stream.documents.push(...composer.end(true, text.length));
     return { contents: stream.documents[0]?.contents ?? null, fault: firstFault(stream, text) ?? UNPARSABLE };
   }
@@ -115,10 +115,14 @@ function partialContents(stream: Stream, text: string): ParsedNode | null {
   return stream.documents[0]?.contents ?? null;
 }
 
-const UNPARSABLE: SyntaxFault = { code: 'UNEXPECTED_TOKEN', message: 'the document cannot be parsed', at: 0 };
+const UNPARSABLE: YamlSyntaxError = {
+  code: 'UNEXPECTED_TOKEN',
+  message: 'the document cannot be parsed',
+  at: 0,
+};
 
-function firstFault({ documents, unquoted }: Stream, text: string): SyntaxFault | undefined {
-  let first: SyntaxFault | undefined;
+function firstFault({ documents, unquoted }: Stream, text: string): YamlSyntaxError | undefined {
+  let first: YamlSyntaxError | undefined;
   for (const { code, message, pos } of documents.flatMap(({ errors }) => errors)) {
     // kubectl accepts a comment directly after a closing quote or bracket.
     if (message.startsWith('Comments must be separated')) continue;

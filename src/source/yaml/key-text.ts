@@ -1,4 +1,4 @@
-import type { PlainReading } from './plain.ts';
+import type { PlainScalarValue } from './plain.ts';
 
 /** Go's strconv.FormatFloat(value, 'g', -1, 32): the shortest digits that a 32-bit float needs. */
 function formatFloat32(value: number): string {
@@ -19,7 +19,7 @@ function formatFloat32(value: number): string {
  * Converts a non-string key as sigs.k8s.io/yaml's convertToJSONableObject does.
  * @returns undefined for keys that kubectl rejects: null and integers above 2^63 - 1
  */
-export function keyText(reading: PlainReading): string | undefined {
+export function scalarToJsonKey(reading: PlainScalarValue): string | undefined {
   switch (reading.type) {
     case 'null':
       return undefined;

@@ -1,6 +1,6 @@
 import type { Fault, Problem } from '#source/text/problem.ts';
 
-export const NO_BREAK_SPACE: Fault = {
+export const NO_BREAK_SPACE_PROBLEM: Fault = {
   code: 'InvalidYaml',
   what: 'the line has a no-break space (U+00A0) where YAML needs an ordinary space',
   why: 'it is not whitespace in YAML; it usually comes from copying a web page or a chat message',
@@ -22,5 +22,5 @@ export function pasteProblem(text: string, at: number): Problem | undefined {
   const nearby = text.slice(from).split('\n', 3).join('\n');
   const space = /^[ -]*(?:\w[\w./-]*:)?(?=\u00a0)/m.exec(nearby);
   if (space === null) return undefined;
-  return { ...NO_BREAK_SPACE, severity: 'error', at: from + space.index + space[0].length };
+  return { ...NO_BREAK_SPACE_PROBLEM, severity: 'error', at: from + space.index + space[0].length };
 }

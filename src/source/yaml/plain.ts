@@ -1,11 +1,11 @@
 /** The non-string value of an unquoted scalar. `exact` is set if a double cannot hold the integer. */
-export type PlainReading =
+export type PlainScalarValue =
   | { readonly type: 'null'; readonly value: null }
   | { readonly type: 'bool'; readonly value: boolean }
   | { readonly type: 'int'; readonly value: number; readonly exact?: bigint }
   | { readonly type: 'float'; readonly value: number; readonly exact?: bigint };
 
-const WORDS = new Map<string, PlainReading>([
+const WORDS = new Map<string, PlainScalarValue>([
   ...['y', 'Y', 'yes', 'Yes', 'YES', 'on', 'On', 'ON', 'true', 'True', 'TRUE'].map(word(true)),
   ...['n', 'N', 'no', 'No', 'NO', 'off', 'Off', 'OFF', 'false', 'False', 'FALSE'].map(word(false)),
   ...['', '~', 'null', 'Null', 'NULL'].map((text) => [text, { type: 'null', value: null }] as const),
@@ -14,11 +14,11 @@ const WORDS = new Map<string, PlainReading>([
   ...['-.inf', '-.Inf', '-.INF'].map(float(Number.NEGATIVE_INFINITY)),
 ]);
 
-function word(value: boolean): (text: string) => readonly [string, PlainReading] {
+function word(value: boolean): (text: string) => readonly [string, PlainScalarValue] {
   return (text) => [text, { type: 'bool', value }];
 }
 
-function float(value: number): (text: string) => readonly [string, PlainReading] {
+function float(value: number): (text: string) => readonly [string, PlainScalarValue] {
   return (text) => [text, { type: 'float', value }];
 }
 
@@ -39,7 +39,7 @@ function magnitude(match: RegExpExecArray): bigint {
 }
 
 /** Go's strconv.ParseInt, then ParseUint, which takes no sign. */
-function readInteger(digits: string): PlainReading | undefined {
+function readInteger(digits: string): PlainScalarValue | undefined {
   const match = INTEGER.exec(digits);
   if (match === null) return undefined;
   if (digits.length < 16 && match[5] !== undefined) {
@@ -52,7 +52,7 @@ function readInteger(digits: string): PlainReading | undefined {
   return Number.isSafeInteger(value) ? { type: 'int', value } : { type: 'int', value, exact };
 }
 
-function readFloat(text: string, grammar: RegExp): PlainReading | undefined {
+function readFloat(text: string, grammar: RegExp): PlainScalarValue | undefined {
   if (!grammar.test(text)) return undefined;
   const value = Number(text.replaceAll('_', ''));
   if (!Number.isFinite(value)) return undefined;
@@ -66,7 +66,7 @@ function readFloat(text: string, grammar: RegExp): PlainReading | undefined {
  * no sexagesimals, time stamps left as text.
  * @returns undefined for text
  */
-export function readPlain(text: string): PlainReading | undefined {
+export function resolveKubectlScalar(text: string): PlainScalarValue | undefined {
   if (!MAY_RESOLVE.test(text)) return undefined;
   const known = WORDS.get(text);
   if (known !== undefined) return known;
@@ -76,9 +76,9 @@ export function readPlain(text: string): PlainReading | undefined {
   return readInteger(digits) ?? readFloat(digits, FLOAT);
 }
 
-/** Like `readPlain`, with the YAML 1.2 core schema and no large integer support. */
-export function readCorePlain(text: string): PlainReading | undefined {
-  const value = readCore(text);
+/** Like `resolveKubectlScalar`, with the YAML 1.2 core schema and no large integer support. */
+export function resolveCoreScalar(text: string): PlainScalarValue | undefined {
+  const value = coreSchemaValue(text);
   switch (typeof value) {
     case 'undefined':
       return undefined;
@@ -92,7 +92,7 @@ export function readCorePlain(text: string): PlainReading | undefined {
 }
 
 /** Resolves a scalar by the YAML 1.2 core schema (10.3.2). Returns undefined for a string. */
-export function readCore(text: string): null | boolean | number | undefined {
+export function coreSchemaValue(text: string): null | boolean | number | undefined {
   if (/^(?:~|null|Null|NULL|)$/.test(text)) return null;
   if (/^(?:true|True|TRUE)$/.test(text)) return true;
   if (/^(?:false|False|FALSE)$/.test(text)) return false;

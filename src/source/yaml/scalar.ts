@@ -1,14 +1,17 @@
 import type { Fault } from '#source/text/problem.ts';
-import { type PlainReading, readCore, readCorePlain, readPlain } from './plain.ts';
+import { coreSchemaValue, type PlainScalarValue, resolveCoreScalar, resolveKubectlScalar } from './plain.ts';
 
 /** Manifests use kubectl's scalar rules. Other files use the YAML 1.2 core schema. */
 export type ScalarRules = 'kubectl' | 'core';
 
-export interface ScalarFault extends Fault {
+export interface ScalarProblem extends Fault {
   readonly type: 'fault';
 }
 
-export type ScalarReading = PlainReading | { readonly type: 'text'; readonly value: string } | ScalarFault;
+export type ScalarParseResult =
+  | PlainScalarValue
+  | { readonly type: 'text'; readonly value: string }
+  | ScalarProblem;
 
 /** A scalar after the parser undid quotes and folding. */
 export interface RawScalar {
@@ -25,7 +28,7 @@ function shownTag(tag: string): string {
   return tag.startsWith(CORE) ? `!!${tag.slice(CORE.length)}` : tag;
 }
 
-export function unknownTag(tag: string): ScalarFault {
+export function unknownTagProblem(tag: string): ScalarProblem {
   return {
     type: 'fault',
     code: 'UnknownTag',
@@ -35,7 +38,7 @@ export function unknownTag(tag: string): ScalarFault {
   };
 }
 
-function mismatch(text: string, tag: string): ScalarFault {
+function mismatch(text: string, tag: string): ScalarProblem {
   return {
     type: 'fault',
     code: 'InvalidYaml',
@@ -45,7 +48,7 @@ function mismatch(text: string, tag: string): ScalarFault {
   };
 }
 
-function readBinary(text: string, tag: string): ScalarReading {
+function readBinary(text: string, tag: string): ScalarParseResult {
   const packed = text.replace(/[ \r\n\t]/g, '');
   const bytes = Buffer.from(packed, 'base64');
   if (bytes.toString('base64') !== packed) return mismatch(text, tag);
@@ -53,15 +56,18 @@ function readBinary(text: string, tag: string): ScalarReading {
   return Buffer.from(value, 'utf8').equals(bytes) ? { type: 'text', value } : mismatch(text, tag);
 }
 
-const PLAIN: Readonly<Record<ScalarRules, typeof readPlain>> = { kubectl: readPlain, core: readCorePlain };
+const PLAIN: Readonly<Record<ScalarRules, typeof resolveKubectlScalar>> = {
+  kubectl: resolveKubectlScalar,
+  core: resolveCoreScalar,
+};
 
-function readTyped(text: string, tag: string): ScalarReading {
-  const reading = readPlain(text);
+function readTyped(text: string, tag: string): ScalarParseResult {
+  const reading = resolveKubectlScalar(text);
   const type = reading?.type === 'int' && tag === `${CORE}float` ? 'float' : reading?.type;
   return reading !== undefined && tag === `${CORE}${type}` ? reading : mismatch(text, tag);
 }
 
-function readTagged(text: string, tag: string): ScalarReading {
+function readTagged(text: string, tag: string): ScalarParseResult {
   switch (tag) {
     case '!':
     case `${CORE}str`:
@@ -76,13 +82,13 @@ function readTagged(text: string, tag: string): ScalarReading {
     case `${CORE}binary`:
       return readBinary(text, tag);
     default:
-      return unknownTag(tag);
+      return unknownTagProblem(tag);
   }
 }
 
 /** A scalar with or without quotes and tag; kubectl's rules are those of go-yaml v2 (decode.go and resolve.go). */
-export function readScalar({ text, plain, tag }: RawScalar, rules: ScalarRules): ScalarReading {
-  const reading: ScalarReading | undefined =
+export function readScalar({ text, plain, tag }: RawScalar, rules: ScalarRules): ScalarParseResult {
+  const reading: ScalarParseResult | undefined =
     tag === undefined ? (plain ? PLAIN[rules](text) : undefined) : readTagged(text, tag);
   if (reading !== undefined && reading.type !== 'text') return reading;
   const value = reading?.value ?? text;
@@ -92,7 +98,7 @@ export function readScalar({ text, plain, tag }: RawScalar, rules: ScalarRules):
 }
 
 /** Whether a YAML 1.2 parser would read the scalar differently. */
-export function isAmbiguous({ text, plain, tag }: RawScalar, reading: ScalarReading): boolean {
+export function isAmbiguous({ text, plain, tag }: RawScalar, reading: ScalarParseResult): boolean {
   if (!plain || tag !== undefined || reading.type === 'text' || reading.type === 'fault') return false;
-  return !Object.is(readCore(text), reading.value);
+  return !Object.is(coreSchemaValue(text), reading.value);
 }

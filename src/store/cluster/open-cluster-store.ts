@@ -1,21 +1,25 @@
 import type { Precondition } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
-import { countAnswers, type Requests } from '#core/model/requests.ts';
+import { countResponses, type Requests } from '#core/model/requests.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import type { Store, Watermark, WriteResult } from '#store/port.ts';
+import type { LeaseLock, Store, WriteResult } from '#store/port.ts';
 import { apiClient } from './http/client.ts';
 import type { Connection } from './http/connection.ts';
-import { CONNECTIONS } from './http/http.ts';
-import { lastSeen } from './http/last-seen.ts';
+import { MAX_CONNECTIONS } from './http/http.ts';
+import { createListCache } from './http/list-cache.ts';
 import { isGroupAbsent, isTypeAbsent } from './http/served-kind.ts';
-import type { Reach, Session } from './http/session.ts';
-import type { Repeat } from './lease/hold-lease.ts';
-import { type LeaseOptions, leaseWatermark } from './lease/watermark.ts';
+import type { NamespaceScope, Session } from './http/session.ts';
+import type { StartInterval } from './lease/hold-lease.ts';
+import { createLeaseLock, type LeaseOptions } from './lease/lease-lock.ts';
 import { findObject } from './read/find-object.ts';
 import { getObject } from './read/get-object.ts';
-import { gapsAfter, type IncompleteList, incompleteErrors } from './read/incomplete-lists.ts';
+import {
+  type IncompleteList,
+  incompleteListErrors,
+  updateUnreadableNamespaces,
+} from './read/incomplete-lists.ts';
 import { listType } from './read/list-type.ts';
 import { annotateObject } from './write/annotate-object.ts';
 import { applyStatus } from './write/apply-status.ts';
@@ -24,11 +28,11 @@ import { deleteObject } from './write/delete-object.ts';
 import { mergePatch } from './write/merge-patch.ts';
 import { removeFinalizers } from './write/remove-finalizers.ts';
 import { setSpecField } from './write/set-spec-field.ts';
-import { takeStatus } from './write/take-status.ts';
+import { takeStatusOwnership } from './write/take-status.ts';
 
 export interface ClusterOptions {
   readonly connection: Connection;
-  readonly reach?: Reach;
+  readonly reach?: NamespaceScope;
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean | undefined;
   /** The request timeout. Defaults to 10 s. */
@@ -43,7 +47,7 @@ export interface ClusterOptions {
   readonly clock: () => number;
   readonly sleep?: (ms: number) => Promise<void>;
   /** Schedules Lease renewals. Defaults to a timer. */
-  readonly repeat?: Repeat;
+  readonly repeat?: StartInterval;
   /** Stops new requests and retries. Writes in flight complete. */
   readonly stop?: AbortSignal;
   /** Called when a list has more than one page, maybe several times. */
@@ -64,13 +68,13 @@ export interface ClusterStore extends Store {
     precondition: Precondition,
     fields: readonly string[],
   ) => Promise<WriteResult>;
-  readonly watermark: (lease: Omit<LeaseOptions, 'clock' | 'repeat'>) => Watermark;
+  readonly openLease: (lease: Omit<LeaseOptions, 'clock' | 'repeat'>) => LeaseLock;
 }
 
 /** The default timeout of one request. */
 export const TIMEOUT_MS = 10_000;
 const RETRY_BUDGET_MS = 20_000;
-const WRITES_AT_ONCE = CONNECTIONS;
+const WRITES_AT_ONCE = MAX_CONNECTIONS;
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
@@ -96,7 +100,7 @@ function fallbackWarning(namespace: string): Diagnostic {
 
 /** Reports HTTP 429 responses. */
 function throttledNotes(requests: Requests): readonly Diagnostic[] {
-  const count = countAnswers(requests, '429');
+  const count = countResponses(requests, '429');
   if (count === 0) return [];
   const note: Diagnostic = {
     code: 'Throttled',
@@ -148,7 +152,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
   const home = options.contextFallback === true ? connection.namespace : undefined;
   const lastResort =
     home === undefined ? undefined : { namespace: home, onUse: () => report(fallbackWarning(home)) };
-  const seen = lastSeen();
+  const seen = createListCache();
   const session: Session = {
     client,
     reach,
@@ -178,7 +182,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     writesAtOnce: WRITES_AT_ONCE,
     diagnostics: () => [
       ...found.values(),
-      ...incompleteErrors([...incomplete.values()]),
+      ...incompleteListErrors([...incomplete.values()]),
       ...throttledNotes(client.requests()),
       ...(absent.size === 0 ? [] : [absentNote([...absent.values()])]),
     ],
@@ -192,7 +196,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
       // Incomplete event lists are not reported, because no decision depends on them.
       const found = listing.state === 'read' && type !== EVENT ? listing.incomplete : undefined;
       const [, before] = incomplete.get(typeId(type)) ?? [];
-      const gaps = gapsAfter(before, found, narrowing?.namespaces);
+      const gaps = updateUnreadableNamespaces(before, found, narrowing?.namespaces);
       if (gaps.size === 0) incomplete.delete(typeId(type));
       else incomplete.set(typeId(type), [type, gaps]);
       if (narrowing?.compact === undefined) seen.note(type, listing);
@@ -219,8 +223,9 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     mergePatch: (type, key, uid, patch) => mergePatch(session, { type, key, uid, patch }),
     delete: (type, key, precondition, propagation) =>
       deleteObject(session, type, key, precondition, propagation),
-    takeStatus: (type, key, precondition, fields) => takeStatus(session, { type, key, precondition, fields }),
-    watermark: (lease) => leaseWatermark(session, { ...lease, clock, repeat: options.repeat }),
+    takeStatus: (type, key, precondition, fields) =>
+      takeStatusOwnership(session, { type, key, precondition, fields }),
+    openLease: (lease) => createLeaseLock(session, { ...lease, clock, repeat: options.repeat }),
     close: async () => client.close(),
   };
 }

@@ -2,7 +2,7 @@ import { ProxyError } from '#net/proxy.ts';
 import { connect } from './auth/connect.ts';
 import type { KubeconfigRequest } from './auth/kubeconfig-files.ts';
 import { ConnectionError } from './http/connection.ts';
-import type { Reach } from './http/session.ts';
+import type { NamespaceScope } from './http/session.ts';
 import {
   type ClusterOptions,
   type ClusterStore,
@@ -10,7 +10,7 @@ import {
   TIMEOUT_MS,
 } from './open-cluster-store.ts';
 
-export interface OpenClusterOptions extends KubeconfigRequest, Reach {
+export interface OpenClusterOptions extends KubeconfigRequest, NamespaceScope {
   readonly timeoutMs?: number | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly dryRun: boolean;

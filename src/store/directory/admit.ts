@@ -1,12 +1,11 @@
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
-import { type Annotated, mergedAnnotations, stillAnnotated } from './annotations.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { type Annotated, applyAnnotationOverrides, dropStaleOverrides } from './annotations.ts';
 import { derivedUid } from './digest.ts';
 
 /** An object as an API server would store it after applying its manifest. */
-export interface Admitted {
+export interface MergedManifest {
   readonly object: KubeObject;
   /** The object still has to be written to the state directory. */
   readonly pending: boolean;
@@ -24,14 +23,14 @@ interface Recorded {
 /** The placeholder resourceVersion of an object that is not stored yet. It is never written. */
 const UNRECORDED = '0';
 
-export function uidOf(key: ObjectKey, created: string, more: readonly string[] = []): string {
+export function uidForKey(key: ObjectKey, created: string, more: readonly string[] = []): string {
   return derivedUid([key.group, key.kind, key.namespace, key.name, created, ...more]);
 }
 
 /** Returns the uid that the manifest determines, or undefined if it has neither uid nor creationTimestamp. */
 export function declaredUid(manifest: KubeObject, key: ObjectKey): string | undefined {
   const { uid, creationTimestamp } = manifest.metadata;
-  return uid ?? (creationTimestamp === undefined ? undefined : uidOf(key, creationTimestamp));
+  return uid ?? (creationTimestamp === undefined ? undefined : uidForKey(key, creationTimestamp));
 }
 
 function inNamespace(metadata: Metadata, namespace: string): Metadata {
@@ -39,11 +38,11 @@ function inNamespace(metadata: Metadata, namespace: string): Metadata {
   return namespace === '' ? rest : { ...rest, namespace };
 }
 
-function admitNew(manifest: KubeObject, key: ObjectKey, now: Instant): Admitted {
+function admitNew(manifest: KubeObject, key: ObjectKey, now: Instant): MergedManifest {
   const creationTimestamp = manifest.metadata.creationTimestamp ?? formatInstant(now);
   const metadata: Metadata = {
     ...inNamespace(manifest.metadata, key.namespace),
-    uid: manifest.metadata.uid ?? uidOf(key, creationTimestamp),
+    uid: manifest.metadata.uid ?? uidForKey(key, creationTimestamp),
     generation: manifest.metadata.generation ?? 1,
     resourceVersion: manifest.metadata.resourceVersion ?? UNRECORDED,
     creationTimestamp,
@@ -80,12 +79,12 @@ function sameDeclaration(a: KubeObject, b: KubeObject): boolean {
   );
 }
 
-function admitKnown(manifest: KubeObject, { object: recorded, annotated: before }: Recorded): Admitted {
+function admitKnown(manifest: KubeObject, { object: recorded, annotated: before }: Recorded): MergedManifest {
   const specChanged = !sameValue(manifest.spec, recorded.spec);
   const { status: _ignored, ...declared } = manifest;
   const { labels, annotations: given } = manifest.metadata;
-  const annotated = stillAnnotated(before, given);
-  const annotations = mergedAnnotations(given, recorded.metadata.annotations, annotated);
+  const annotated = dropStaleOverrides(before, given);
+  const annotations = applyAnnotationOverrides(given, recorded.metadata.annotations, annotated);
   const object: KubeObject = {
     ...declared,
     metadata: mergedMetadata({ labels, annotations }, recorded.metadata, specChanged),
@@ -100,12 +99,12 @@ function admitKnown(manifest: KubeObject, { object: recorded, annotated: before 
  * supplies the other metadata and the status. An annotation that a tick changed stays changed until the
  * manifest changes it. A different uid means a new object. A spec change increments the generation.
  */
-export function admit(
+export function mergeManifestWithState(
   manifest: KubeObject,
   recorded: Recorded | undefined,
   key: ObjectKey,
   now: Instant,
-): Admitted {
+): MergedManifest {
   const uid = manifest.metadata.uid;
   const isKnown = recorded !== undefined && (uid === undefined || uid === recorded.object.metadata.uid);
   return isKnown ? admitKnown(manifest, recorded) : admitNew(manifest, key, now);

@@ -29,7 +29,7 @@ export function withAnnotations(object: KubeObject, changes: Annotated): KubeObj
 }
 
 /** Returns the manifest's values of the annotations that differ on the live object. */
-export function annotatedOver(declared: Annotations, live: Annotations): Annotated | undefined {
+export function findAnnotationOverrides(declared: Annotations, live: Annotations): Annotated | undefined {
   const names = new Set([...Object.keys(declared ?? {}), ...Object.keys(live ?? {})]);
   const differing = [...names].filter((name) => textOf(declared, name) !== textOf(live, name));
   if (differing.length === 0) return undefined;
@@ -37,7 +37,7 @@ export function annotatedOver(declared: Annotations, live: Annotations): Annotat
 }
 
 /** Drops the overrides of annotations that the manifest has changed since. */
-export function stillAnnotated(
+export function dropStaleOverrides(
   annotated: Annotated | undefined,
   declared: Annotations,
 ): Annotated | undefined {
@@ -47,7 +47,7 @@ export function stillAnnotated(
 }
 
 /** Applies the stored overrides to the manifest's annotations. */
-export function mergedAnnotations(
+export function applyAnnotationOverrides(
   declared: Annotations,
   recorded: Annotations,
   annotated: Annotated | undefined,

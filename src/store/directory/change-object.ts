@@ -1,28 +1,26 @@
 import type { Precondition } from '#core/model/change.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { FailureKind, WriteResult } from '#store/port.ts';
-import { uidOf } from './admit.ts';
-import { type Annotated, annotatedOver, withAnnotations } from './annotations.ts';
+import { uidForKey } from './admit.ts';
+import { type Annotated, findAnnotationOverrides, withAnnotations } from './annotations.ts';
 import { nameProblem } from './files/name-problem.ts';
 import { isReservedAnnotation, type StateRecord } from './files/state-object.ts';
-import { find, pathOf } from './find-object.ts';
+import { pathOf, readCurrentObject } from './find-object.ts';
 import { applyOwnedStatus } from './owned-status.ts';
-import { noteDependent, removeObject } from './remove-object.ts';
-import type { Resolved } from './resolve.ts';
-import type { Session } from './session.ts';
-import { requireWriter } from './session.ts';
+import { indexByOwner, removeObject } from './remove-object.ts';
+import type { ResolvedObject } from './resolve.ts';
+import { requireWriter, type Session } from './session.ts';
 
 function failed(kind: FailureKind, message: string): WriteResult {
   return { ok: false, failure: { kind, message } };
 }
 
 /** Describes the object that has this name, or returns undefined if the name is free. */
-function takenBy(session: Session, key: ObjectKey, found: Resolved): string | undefined {
+function takenBy(session: Session, key: ObjectKey, found: ResolvedObject): string | undefined {
   switch (found.state) {
     case 'present':
       return `uid ${found.object.metadata.uid ?? 'unknown'}`;
@@ -48,7 +46,7 @@ function newObject(session: Session, object: KubeObject, key: ObjectKey, version
     ...(ownerReferences === undefined ? {} : { ownerReferences }),
     ...(finalizers === undefined ? {} : { finalizers }),
     // Include the version, so that an object re-created within a second gets a new uid.
-    uid: uidOf(key, creationTimestamp, [String(version)]),
+    uid: uidForKey(key, creationTimestamp, [String(version)]),
     generation: 1,
     creationTimestamp,
   };
@@ -66,23 +64,23 @@ export async function createObject(
   if (problem !== undefined) return failed('invalid', problem);
   const namespace = type.namespaced ? object.metadata.namespace || 'default' : '';
   const key: ObjectKey = { group: type.group, kind: type.kind, namespace, name: object.metadata.name };
-  const taken = takenBy(session, key, await find(session, key));
+  const taken = takenBy(session, key, await readCurrentObject(session, key));
   if (taken !== undefined) return failed('exists', `${keyText(key)} already exists (${taken}).`);
   const body = newObject(session, object, key, await writer.nextVersion());
   const [written] = await writer.put([
     { object: { ...body, apiVersion: apiVersionOf(type) }, origin: 'store' },
   ]);
   if (written === undefined) return failed('transient', `${keyText(key)} was not written.`);
-  if (session.dependents !== undefined) noteDependent(session.dependents, written);
+  if (session.dependents !== undefined) indexByOwner(session.dependents, written);
   return { ok: true, object: written };
 }
 
 type Target =
-  | { readonly ok: true; readonly found: Extract<Resolved, { state: 'present' }> }
+  | { readonly ok: true; readonly found: Extract<ResolvedObject, { state: 'present' }> }
   | { readonly ok: false; readonly result: WriteResult };
 
 async function findTarget(session: Session, key: ObjectKey, precondition: Precondition): Promise<Target> {
-  const found = await find(session, key);
+  const found = await readCurrentObject(session, key);
   if (found.state === 'damaged') {
     return {
       ok: false,
@@ -149,7 +147,7 @@ function overridesOf(
   { origin, object }: StateRecord,
 ): Annotated | undefined {
   const declared = session.manifests.at(key)?.object.metadata.annotations;
-  return origin === 'manifest' ? annotatedOver(declared, object.metadata.annotations) : undefined;
+  return origin === 'manifest' ? findAnnotationOverrides(declared, object.metadata.annotations) : undefined;
 }
 
 /** Emulates a JSON Patch of annotations. Writes nothing if nothing changes. */

@@ -3,23 +3,21 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { ReadResult } from '#store/port.ts';
 import { objectPath } from './files/state-path.ts';
 import { fileFailure, StoreFailure } from './files/store-failure.ts';
-import type { Resolved } from './resolve.ts';
-import { resolve } from './resolve.ts';
-import type { Session } from './session.ts';
-import { readKnown } from './session.ts';
+import { type ResolvedObject, resolveObject } from './resolve.ts';
+import { readObjectSources, type Session } from './session.ts';
 
 export function pathOf(session: Session, key: ObjectKey): string {
   return join(session.place?.root ?? '', objectPath(key));
 }
 
 /** Reads the current object. Throws `StoreFailure` if its file is unreadable. */
-export async function find(session: Session, key: ObjectKey): Promise<Resolved> {
-  const found = resolve(await readKnown(session, key), session.now);
+export async function readCurrentObject(session: Session, key: ObjectKey): Promise<ResolvedObject> {
+  const found = resolveObject(await readObjectSources(session, key), session.now);
   if (found.state !== 'damaged' || found.code === undefined) return found;
   throw fileFailure(pathOf(session, key), 'read', found.code);
 }
 
-function toReadResult(session: Session, key: ObjectKey, found: Resolved): ReadResult {
+function toReadResult(session: Session, key: ObjectKey, found: ResolvedObject): ReadResult {
   switch (found.state) {
     case 'present':
       return { state: 'found', object: found.object };
@@ -40,7 +38,7 @@ function toReadResult(session: Session, key: ObjectKey, found: Resolved): ReadRe
 export async function getObject(session: Session, key: ObjectKey): Promise<ReadResult> {
   if (session.openError !== undefined) return { state: 'failed', message: session.openError.what };
   try {
-    return toReadResult(session, key, await find(session, key));
+    return toReadResult(session, key, await readCurrentObject(session, key));
   } catch (error) {
     if (error instanceof StoreFailure) return { state: 'failed', message: error.message };
     throw error;

@@ -4,15 +4,15 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
-import { damageAdvice, isHarmlessToMiss } from './files/damage-advice.ts';
-import type { Entry, UnreadDirectory } from './files/read-entries.ts';
-import type { Stored } from './files/state-object.ts';
+import { damageAdvice, isSafeToSkip } from './files/damage-advice.ts';
+import type { ObjectEntry, UnreadableDirectory } from './files/read-entries.ts';
+import type { StateFileContent } from './files/state-object.ts';
 import { directoryOf, kindDirectory, namespaceOfDirectory } from './files/state-path.ts';
-import { shownFile } from './files/state-place.ts';
+import { displayPath } from './files/state-place.ts';
 import { StoreFailure } from './files/store-failure.ts';
 import type { Session } from './session.ts';
 
-type Damaged = Extract<Stored, { state: 'damaged' }>;
+type Damaged = Extract<StateFileContent, { state: 'damaged' }>;
 
 /** Namespaces with an unreadable object, each with the first reason. */
 export type Incomplete = Map<string, string>;
@@ -30,10 +30,10 @@ function damage(session: Session, path: string, found: Damaged): string {
 
 /** @param isText whether the diagnostic can show an excerpt of the file */
 function placeOf(session: Session, path: string, isText: boolean): { readonly place?: Place } {
-  return isText ? { place: { file: shownFile(session, path), line: 1, column: 1 } } : {};
+  return isText ? { place: { file: displayPath(session, path), line: 1, column: 1 } } : {};
 }
 
-function damageDiagnostic(session: Session, { path, known }: Entry, found: Damaged): Diagnostic {
+function damageDiagnostic(session: Session, { path, known }: ObjectEntry, found: Damaged): Diagnostic {
   const key = known.declared?.key;
   const isEvent = path.startsWith(`${EVENTS}/`);
   return {
@@ -42,7 +42,7 @@ function damageDiagnostic(session: Session, { path, known }: Entry, found: Damag
     ...(key === undefined ? {} : { object: key }),
     ...placeOf(session, path, found.isText === true),
     what: damage(session, path, found),
-    why: `the stored state of ${key === undefined ? 'the object' : keyText(key)} is unknown, so nothing is done ${isHarmlessToMiss(known) ? 'for it' : 'that depends on it'}`,
+    why: `the stored state of ${key === undefined ? 'the object' : keyText(key)} is unknown, so nothing is done ${isSafeToSkip(known) ? 'for it' : 'that depends on it'}`,
     fix: damageAdvice(path, known),
   };
 }
@@ -57,14 +57,14 @@ function namespaceOf(type: ResourceType, path: string): string | undefined {
  * incomplete.
  * @throws StoreFailure if the namespace is unknown, which makes the whole kind unreadable
  */
-export function noteDamage(
+export function reportDamagedFile(
   session: Session,
   type: ResourceType,
-  { entry, found }: { readonly entry: Entry; readonly found: Damaged },
+  { entry, found }: { readonly entry: ObjectEntry; readonly found: Damaged },
   incomplete: Incomplete,
 ): void {
   const { path, known } = entry;
-  if (!isHarmlessToMiss(known)) {
+  if (!isSafeToSkip(known)) {
     const failure = new StoreFailure('transient', damage(session, path, found), damageAdvice(path, known));
     const namespace = known.declared?.key.namespace ?? namespaceOf(type, path);
     if (namespace === undefined) throw failure;
@@ -77,10 +77,10 @@ export function noteDamage(
 }
 
 /** @throws StoreFailure if the namespace cannot be derived from the directory name */
-export function noteUnread(
+export function reportUnreadableDirectory(
   session: Session,
   type: ResourceType,
-  { directory, reason }: UnreadDirectory,
+  { directory, reason }: UnreadableDirectory,
   incomplete: Incomplete,
 ): void {
   const fix = 'make the directory readable for this user, or restore it from a backup';
@@ -94,7 +94,7 @@ export function noteUnread(
 }
 
 /** Describes an invalid manifest that may define the wanted object. */
-export function unusableAt(session: Session, wanted: ObjectKey): string | undefined {
+export function invalidManifestReason(session: Session, wanted: ObjectKey): string | undefined {
   const found = session.unusable.find((one) => {
     const { key, hasNamespace } = one;
     const isHere = !hasNamespace || (key.namespace || 'default') === wanted.namespace;
@@ -115,7 +115,7 @@ function isOfType({ key }: UnusableObject, { group, kind }: Pick<ResourceType, '
 }
 
 /** Marks namespaces with invalid manifests as incomplete, because those objects may exist. */
-export function noteUnusable(session: Session, type: ResourceType, incomplete: Incomplete): void {
+export function markInvalid(session: Session, type: ResourceType, incomplete: Incomplete): void {
   for (const one of session.unusable) {
     if (!isOfType(one, type)) continue;
     const own = type.namespaced ? [one.key.namespace || 'default'] : [''];

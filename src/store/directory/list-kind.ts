@@ -4,20 +4,19 @@ import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.t
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Listing } from '#store/port.ts';
 import { declaredUid } from './admit.ts';
-import { isHarmlessToMiss } from './files/damage-advice.ts';
-import { type Entries, type Entry, readEntries } from './files/read-entries.ts';
-import { stateText } from './files/state-object.ts';
+import { isSafeToSkip } from './files/damage-advice.ts';
+import { type KindEntries, type ObjectEntry, readKindEntries } from './files/read-entries.ts';
+import { serializeState } from './files/state-object.ts';
 import { kindDirectory } from './files/state-path.ts';
-import { isRecordedField, shownFile, statePlace } from './files/state-place.ts';
+import { displayPath, isRecordedField, positionInStateFile } from './files/state-place.ts';
 import { StoreFailure } from './files/store-failure.ts';
-import { type Incomplete, noteDamage, noteUnread, noteUnusable } from './incomplete.ts';
-import type { Resolved } from './resolve.ts';
-import { hasTombstone, isLeftover, resolve } from './resolve.ts';
+import { type Incomplete, markInvalid, reportDamagedFile, reportUnreadableDirectory } from './incomplete.ts';
+import { hasTombstone, isInterruptedDeletion, type ResolvedObject, resolveObject } from './resolve.ts';
 import type { Session } from './session.ts';
 
 interface Present {
-  readonly entry: Entry;
-  readonly found: Extract<Resolved, { state: 'present' }>;
+  readonly entry: ObjectEntry;
+  readonly found: Extract<ResolvedObject, { state: 'present' }>;
 }
 
 interface Classified {
@@ -30,8 +29,8 @@ interface Classified {
 }
 
 /** Builds the object from its manifest alone, with the default namespace applied. */
-function declaredOnly({ source, known }: Entry, reason: string): readonly UnreadableObject[] {
-  if (source === undefined || known.declared === undefined || !isHarmlessToMiss(known)) return [];
+function declaredOnly({ source, known }: ObjectEntry, reason: string): readonly UnreadableObject[] {
+  if (source === undefined || known.declared === undefined || !isSafeToSkip(known)) return [];
   const { object } = source;
   const { namespace } = known.declared.key;
   const metadata = namespace === '' ? object.metadata : { ...object.metadata, namespace };
@@ -43,34 +42,34 @@ function isOrphan({ orphans: prunable }: Session, object: KubeObject): boolean {
   return prunable.size > 0 && prunable.has(keyId(keyOf(object)));
 }
 
-function classifyEntries(session: Session, type: ResourceType, { entries, unread }: Entries): Classified {
+function classifyEntries(session: Session, type: ResourceType, { entries, unread }: KindEntries): Classified {
   const present: Present[] = [];
   const gone: ObjectKey[] = [];
   const incomplete: Incomplete = new Map();
   const unreadable: UnreadableObject[] = [];
-  for (const directory of unread) noteUnread(session, type, directory, incomplete);
+  for (const directory of unread) reportUnreadableDirectory(session, type, directory, incomplete);
   for (const entry of entries) {
-    const found = resolve(entry.known, session.now);
+    const found = resolveObject(entry.known, session.now);
     if (found.state === 'present' && !isOrphan(session, found.object)) present.push({ entry, found });
     if (found.state === 'hidden') gone.push(keyOf(found.object));
     if (found.state !== 'damaged') continue;
-    noteDamage(session, type, { entry, found }, incomplete);
+    reportDamagedFile(session, type, { entry, found }, incomplete);
     unreadable.push(...declaredOnly(entry, `its state file cannot be used: ${found.reason}`));
   }
-  noteUnusable(session, type, incomplete);
+  markInvalid(session, type, incomplete);
   return { present, gone, incomplete, unreadable };
 }
 
 /** Records manifest changes and completes deletions that a crash interrupted. */
 async function recordChanges(
   session: Session,
-  entries: readonly Entry[],
+  entries: readonly ObjectEntry[],
   present: readonly Present[],
 ): Promise<ReadonlyMap<string, KubeObject>> {
   const { writer } = session;
   if (writer === undefined) return new Map();
   const pending = present.filter(({ found }) => found.pending);
-  const leftovers = entries.filter((entry) => isLeftover(entry.known)).map((entry) => entry.path);
+  const leftovers = entries.filter((entry) => isInterruptedDeletion(entry.known)).map((entry) => entry.path);
   const obsolete = entries
     .filter(
       ({ known }) =>
@@ -102,13 +101,14 @@ function placesOf(
   const declared = entry.source?.placeOf;
   if (stored.state !== 'stored' || !found.recorded) return declared;
   const { record } = stored;
-  const file = shownFile(session, entry.path);
-  const text = (): string => (written === undefined ? stored.text : stateText({ ...found, object: written }));
-  if (found.origin === 'store') return (path) => statePlace(file, text(), path);
+  const file = displayPath(session, entry.path);
+  const text = (): string =>
+    written === undefined ? stored.text : serializeState({ ...found, object: written });
+  if (found.origin === 'store') return (path) => positionInStateFile(file, text(), path);
   if (declared === undefined) return undefined;
   return (path) =>
     isRecordedField({ ...record, annotated: found.annotated }, path)
-      ? statePlace(file, text(), path)
+      ? positionInStateFile(file, text(), path)
       : declared(path);
 }
 
@@ -143,7 +143,7 @@ export async function listKind(session: Session, type: ResourceType): Promise<Li
   session.listed.set(kindDirectory(type.group, type.kind), type);
   if (session.openError !== undefined) return { state: 'unreadable', reason: session.openError.what };
   try {
-    const read = await readEntries(session, type);
+    const read = await readKindEntries(session, type);
     const { present, gone, incomplete, unreadable } = classifyEntries(session, type, read);
     session.gone.set(kindDirectory(type.group, type.kind), gone);
     const written = await session.inTurn(() => recordChanges(session, read.entries, present));

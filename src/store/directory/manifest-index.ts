@@ -1,8 +1,7 @@
 import { typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { groupOf } from '#core/object/resource.ts';
+import { groupOf, type ResourceType } from '#core/object/resource.ts';
 
 export interface ManifestIndex {
   readonly size: number;

@@ -1,10 +1,12 @@
 import { resolve as resolvePath } from 'node:path';
+import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { within } from '#core/model/observed.ts';
-import type { SourcedObject } from '#core/object/object.ts';
+import { restrictToNamespaces } from '#core/model/observed.ts';
+import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { EVENT } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
-import type { Instant } from '#core/time/instant.ts';
-import type { Store } from '#store/port.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import type { Listing, Store } from '#store/port.ts';
 import {
   annotateObject,
   applyStatus,
@@ -13,26 +15,89 @@ import {
   removeFinalizers,
   setSpecField,
 } from './change-object.ts';
-import { expireEvents } from './expire-events.ts';
 import { codeOf } from './files/file-error.ts';
 import { isHolderDead } from './files/holder.ts';
-import type { LockPlace } from './files/lock.ts';
-import { releaseLock } from './files/lock.ts';
+import { type LockContext, releaseLock } from './files/lock.ts';
 import { checkDirectory, prepareState } from './files/prepare-state.ts';
-import { unusableBecause } from './files/state-directory.ts';
-import type { StateFiles } from './files/state-files.ts';
-import { machineFiles } from './files/state-files.ts';
+import { unusableStateFromError } from './files/state-directory.ts';
+import { nodeFileSystem, type StateFiles } from './files/state-files.ts';
+import { kindDirectory } from './files/state-path.ts';
 import { stateReader } from './files/state-reader.ts';
-import { asResult } from './files/store-failure.ts';
-import { findLive, listLabelled } from './find-live.ts';
+import { catchStoreFailure, StoreFailure } from './files/store-failure.ts';
 import { getObject } from './find-object.ts';
-import { goneManifests } from './gone-manifests.ts';
+import { invalidManifestReason } from './incomplete.ts';
 import { listKind } from './list-kind.ts';
 import { indexManifests } from './manifest-index.ts';
 import type { OrphanRemoval } from './orphan-removal.ts';
 import { removeOrphans } from './remove-orphans.ts';
-import type { Session } from './session.ts';
-import { oneAtATime } from './session.ts';
+import { removedManifestsNote } from './removed-manifests.ts';
+import { createSerialQueue, type Session } from './session.ts';
+
+/** Finds an object of any kind. It counts as missing only if all manifests were readable. */
+async function findLive(session: Session, reference: LiveReference): Promise<LiveObject> {
+  const read = await getObject(session, reference);
+  if (read.state === 'failed') return { state: 'failed', reason: read.message };
+  // Directory names are lower case, but kinds are case-sensitive.
+  if (read.state === 'found' && read.object.kind === reference.kind) return read;
+  const invalidReason = invalidManifestReason(session, reference);
+  if (invalidReason !== undefined) return { state: 'failed', reason: invalidReason };
+  return session.complete
+    ? { state: 'missing' }
+    : { state: 'failed', reason: 'some manifests could not be read, and it may be among them' };
+}
+
+function hasLabels({ object }: SourcedObject, labels: LabelledReference['labels']): boolean {
+  return Object.entries(labels).every(([name, value]) => object.metadata.labels?.[name] === value);
+}
+
+async function listLabelled(
+  session: Session,
+  { type, namespace, labels }: LabelledReference,
+): Promise<Listing> {
+  const listing = await listKind(session, type);
+  if (listing.state !== 'read') return listing;
+  const isWanted = (source: SourcedObject): boolean =>
+    (namespace === '' || source.object.metadata.namespace === namespace) && hasLabels(source, labels);
+  return { ...listing, objects: listing.objects.filter(isWanted) };
+}
+
+const MAX_AGE_SECONDS = 7 * 24 * 3600;
+/** Events checked per tick. One schedule can leave 10,000 in a week, too many to check each time. */
+const EVENTS_PER_TICK = 256;
+
+function isExpired(object: KubeObject, now: number): boolean {
+  const times = [object.eventTime, object.metadata.creationTimestamp];
+  const seen = times.flatMap((time) => (typeof time === 'string' ? [parseInstant(time)] : []));
+  const at = seen.find((time) => time !== undefined);
+  return at !== undefined && now - at > MAX_AGE_SECONDS;
+}
+
+/** Selects a rotating subset, so that successive ticks cover all paths. */
+function subsetForTurn(paths: readonly string[], turn: number): readonly string[] {
+  const turns = Math.ceil(paths.length / EVENTS_PER_TICK);
+  return turns <= 1 ? paths : paths.filter((_path, index) => index % turns === turn % turns);
+}
+
+/**
+ * Deletes events older than a week. A failure here does not fail the tick.
+ * @param turn increases with each tick and selects the events to check
+ */
+async function expireEvents(session: Session, turn: number): Promise<void> {
+  const { reader, writer } = session;
+  if (writer === undefined) return;
+  try {
+    const paths = subsetForTurn(await reader.pathsOfKind(kindDirectory(EVENT.group, EVENT.kind)), turn);
+    const stored = await reader.storedAt(paths);
+    const expired = [...stored].flatMap(([path, file]) =>
+      file.state === 'stored' && file.record.origin === 'store' && isExpired(file.record.object, session.now)
+        ? [path]
+        : [],
+    );
+    await writer.drop(expired);
+  } catch (error) {
+    if (!(error instanceof StoreFailure)) throw error;
+  }
+}
 
 export interface DirectoryOptions {
   /** The store never modifies manifests. */
@@ -69,7 +134,7 @@ function pathOf({ cwd }: DirectoryOptions, path: string): string {
   return cwd === undefined ? resolvePath(path) : resolvePath(cwd, path);
 }
 
-function lockPlace(options: DirectoryOptions, files: StateFiles): LockPlace | undefined {
+function lockPlace(options: DirectoryOptions, files: StateFiles): LockContext | undefined {
   if (options.state === undefined) return undefined;
   const { holder, clock } = options;
   const isDead = options.isDead ?? ((other: string) => isHolderDead(other, holder));
@@ -77,7 +142,7 @@ function lockPlace(options: DirectoryOptions, files: StateFiles): LockPlace | un
 }
 
 function newSession(options: DirectoryOptions): Session {
-  const files = options.files ?? machineFiles;
+  const files = options.files ?? nodeFileSystem;
   const place = lockPlace(options, files);
   const found = new Map<string, Diagnostic>();
   return {
@@ -95,7 +160,7 @@ function newSession(options: DirectoryOptions): Session {
       found.set(`${diagnostic.code} ${diagnostic.what}`, diagnostic);
     },
     diagnostics: () => [...found.values()],
-    inTurn: oneAtATime(),
+    inTurn: createSerialQueue(),
     listed: new Map(),
     gone: new Map(),
     openError: undefined,
@@ -105,7 +170,7 @@ function newSession(options: DirectoryOptions): Session {
 }
 
 function diagnosticsOf(session: Session): readonly Diagnostic[] {
-  const gone = goneManifests(session);
+  const gone = removedManifestsNote(session);
   return gone === undefined ? session.diagnostics() : [...session.diagnostics(), gone];
 }
 
@@ -123,12 +188,12 @@ async function closeSession(session: Session): Promise<void> {
 }
 
 /** Reports what --prune would remove. Read errors are reported later, by `list`. */
-async function reportOrphans(session: Session, place: LockPlace): Promise<void> {
+async function reportOrphans(session: Session, place: LockContext): Promise<void> {
   if (session.orphanRemoval?.isDry !== true) return;
   try {
     await removeOrphans(session, session.orphanRemoval);
   } catch (error) {
-    session.report(unusableBecause(place.root, error));
+    session.report(unusableStateFromError(place.root, error));
   }
 }
 
@@ -150,24 +215,27 @@ export async function openDirectoryStore(options: DirectoryOptions): Promise<Dir
     prepare: () => prepareState(session),
     list: async (type, narrowing) => {
       const listing = await listKind(session, type);
-      return type.namespaced ? within(listing, narrowing?.namespaces) : listing;
+      return type.namespaced ? restrictToNamespaces(listing, narrowing?.namespaces) : listing;
     },
     get: (_type, key) => getObject(session, key),
     find: (reference) => findLive(session, reference),
     listLabelled: (reference) => listLabelled(session, reference),
-    create: (type, object) => session.inTurn(() => asResult(() => createObject(session, type, object))),
+    create: (type, object) =>
+      session.inTurn(() => catchStoreFailure(() => createObject(session, type, object))),
     applyStatus: (_type, key, precondition, fields, annotations, force) =>
       session.inTurn(() =>
-        asResult(() => applyStatus(session, key, precondition, { fields, annotations, force })),
+        catchStoreFailure(() => applyStatus(session, key, precondition, { fields, annotations, force })),
       ),
     annotate: (_type, key, precondition, annotations) =>
-      session.inTurn(() => asResult(() => annotateObject(session, key, precondition, annotations))),
+      session.inTurn(() => catchStoreFailure(() => annotateObject(session, key, precondition, annotations))),
     removeFinalizers: (_type, key, precondition, finalizers) =>
-      session.inTurn(() => asResult(() => removeFinalizers(session, key, precondition, finalizers))),
+      session.inTurn(() => catchStoreFailure(() => removeFinalizers(session, key, precondition, finalizers))),
     setSpecField: (_type, key, precondition, path, value) =>
-      session.inTurn(() => asResult(() => setSpecField(session, key, precondition, { path, value }))),
+      session.inTurn(() =>
+        catchStoreFailure(() => setSpecField(session, key, precondition, { path, value })),
+      ),
     delete: (_type, key, precondition) =>
-      session.inTurn(() => asResult(() => deleteObject(session, key, precondition))),
+      session.inTurn(() => catchStoreFailure(() => deleteObject(session, key, precondition))),
     close: () => session.inTurn(() => closeSession(session)),
   };
 }

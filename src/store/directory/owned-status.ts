@@ -4,7 +4,7 @@ import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/obj
 import { parseJson } from '#core/object/parse-json.ts';
 import { withAnnotations } from './annotations.ts';
 
-export type StatusApply =
+export type StatusApplyResult =
   | { readonly state: 'applied'; readonly object: KubeObject }
   | { readonly state: 'unchanged' }
   | { readonly state: 'conflict'; readonly manager: string; readonly field: string };
@@ -63,7 +63,7 @@ function findConflict(
   live: JsonObject,
   fields: JsonObject,
   others: readonly ManagedFieldsEntry[],
-): StatusApply | undefined {
+): StatusApplyResult | undefined {
   for (const [field, wanted] of Object.entries(fields)) {
     const owner = others.find((entry) => {
       const node = ownedNode(entry, field);
@@ -135,7 +135,7 @@ export function applyOwnedStatus(
   fields: JsonObject,
   annotations: Texts = {},
   force = false,
-): StatusApply {
+): StatusApplyResult {
   const entries = object.metadata.managedFields ?? [];
   const live = isObject(object.status) ? object.status : {};
   const others = entries.filter((entry) => !isOurs(entry));

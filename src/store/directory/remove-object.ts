@@ -5,9 +5,8 @@ import { EVENT } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { StateRecord } from './files/state-object.ts';
 import { kindDirectory, objectPath } from './files/state-path.ts';
-import { resolve } from './resolve.ts';
-import type { Session } from './session.ts';
-import { readKnown, requireWriter } from './session.ts';
+import { resolveObject } from './resolve.ts';
+import { readObjectSources, requireWriter, type Session } from './session.ts';
 
 const EVENTS = kindDirectory(EVENT.group, EVENT.kind);
 
@@ -19,7 +18,7 @@ export async function readRecords(session: Session): Promise<readonly StateRecor
   return [...stored.values()].flatMap((file) => (file.state === 'stored' ? [file.record] : []));
 }
 
-export function noteDependent(dependents: Map<string, ObjectKey[]>, object: KubeObject): void {
+export function indexByOwner(dependents: Map<string, ObjectKey[]>, object: KubeObject): void {
   const uid = controllerOf(object)?.uid;
   if (uid === undefined) return;
   const keys = dependents.get(uid);
@@ -30,7 +29,7 @@ export function noteDependent(dependents: Map<string, ObjectKey[]>, object: Kube
 async function dependentsOf(session: Session, owner: KubeObject): Promise<readonly ObjectKey[]> {
   if (session.dependents === undefined) {
     const dependents = new Map<string, ObjectKey[]>();
-    for (const { object } of await readRecords(session)) noteDependent(dependents, object);
+    for (const { object } of await readRecords(session)) indexByOwner(dependents, object);
     session.dependents = dependents;
   }
   return session.dependents.get(owner.metadata.uid ?? '') ?? [];
@@ -61,7 +60,7 @@ async function removeDependents(session: Session, owner: KubeObject, removal: Re
   for (const key of await dependentsOf(session, owner)) {
     // An owner in a namespace controls objects of that namespace only.
     if (owner.metadata.namespace !== undefined && owner.metadata.namespace !== key.namespace) continue;
-    const found = resolve(await readKnown(session, key), session.now);
+    const found = resolveObject(await readObjectSources(session, key), session.now);
     if (found.state !== 'present' && found.state !== 'hidden') continue;
     if (controllerOf(found.object)?.uid !== owner.metadata.uid) continue;
     await removeTree(session, found, removal);

@@ -7,7 +7,7 @@ import { readRecords, removeObject } from './remove-object.ts';
 import type { Session } from './session.ts';
 
 /** Pruning is unsafe if no manifest was read or any was unreadable. Returns the reason. */
-export function orphanRemovalObstacle(session: Session): string | undefined {
+export function whyPruningIsUnsafe(session: Session): string | undefined {
   if (session.manifests.size === 0) return 'no manifests were read';
   return session.complete ? undefined : 'a manifest could not be read';
 }
@@ -79,7 +79,7 @@ function isGone(session: Session, { object, origin }: StateRecord): boolean {
  * hides them from lists.
  */
 export async function removeOrphans(session: Session, pruning: OrphanRemoval): Promise<void> {
-  if (orphanRemovalObstacle(session) !== undefined) return;
+  if (whyPruningIsUnsafe(session) !== undefined) return;
   const records = (await readRecords(session)).filter((record) => isGone(session, record));
   const gone = new Set<string>();
   for (const record of [...records].sort((a, b) => compareKeys(keyOf(a.object), keyOf(b.object)))) {

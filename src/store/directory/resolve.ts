@@ -1,21 +1,21 @@
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { admit, declaredUid } from './admit.ts';
-import { annotatedOver } from './annotations.ts';
-import type { StateRecord, Stored } from './files/state-object.ts';
+import { declaredUid, mergeManifestWithState } from './admit.ts';
+import { findAnnotationOverrides } from './annotations.ts';
+import type { StateFileContent, StateRecord } from './files/state-object.ts';
 
 /** Marks an object as deleted although its manifest exists. `uid` is undefined if the file is invalid. */
 export interface Tombstone {
   readonly uid: string | undefined;
 }
 
-export interface Known {
+export interface ObjectSources {
   readonly declared: { readonly key: ObjectKey; readonly manifest: KubeObject } | undefined;
-  readonly stored: Stored;
+  readonly stored: StateFileContent;
   readonly tombstone: Tombstone | undefined;
 }
 
-export type Resolved =
+export type ResolvedObject =
   | (StateRecord & {
       readonly state: 'present';
       readonly pending: boolean;
@@ -25,10 +25,10 @@ export type Resolved =
   /** Stored, but the manifest was removed. */
   | (StateRecord & { readonly state: 'hidden' })
   | { readonly state: 'missing' }
-  | Extract<Stored, { state: 'damaged' }>;
+  | Extract<StateFileContent, { state: 'damaged' }>;
 
 /** Whether the tombstone applies to the current manifest. */
-export function hasTombstone(known: Known): boolean {
+export function hasTombstone(known: ObjectSources): boolean {
   const { declared, tombstone } = known;
   if (declared === undefined || tombstone === undefined) return false;
   const uid = declaredUid(declared.manifest, declared.key);
@@ -36,7 +36,7 @@ export function hasTombstone(known: Known): boolean {
 }
 
 /** Whether a crash left both the tombstone and the deleted object's file. */
-export function isLeftover(known: Known): boolean {
+export function isInterruptedDeletion(known: ObjectSources): boolean {
   const { stored, tombstone } = known;
   if (tombstone === undefined || stored.state !== 'stored') return false;
   return stored.record.object.metadata.uid === tombstone.uid;
@@ -44,16 +44,16 @@ export function isLeftover(known: Known): boolean {
 
 /** When a manifest appears for a stored object, the object keeps the annotations that the manifest omits. */
 function adopted(record: StateRecord): StateRecord {
-  return { ...record, annotated: annotatedOver(undefined, record.object.metadata.annotations) };
+  return { ...record, annotated: findAnnotationOverrides(undefined, record.object.metadata.annotations) };
 }
 
-export function resolve(known: Known, now: Instant): Resolved {
+export function resolveObject(known: ObjectSources, now: Instant): ResolvedObject {
   const { declared, stored } = known;
   if (stored.state === 'damaged') return stored;
-  const record = stored.state === 'stored' && !isLeftover(known) ? stored.record : undefined;
+  const record = stored.state === 'stored' && !isInterruptedDeletion(known) ? stored.record : undefined;
   if (declared !== undefined && !hasTombstone(known)) {
     const kept = record?.origin === 'store' ? adopted(record) : record;
-    const admitted = admit(declared.manifest, kept, declared.key, now);
+    const admitted = mergeManifestWithState(declared.manifest, kept, declared.key, now);
     const pending = admitted.pending || record?.origin !== 'manifest';
     return { ...admitted, state: 'present', origin: 'manifest', pending };
   }

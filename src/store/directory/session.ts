@@ -3,18 +3,18 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { LockPlace } from './files/lock.ts';
+import type { LockContext } from './files/lock.ts';
 import { objectPath } from './files/state-path.ts';
 import type { StateReader } from './files/state-reader.ts';
 import type { StateWriter } from './files/state-writer.ts';
 import { StoreFailure } from './files/store-failure.ts';
 import type { ManifestIndex } from './manifest-index.ts';
 import type { OrphanRemoval } from './orphan-removal.ts';
-import type { Known } from './resolve.ts';
+import type { ObjectSources } from './resolve.ts';
 
 export interface Session {
   /** Undefined for a read-only store without a state directory. */
-  readonly place: LockPlace | undefined;
+  readonly place: LockContext | undefined;
   /** The state directory as the user named it; empty when there is none. */
   readonly shown: string;
   /** Absolute paths that manifests are read from. */
@@ -51,7 +51,7 @@ export function requireWriter(session: Session): StateWriter {
   throw new StoreFailure('lost', 'The state directory is not locked: prepare the store first.');
 }
 
-export async function readKnown(session: Session, key: ObjectKey): Promise<Known> {
+export async function readObjectSources(session: Session, key: ObjectKey): Promise<ObjectSources> {
   const path = objectPath(key);
   const source = session.manifests.at(key);
   const [stored, tombstone] = await Promise.all([
@@ -62,7 +62,7 @@ export async function readKnown(session: Session, key: ObjectKey): Promise<Known
 }
 
 /** Serialises calls. A failed call does not block the next one. */
-export function oneAtATime(): <T>(run: () => Promise<T>) => Promise<T> {
+export function createSerialQueue(): <T>(run: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (run) => {
     const next = last.then(run, run);

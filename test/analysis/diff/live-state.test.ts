@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { applyOnto, withLiveState } from '#analysis/diff/live-state.ts';
+import { simulateApply, withLiveState } from '#analysis/diff/live-state.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 
@@ -223,7 +223,7 @@ describe('applying a manifest to a live object', () => {
       { resources: { cpu: '1', memory: '1' } },
     ],
   ])('%s', (_name, object, declared, spec) => {
-    const merged = applyOnto(object, declared, isSame);
+    const merged = simulateApply(object, declared, isSame);
     expect(merged.spec).toEqual(spec);
     expect(merged.status).toEqual(object.status);
     expect(merged.metadata).toMatchObject({ uid: 'u', resourceVersion: '9', generation: 3 });
@@ -234,7 +234,7 @@ describe('applying a manifest to a live object', () => {
     const object = live(withDefaults, applied({ 'f:spec': { 'f:ref': {}, 'f:rules': {} } }));
     const declared = manifest({ ref: { path: 'a' }, rules: [{ of: 'a' }] });
     const asked: [string, Json, Json][] = [];
-    const merged = applyOnto(object, declared, (...values) => {
+    const merged = simulateApply(object, declared, (...values) => {
       asked.push(values);
       return true;
     });
@@ -253,7 +253,7 @@ describe('applying a manifest to a live object', () => {
         ...applied({ 'f:metadata': { 'f:labels': { 'f:gone': {} } } }),
       },
     );
-    expect(applyOnto(object, manifest({}, { labels: { fresh: '1' } }), isSame).metadata.labels).toEqual({
+    expect(simulateApply(object, manifest({}, { labels: { fresh: '1' } }), isSame).metadata.labels).toEqual({
       kept: '1',
       fresh: '1',
     });

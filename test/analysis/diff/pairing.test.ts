@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Firing } from '#analysis/diff/firings.ts';
-import { type Pair, pairFirings } from '#analysis/diff/pairing.ts';
+import { type FiringPair, pairFirings } from '#analysis/diff/pairing.ts';
 import { instant } from '#core/time/instant.ts';
 
 const HOUR = 3600;
@@ -33,7 +33,7 @@ function bestOf(from: readonly Firing[], to: readonly Firing[]): readonly [pairs
   return rows[from.length]?.[to.length] ?? [0, 0];
 }
 
-function measured(pairs: readonly Pair[], from: readonly Firing[], to: readonly Firing[]): object {
+function measured(pairs: readonly FiringPair[], from: readonly Firing[], to: readonly Firing[]): object {
   const distances = pairs.map((pair) =>
     Math.abs((from[pair.from]?.slot ?? Number.NaN) - (to[pair.to]?.slot ?? Number.NaN)),
   );

@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { assessHealth } from '#analysis/health/assess.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { pieceLook } from '#render/timeline/piece-text.ts';
+import { styleOfMark } from '#render/timeline/mark-text.ts';
 import { timelineHtml } from '#render/timeline/timeline-html.ts';
 import { statusJsonSchema } from '#schemas/status-schema.ts';
 import { backupClass } from '#test/drivers/job/support/given.ts';
@@ -253,8 +253,8 @@ test('the timeline shows nothing green without a success, and only forecasts aft
     { now },
   );
   const pieces = timeline.rows.flatMap(({ days }) => days.flat());
-  expect(pieces.map((piece) => pieceLook(piece).tone)).not.toContain('good');
+  expect(pieces.map((piece) => styleOfMark(piece).tone)).not.toContain('good');
   const future = pieces.filter((piece) => piece.shape === 'band' && piece.last > timeline.now);
-  expect(future.map((piece) => pieceLook(piece).id)).toEqual(['foretold', 'foretold', 'foretold']);
+  expect(future.map((piece) => styleOfMark(piece).id)).toEqual(['foretold', 'foretold', 'foretold']);
   expect(timelineHtml(timeline)).toContain('2 schedules: 1 stuck, 1 overdue.');
 });

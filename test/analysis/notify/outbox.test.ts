@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type ScheduleHealth, STATE_BY_REASON } from '#analysis/health/health.ts';
 import type { View } from '#analysis/notify/alerts.ts';
-import { observe } from '#analysis/notify/observation.ts';
+import { toHealthObservations } from '#analysis/notify/observation.ts';
 import { planOutbox, type SinkPolicy, type SinkState } from '#analysis/notify/outbox.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
@@ -34,7 +34,7 @@ function sink(policy = CHAT, bytes = 100_000) {
     const now = instant(START + minute * 60);
     const view: View = {
       now,
-      observations: observe(rows, new Map(), now),
+      observations: toHealthObservations(rows, new Map(), now),
       isRouted: ({ labels }) => labels['team'] === 'ours',
       covers: () => isWhole,
       bytes,
@@ -171,7 +171,9 @@ test.each([
   'a rejected write gives the expected alert state for a schedule with the reason %s',
   (reason, expected) => {
     const rejected = new Map([['batch/CronJob/shop/a', 'exceeded quota']]);
-    expect([...observe([row(reason)], rejected, instant(START)).values()]).toMatchObject([expected]);
+    expect([...toHealthObservations([row(reason)], rejected, instant(START)).values()]).toMatchObject([
+      expected,
+    ]);
   },
 );
 

@@ -1,12 +1,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { endOfPart, type GivenEnd, type PartEnds } from '#analysis/simulation/orders/part-ends.ts';
+import {
+  type ConfiguredPodResult,
+  type PodResultRules,
+  resultOfPod,
+} from '#analysis/simulation/orders/pod-results.ts';
 import { simulate } from '#analysis/simulation/simulate.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { PLAY } from '#drivers/managed-job/play.ts';
+import { POD_SIMULATOR } from '#drivers/managed-job/pod-simulator.ts';
 import { KINDS } from '#kinds/index.ts';
 import { at } from '#test/support/given-tick.ts';
 import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
@@ -27,9 +31,9 @@ function often(schedule: string, policy: string, job: JsonObject): KubeObject {
   return cronJob('often', FROM, { schedule, concurrencyPolicy: policy, jobTemplate, ...history });
 }
 
-const someEnd: fc.Arbitrary<GivenEnd> = fc.record({
+const someEnd: fc.Arbitrary<ConfiguredPodResult> = fc.record({
   seconds: fc.constantFrom(10, 60, 130, 400),
-  end: fc.constantFrom<GivenEnd['end']>({ exitCode: 0 }, { exitCode: 0 }, { exitCode: 1 }),
+  end: fc.constantFrom<ConfiguredPodResult['end']>({ exitCode: 0 }, { exitCode: 0 }, { exitCode: 1 }),
 });
 
 const some = fc.record({
@@ -56,13 +60,13 @@ test(
           order: 'often',
           ends: [first ?? { seconds: 1, end: { exitCode: 0 } }, ...others],
         } as const;
-        const ends: PartEnds = { rules: [rule], seconds: 300, outcome: 'succeeded' };
+        const ends: PodResultRules = { rules: [rule], seconds: 300, outcome: 'succeeded' };
         const wanted = await jobsEveryMinute({
           jobs: [cron],
           from: FROM,
           until,
           tick: tickAll,
-          endOf: (_job, place, before) => endOfPart(ends, { names: ['often'], place, before }, 300),
+          endOf: (_job, place, before) => resultOfPod(ends, { names: ['often'], place, before }, 300),
         });
         const { orders, schedules } = simulate({
           observed: observe([cron]),
@@ -73,7 +77,7 @@ test(
           tickOffsetSeconds: 0,
           durations: { given: new Map(), assumedSeconds: 300 },
           end: 'succeeded',
-          played: { driver: MANAGED_JOBS, play: PLAY, orders: [], parts: [], ends },
+          played: { driver: MANAGED_JOBS, play: POD_SIMULATOR, orders: [], parts: [], ends },
         });
         // Those that Replace deleted are gone from the store.
         const left = orders.filter(({ state }) => state !== 'deleted');
@@ -121,14 +125,14 @@ test(
           order: 'often',
           ends: [first ?? { seconds: 1, end: { exitCode: 0 } }, ...others],
         } as const;
-        const ends: PartEnds = { rules: [rule], seconds: 300, outcome: 'succeeded' };
+        const ends: PodResultRules = { rules: [rule], seconds: 300, outcome: 'succeeded' };
         const cron = often(schedule, policy, job);
         await jobsEveryMinute({
           jobs: [{ ...cron, spec: { ...(cron.spec as JsonObject), ...kept } }],
           from: FROM,
           until: instant(FROM + 30 * 60),
           tick: (store, now) => tickAll(store, now, shards),
-          endOf: (_job, place, before) => endOfPart(ends, { names: ['often'], place, before }, 300),
+          endOf: (_job, place, before) => resultOfPod(ends, { names: ['often'], place, before }, 300),
         });
       }),
       { numRuns: 30 * RANDOM_FACTOR },

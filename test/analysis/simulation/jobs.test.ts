@@ -1,17 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
-import { endOfPart, type GivenEnd, type PartRule } from '#analysis/simulation/orders/part-ends.ts';
+import type { OrderSummary } from '#analysis/simulation/orders/order-recorder.ts';
+import {
+  type ConfiguredPodResult,
+  type PartRule,
+  resultOfPod,
+} from '#analysis/simulation/orders/pod-results.ts';
 import { simulate } from '#analysis/simulation/simulate.ts';
 import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { PLAY } from '#drivers/managed-job/play.ts';
+import { POD_SIMULATOR } from '#drivers/managed-job/pod-simulator.ts';
 import { at } from '#test/support/given-tick.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { observe, SETTINGS } from './support/both-ways.ts';
-import { type JobLeft, jobsEveryMinute } from './support/job-oracle.ts';
+import { type FinalJobState, jobsEveryMinute } from './support/job-oracle.ts';
 
 const FROM = at('2026-06-10T08:00:00Z');
 
@@ -35,7 +39,7 @@ interface Given {
 
 const SECONDS = 90;
 
-function simulated({ jobs, rules, minutes, pods = [] }: Given): readonly OrderAccount[] {
+function simulated({ jobs, rules, minutes, pods = [] }: Given): readonly OrderSummary[] {
   const ends = { rules, seconds: SECONDS, outcome: 'succeeded' } as const;
   const { orders } = simulate({
     observed: observe(jobs),
@@ -48,7 +52,7 @@ function simulated({ jobs, rules, minutes, pods = [] }: Given): readonly OrderAc
     end: 'succeeded',
     played: {
       driver: MANAGED_JOBS,
-      play: PLAY,
+      play: POD_SIMULATOR,
       orders: jobs.map((object) => ({ type: JOB, object })),
       parts: pods,
       ends,
@@ -57,19 +61,19 @@ function simulated({ jobs, rules, minutes, pods = [] }: Given): readonly OrderAc
   return orders;
 }
 
-function everyMinute({ jobs, rules, minutes }: Given): Promise<Readonly<Record<string, JobLeft>>> {
+function everyMinute({ jobs, rules, minutes }: Given): Promise<Readonly<Record<string, FinalJobState>>> {
   const until: Instant = instant(FROM + minutes * 60);
-  const endOf = (job: string, place: number | undefined, before: number): GivenEnd =>
-    endOfPart({ rules, seconds: SECONDS, outcome: 'succeeded' }, { names: [job], place, before }, SECONDS);
+  const endOf = (job: string, place: number | undefined, before: number): ConfiguredPodResult =>
+    resultOfPod({ rules, seconds: SECONDS, outcome: 'succeeded' }, { names: [job], place, before }, SECONDS);
   return jobsEveryMinute({ jobs, from: FROM, until, endOf });
 }
 
-function end(seconds: number, exitCode = 0): GivenEnd {
+function end(seconds: number, exitCode = 0): ConfiguredPodResult {
   return { seconds, end: { exitCode } };
 }
 
 /** Formats each span as `index start..end outcome`, with times in minutes and seconds. */
-function spansOf({ spans }: OrderAccount): readonly string[] {
+function spansOf({ spans }: OrderSummary): readonly string[] {
   const clock = (moment: Instant): string => new Date(moment * 1000).toISOString().slice(14, 19);
   return spans.map(({ place, from, until, end: how, exitCode }) => {
     const last = until === undefined ? '' : clock(until);
@@ -155,7 +159,7 @@ describe('simulating a Job with scripted pod results', () => {
   test('with OnFailure, containers restart in the same pod until backoffLimit is reached', () => {
     const container = { name: 'main', image: 'registry.test/work:1' };
     const template = { spec: { restartPolicy: 'OnFailure', containers: [container] } };
-    const given = (rules: readonly PartRule[]): OrderAccount | undefined =>
+    const given = (rules: readonly PartRule[]): OrderSummary | undefined =>
       simulated({ jobs: [jobOf('again', { backoffLimit: 3, template })], rules, minutes: 20 })[0];
     const healed = given([{ ends: [end(30, 1), end(30, 1), end(30)] }]);
     // Three attempts of 30 s, with back-offs of 10 s and 20 s.
@@ -224,7 +228,7 @@ describe('simulating a Job with scripted pod results', () => {
   test('a disruption that podFailurePolicy ignores does not count towards backoffLimit', () => {
     const rule = { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] };
     const spec = { backoffLimit: 0, podFailurePolicy: { rules: [rule] } };
-    const taken: GivenEnd = { seconds: 30, end: { exitCode: 143, disrupted: true } };
+    const taken: ConfiguredPodResult = { seconds: 30, end: { exitCode: 143, disrupted: true } };
     const [ignored] = simulated({
       jobs: [jobOf('moved', spec)],
       rules: [{ ends: [taken, end(30)] }],
@@ -291,9 +295,9 @@ const indexed = merged(
   maybe(fc.constant({ successPolicy: { rules: [{ succeededIndexes: '0' }] } })),
 );
 
-const someEnd: fc.Arbitrary<GivenEnd> = fc.record({
+const someEnd: fc.Arbitrary<ConfiguredPodResult> = fc.record({
   seconds: fc.constantFrom(0, 20, 59, 60, 61, 150, 400),
-  end: fc.constantFrom<GivenEnd['end']>(
+  end: fc.constantFrom<ConfiguredPodResult['end']>(
     { exitCode: 0 },
     { exitCode: 0 },
     { exitCode: 1 },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
 import { at } from '#test/support/given-tick.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
-import { bothWays, evenDurations, SETTINGS } from './support/both-ways.ts';
+import { SETTINGS, simulateAndReplay, uniformDurations } from './support/both-ways.ts';
 import { everySchedule } from './support/schedules.ts';
 
 /** Nights with a clock change, a leap day and the end of a month. */
@@ -32,7 +32,7 @@ describe.each(STRETCHES)('in %s from %s', (zone, start) => {
   ] as const)(
     'the simulation matches a real tick every minute, with runs %s',
     async (_, seconds, end) => {
-      const { fast, slow } = await bothWays({ ...base, durations: evenDurations(seconds), end });
+      const { fast, slow } = await simulateAndReplay({ ...base, durations: uniformDurations(seconds), end });
       // Two empty reports would also be equal.
       expect(Object.keys(slow).length).toBeGreaterThan(25);
       expect(Object.values(slow).flatMap(({ starts }) => starts).length).toBeGreaterThan(50);

@@ -4,7 +4,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { at } from '#test/support/given-tick.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
-import { bothWays, evenDurations, SETTINGS } from './support/both-ways.ts';
+import { SETTINGS, simulateAndReplay, uniformDurations } from './support/both-ways.ts';
 import {
   cronJob,
   defragPolicy,
@@ -130,7 +130,7 @@ const someHistory = fc
       from,
       until: instant(from + 3 * 3600),
       offset,
-      durations: evenDurations(seconds),
+      durations: uniformDurations(seconds),
       end,
     };
   });
@@ -138,7 +138,7 @@ const someHistory = fc
 test('the simulation, which skips idle ticks, matches a real tick every minute for random schedules', async () => {
   await fc.assert(
     fc.asyncProperty(someHistory, async (history) => {
-      const { fast, slow } = await bothWays(history);
+      const { fast, slow } = await simulateAndReplay(history);
       expect(fast).toEqual(slow);
     }),
     { numRuns: 15 * RANDOM_FACTOR },
@@ -149,13 +149,13 @@ test('an active run with a duration of 0 holds the slot of the first tick', asyn
   const from = at('2026-06-30T21:00:00Z');
   const schedule = cronJob('a', from - 1800, { schedule: '0 * * * *', concurrencyPolicy: 'Forbid' });
   const active = runOf(schedule, 'Job', { name: 'a-1', created: from - 30, status: { active: 1 } });
-  const { fast, slow } = await bothWays({
+  const { fast, slow } = await simulateAndReplay({
     objects: [schedule, active],
     settings: SETTINGS,
     from,
     until: instant(from + 300),
     offset: 0,
-    durations: evenDurations(0),
+    durations: uniformDurations(0),
     end: 'succeeded',
   });
   expect(fast).toEqual(slow);

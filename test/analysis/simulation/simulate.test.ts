@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { SimulationInput } from '#analysis/simulation/course.ts';
 import { type Simulation, simulate } from '#analysis/simulation/simulate.ts';
+import type { SimulationInput } from '#analysis/simulation/state.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';

@@ -1,28 +1,28 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { minuteText } from '#analysis/timeline/document.ts';
-import type { Piece } from '#analysis/timeline/pieces.ts';
+import type { TimelineMark } from '#analysis/timeline/marks.ts';
 import { type Timeline, type TimelineRow, timelineOf } from '#analysis/timeline/timeline.ts';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { at, cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';
-import { type Given, timelineOfObjects } from '#test/support/given-timeline.ts';
+import { type TimelineFixtureOptions, timelineOfObjects } from '#test/support/given-timeline.ts';
 
 const DAY = 86_400;
 
-function show(objects: readonly KubeObject[], given: Given = {}): Timeline {
+function show(objects: readonly KubeObject[], given: TimelineFixtureOptions = {}): Timeline {
   return timelineOfObjects(objects, { days: 2, ...given });
 }
 
-function one(objects: readonly KubeObject[], given: Given = {}): TimelineRow {
+function one(objects: readonly KubeObject[], given: TimelineFixtureOptions = {}): TimelineRow {
   const [row] = show(objects, given).rows;
   if (row === undefined) throw new Error('there is no row');
   return row;
 }
 
-function pieceText(piece: Piece): string {
+function pieceText(piece: TimelineMark): string {
   switch (piece.shape) {
     case 'mark':
       return [formatInstant(piece.slot), piece.code, piece.phase, piece.runs?.join(' ')]

@@ -4,9 +4,9 @@ import { targetOf } from '#api/backups/restore-job.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
 import { restoreTargetOf } from '#app/manual/order-conflicts.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { followObject } from '#drivers/job/follow.ts';
+import { checkReferences } from '#drivers/job/follow.ts';
 import { syntaxProblem } from '#drivers/job/templates/template.ts';
-import { trialOrders } from '#drivers/job/templates/trial-orders.ts';
+import { sampleOrders } from '#drivers/job/templates/trial-orders.ts';
 import { backup, inputOf, restoreJob, strategy } from '#test/drivers/job/support/given.ts';
 
 const LEDGER = { apiGroup: 'other.example', kind: 'Ledger', name: 'main' };
@@ -58,8 +58,8 @@ describe('a restore target without a group inherits the group of the Backup', ()
     if (input.render === undefined) throw new Error('the template engine is not loaded');
     const whole = { ...input, render: input.render };
     return {
-      told: followObject(order, whole).map(({ what }) => what),
-      tried: trialOrders(strategy(), whole).map(({ context }) => context['Application']),
+      told: checkReferences(order, whole).map(({ what }) => what),
+      tried: sampleOrders(strategy(), whole).map(({ context }) => context['Application']),
     };
   }
 

@@ -8,14 +8,14 @@ import {
   HOUR,
   isoText,
   NOW,
+  objectsForEveryWrite,
   ownRun,
   POLICY,
   REPLACING,
   RUN,
   reasonsOf,
-  richObjects,
   SLOT,
-  settledSchedule,
+  scheduleFiredAnHourAgo,
   statusOf,
   storeOf,
 } from './apply-world.ts';
@@ -33,7 +33,11 @@ describe('a create that fails', () => {
     'with a %s error leaves the slot due and does not affect other schedules',
     async (kind, code, reported) => {
       const other = { ...REPLACING, name: 'zeta' };
-      const store = storeOf([settledSchedule(REPLACING), settledSchedule(POLICY), settledSchedule(other)]);
+      const store = storeOf([
+        scheduleFiredAnHourAgo(REPLACING),
+        scheduleFiredAnHourAgo(POLICY),
+        scheduleFiredAnHourAgo(other),
+      ]);
       store.failWrite(1, { kind, message: 'planted' });
       const { report } = await applyTick(store);
       const failed = report.schedules[0];
@@ -51,7 +55,7 @@ describe('a create that fails', () => {
   );
 
   test('because the store lock was lost stops all further writes', async () => {
-    const store = storeOf([...richObjects(), settledSchedule(POLICY)]);
+    const store = storeOf([...objectsForEveryWrite(), scheduleFiredAnHourAgo(POLICY)]);
     store.failWrite(1, { kind: 'lost', message: 'another process holds the lock' });
     const { report } = await applyTick(store);
     expect(store.writes()).toHaveLength(1);
@@ -101,7 +105,7 @@ describe('a run name that another client takes between the read and the create',
   ])(
     'records the slot only if the existing object is its run: %s (case %#)',
     async (_what, taken, settles) => {
-      const store = storeOf([settledSchedule(REPLACING)]);
+      const store = storeOf([scheduleFiredAnHourAgo(REPLACING)]);
       store.beforeWrite(1, () => store.put(taken));
       const before = { ...taken, metadata: { ...taken.metadata } };
       const { report } = await applyTick(store);
@@ -114,7 +118,7 @@ describe('a run name that another client takes between the read and the create',
   );
 
   test('leaves the slot due if the object is gone again when it is read', async () => {
-    const store = storeOf([settledSchedule(REPLACING)]);
+    const store = storeOf([scheduleFiredAnHourAgo(REPLACING)]);
     store.failWrite(1, { kind: 'exists', message: 'exists' });
     const { report } = await applyTick(store);
     expect(report.schedules[0]?.verdict).toMatchObject({ code: 'failed', slot: SLOT });

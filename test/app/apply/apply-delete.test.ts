@@ -20,14 +20,14 @@ import {
   linesOf,
   NOW,
   OLDER,
+  objectsForEveryWrite,
   ownRun,
   REPLACING,
   RUN,
   reasonsOf,
   renamed,
-  richObjects,
   SLOT,
-  settledSchedule,
+  scheduleFiredAnHourAgo,
   statusOf,
   storeOf,
   withStatus,
@@ -35,7 +35,7 @@ import {
 
 describe('replacing an active run', () => {
   test('keeps the old run if it finished during the tick, and creates the new one', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(1, () =>
       store.edit(keyOfRun(REPLACING, 2), withStatus(runStatus('CronJob', 'succeeded', NOW - 5))),
     );
@@ -47,7 +47,7 @@ describe('replacing an active run', () => {
   });
 
   test("does not delete a different object that now has the old run's name", async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(1, () => {
       store.remove(keyOfRun(REPLACING, 2));
       store.put(renamed(ownRun(REPLACING, 2, 'running'), 'uid-reborn'));
@@ -58,7 +58,7 @@ describe('replacing an active run', () => {
   });
 
   test('retries the delete with the new resourceVersion if the old run changed but is still running', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(1, () =>
       store.edit(keyOfRun(REPLACING, 2), withStatus(runStatus('CronJob', 'running', NOW - 5))),
     );
@@ -68,7 +68,7 @@ describe('replacing an active run', () => {
   });
 
   test('creates the new run if the old one is already deleted', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(1, () => store.remove(keyOfRun(REPLACING, 2)));
     const { report } = await applyTick(store);
     expect(linesOf(report)).toContain(`delete ${OLDER} unnecessary`);
@@ -76,7 +76,7 @@ describe('replacing an active run', () => {
   });
 
   test('skips the create and leaves the slot due if the delete is forbidden', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.failWrite(2, { kind: 'forbidden', message: 'no' });
     const { report } = await applyTick(store);
     expect(linesOf(report)).toContain(`create ${RUN} skipped`);
@@ -87,7 +87,7 @@ describe('replacing an active run', () => {
   });
 
   test('skips the create if the old run changes before every delete attempt', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     const touch = (): void => store.edit(keyOfRun(REPLACING, 1), (object) => ({ ...object }));
     const touchOlder = (): void => store.edit(keyOfRun(REPLACING, 2), (object) => ({ ...object }));
     for (const nth of [1, 2, 3, 4]) {
@@ -106,7 +106,7 @@ describe('replacing an active run', () => {
       ...cronJob,
       phaseOf: (job) => (isObject(job.status) && job.status.odd === true ? 'unknown' : cronJob.phaseOf(job)),
     };
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     const types = [kind.resource, kind.run, EVENT];
     const listings = await Promise.all(
       types.map(async (type) => [typeId(type), await store.list(type)] as const),
@@ -123,7 +123,7 @@ describe('replacing an active run', () => {
 
 describe('a finished run over the history limit', () => {
   test('is not deleted if a different object now has its name', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(HISTORY, () => {
       store.remove(keyOfRun(REPLACING, 3));
       store.put(renamed(ownRun(REPLACING, 3, 'running'), 'uid-reborn'));
@@ -135,14 +135,14 @@ describe('a finished run over the history limit', () => {
   });
 
   test('is deleted with its new resourceVersion if it changed but is still finished', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(HISTORY, () => store.edit(keyOfRun(REPLACING, 3), (object) => ({ ...object })));
     await applyTick(store);
     expect(found(store, FINISHED)).toBeUndefined();
   });
 
   test('is deleted even if the create exceeded a quota, so that the next tick can create the run', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.failWrite(CREATE, { kind: 'forbidden', message: 'exceeded quota' });
     await applyTick(store);
     expect(found(store, FINISHED)).toBeUndefined();
@@ -152,7 +152,7 @@ describe('a finished run over the history limit', () => {
   });
 
   test("is kept until its success is recorded in the schedule's status", async () => {
-    const store = storeOf([settledSchedule(REPLACING), ownRun(REPLACING, 0, 'succeeded')]);
+    const store = storeOf([scheduleFiredAnHourAgo(REPLACING), ownRun(REPLACING, 0, 'succeeded')]);
     for (const _attempt of [1, 2]) {
       store.failWrite(store.writes().length + 1, { kind: 'transient', message: 'connection reset' });
       const { report } = await applyTick(store);

@@ -8,14 +8,14 @@ import {
   HOUR,
   isoText,
   linesOf,
+  objectsForEveryWrite,
   ownRun,
   REPLACING,
   renamed,
-  richObjects,
   SCHEDULE,
   SLOT,
   STATUS,
-  settledSchedule,
+  scheduleFiredAnHourAgo,
   statusOf,
   storeOf,
   withStatus,
@@ -23,7 +23,7 @@ import {
 
 describe('a status write that conflicts with a concurrent edit', () => {
   test('records only lastScheduleTime for the created run, and keeps the edit', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, editSpec));
     const { report } = await applyTick(store);
     expect(found(store, 'rotate')?.spec).toMatchObject({ schedule: '30 4 * * *' });
@@ -32,7 +32,7 @@ describe('a status write that conflicts with a concurrent edit', () => {
   });
 
   test('defers history deletes until the full status is written', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, editSpec));
     const { report } = await applyTick(store);
     expect(linesOf(report)).toContain(`delete ${FINISHED} skipped`);
@@ -42,7 +42,7 @@ describe('a status write that conflicts with a concurrent edit', () => {
   });
 
   test('keeps a later lastScheduleTime that another client wrote', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     const later = { lastScheduleTime: isoText(SLOT + HOUR) };
     store.beforeWrite(STATUS, () => store.edit(SCHEDULE, withStatus(later)));
     await applyTick(store);
@@ -51,7 +51,7 @@ describe('a status write that conflicts with a concurrent edit', () => {
 
   test('is left for the next tick if no run was created', async () => {
     const store = storeOf([
-      settledSchedule({ ...REPLACING, suspend: true }),
+      scheduleFiredAnHourAgo({ ...REPLACING, suspend: true }),
       ownRun(REPLACING, 1, 'running'),
     ]);
     store.beforeWrite(1, () => store.edit(SCHEDULE, editSpec));
@@ -65,10 +65,10 @@ describe('a status write that conflicts with a concurrent edit', () => {
   });
 
   test('is not applied to a recreated schedule with the same name', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(STATUS, () => {
       store.remove(SCHEDULE);
-      store.put(renamed(settledSchedule(REPLACING), 'uid-new'));
+      store.put(renamed(scheduleFiredAnHourAgo(REPLACING), 'uid-new'));
     });
     const { report } = await applyTick(store);
     expect(linesOf(report)).toContain('apply rotate failed');
@@ -94,7 +94,7 @@ describe('a conflict with another field manager', () => {
   }
 
   test('is not forced, and later ticks only observe the schedule', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(STATUS, () => takeOver(store));
     const { report } = await applyTick(store);
     // The stale write is retried once, and the retry conflicts with the other manager.
@@ -109,7 +109,7 @@ describe('a conflict with another field manager', () => {
   });
 
   test('on the first status write is not retried, and history deletes are skipped', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     store.failWrite(STATUS, { kind: 'fieldConflict', message: '.status.active is owned by "other"' });
     const { report } = await applyTick(store);
     expect(store.writes().filter(({ verb }) => verb === 'apply')).toHaveLength(1);
@@ -121,7 +121,7 @@ describe('a conflict with another field manager', () => {
 describe('stale status fields without a field manager', () => {
   test('are removed in one tick, and the schedule stays managed', async () => {
     const active = [{ kind: 'Job', name: 'long-gone', uid: 'uid-gone' }];
-    const schedule = settledSchedule(REPLACING);
+    const schedule = scheduleFiredAnHourAgo(REPLACING);
     const store = storeOf([
       { ...schedule, status: { lastScheduleTime: isoText(SLOT), lastSuccessfulTime: null, active } },
     ]);

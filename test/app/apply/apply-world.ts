@@ -8,7 +8,7 @@ import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { type Progress, runNameOf, runObject } from '#test/system/properties/support/run-object.ts';
-import { foresee, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { planTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { scheduleObject, type Timetable } from '#test/system/properties/support/timetable.ts';
 
 export const NOW = instant(1_781_060_410); // 2026-06-10T03:00:10Z
@@ -41,7 +41,7 @@ export function isoText(at: number): string {
 }
 
 /** A schedule that was created a day ago and last fired an hour ago. */
-export function settledSchedule(timetable: Timetable): KubeObject {
+export function scheduleFiredAnHourAgo(timetable: Timetable): KubeObject {
   return scheduleObject(timetable, SLOT - 24 * HOUR, { lastScheduleTime: isoText(SLOT - HOUR) });
 }
 
@@ -60,9 +60,9 @@ export function ownRun(timetable: Timetable, hoursAgo: number, progress: Progres
 }
 
 /** A schedule with two runs to replace and one finished run over the history limit. */
-export function richObjects(): readonly KubeObject[] {
+export function objectsForEveryWrite(): readonly KubeObject[] {
   return [
-    settledSchedule(REPLACING),
+    scheduleFiredAnHourAgo(REPLACING),
     ownRun(REPLACING, 1, 'running'),
     ownRun(REPLACING, 2, 'running'),
     ownRun(REPLACING, 3, 'succeeded'),
@@ -87,7 +87,7 @@ export async function applyTick(
     readonly apply?: ApplyOptions;
   } = {},
 ): Promise<Applied> {
-  const reconciliation = await foresee(store, options.now ?? NOW, { ...SETTINGS, ...options.settings });
+  const reconciliation = await planTick(store, options.now ?? NOW, { ...SETTINGS, ...options.settings });
   const report = await applyChangeSet(store, reconciliation, options.apply);
   return { reconciliation, report };
 }
@@ -125,8 +125,8 @@ export const RUN = runNameOf(REPLACING, SLOT);
 export const OLDER = runNameOf(REPLACING, SLOT - 2 * HOUR);
 export const YOUNGER = runNameOf(REPLACING, SLOT - HOUR);
 export const FINISHED = runNameOf(REPLACING, SLOT - 3 * HOUR);
-export const SCHEDULE = keyOf(settledSchedule(REPLACING));
-/** Positions of the writes in a tick on `richObjects`, counted from 1. */
+export const SCHEDULE = keyOf(scheduleFiredAnHourAgo(REPLACING));
+/** Positions of the writes in a tick on `objectsForEveryWrite`, counted from 1. */
 export const CREATE = 3;
 export const STATUS = 4;
 export const HISTORY = 5;

@@ -15,14 +15,14 @@ import {
   linesOf,
   NOW,
   OLDER,
+  objectsForEveryWrite,
   ownRun,
   POLICY,
   REPLACING,
   RUN,
   reasonsOf,
-  richObjects,
   SLOT,
-  settledSchedule,
+  scheduleFiredAnHourAgo,
   statusOf,
   storeOf,
   withStatus,
@@ -31,7 +31,7 @@ import {
 
 describe('a change set without conflicts', () => {
   test('deletes replaced runs, creates the run, writes the status, then deletes history', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     const { report } = await applyTick(store);
     expect(linesOf(report)).toEqual([
       `delete ${OLDER} done`,
@@ -61,7 +61,9 @@ test.each([
 ])('two schedules with the Job spec %j write in the order %s', async (fields, order) => {
   const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox' }] } };
   const spec = { schedule: '0 * * * *', jobTemplate: { spec: { template, ...fields } } };
-  const store = storeOf(['a', 'b'].map((name) => ({ ...settledSchedule({ ...REPLACING, name }), spec })));
+  const store = storeOf(
+    ['a', 'b'].map((name) => ({ ...scheduleFiredAnHourAgo({ ...REPLACING, name }), spec })),
+  );
   await applyTick(store);
   expect(store.writes().map(({ key }) => key.kind)).toEqual(order.split(' '));
 });
@@ -70,7 +72,7 @@ describe('budgets', () => {
   const older = { ...REPLACING, name: 'zz-older', expression: '30 * * * *' };
 
   test('maxCreates starts the oldest slot first and defers the others to the next tick', async () => {
-    const store = storeOf([settledSchedule(REPLACING), settledSchedule(older)]);
+    const store = storeOf([scheduleFiredAnHourAgo(REPLACING), scheduleFiredAnHourAgo(older)]);
     const settings = { maxCreates: 1 };
     const first = await applyTick(store, { settings });
     expect(first.report.schedules.map(({ schedule }) => schedule.key.name)).toEqual(['zz-older']);
@@ -85,7 +87,7 @@ describe('budgets', () => {
   test('maxDeletes spreads history deletes over several ticks, oldest first', async () => {
     const hours = [1, 2, 3, 4];
     const store = storeOf([
-      settledSchedule(REPLACING),
+      scheduleFiredAnHourAgo(REPLACING),
       ...hours.map((ago) => ownRun(REPLACING, ago, 'succeeded')),
     ]);
     for (const left of [3, 2, 1, 0]) {
@@ -100,7 +102,10 @@ describe('a stop signal', () => {
   test.each([0, 1, 2, 3, 4, 5, 6])(
     'after %i writes prevents further writes, and the next tick completes the work',
     async (most) => {
-      const store = storeOf([...richObjects(), settledSchedule({ ...REPLACING, name: 'zeta' })]);
+      const store = storeOf([
+        ...objectsForEveryWrite(),
+        scheduleFiredAnHourAgo({ ...REPLACING, name: 'zeta' }),
+      ]);
       const { report } = await applyTick(store, {
         apply: { isStopped: () => store.writes().length >= most },
       });
@@ -121,7 +126,7 @@ describe('a stop signal', () => {
   );
 
   test('reports every remaining change as skipped', async () => {
-    const store = storeOf(richObjects());
+    const store = storeOf(objectsForEveryWrite());
     const { report } = await applyTick(store, { apply: { isStopped: () => true } });
     expect(linesOf(report).every((line) => line.endsWith(' skipped'))).toBe(true);
     expect(linesOf(report)).toHaveLength(HISTORY);
@@ -130,7 +135,7 @@ describe('a stop signal', () => {
 
 describe('events', () => {
   test('a forbidden Event is reported as failed but does not make the tick partial', async () => {
-    const store = storeOf([settledSchedule(POLICY)]);
+    const store = storeOf([scheduleFiredAnHourAgo(POLICY)]);
     store.failWrite(3, { kind: 'forbidden', message: 'events is forbidden' });
     const { report } = await applyTick(store);
     const event = report.schedules[0]?.applied.find(({ change }) => change.verb === 'event');
@@ -139,9 +144,9 @@ describe('events', () => {
   });
 
   test('an Event that already exists is not emitted again', async () => {
-    const store = storeOf([settledSchedule(POLICY)]);
+    const store = storeOf([scheduleFiredAnHourAgo(POLICY)]);
     await applyTick(store);
-    store.edit(keyOf(settledSchedule(POLICY)), withStatus({ lastScheduleTime: isoText(SLOT - HOUR) }));
+    store.edit(keyOf(scheduleFiredAnHourAgo(POLICY)), withStatus({ lastScheduleTime: isoText(SLOT - HOUR) }));
     store.remove({ ...keyOfRun(POLICY, 0) });
     store.setListing(EVENT, { state: 'unreadable', reason: 'no' });
     const { report } = await applyTick(store);
@@ -151,7 +156,7 @@ describe('events', () => {
   });
 
   test('repeated create failures for one slot emit one Event', async () => {
-    const store = storeOf([settledSchedule(POLICY)]);
+    const store = storeOf([scheduleFiredAnHourAgo(POLICY)]);
     for (const nth of [1, 4]) {
       store.failWrite(nth, { kind: 'forbidden', message: 'no' });
       await applyTick(store, { now: instant(NOW + nth) });

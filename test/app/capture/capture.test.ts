@@ -4,9 +4,9 @@ import { parseCapture } from '#app/capture/parse-capture.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { REGISTRY } from '#test/support/registry.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { edited, FILES, made, NOW, planOf, SOURCE } from './captured.ts';
+import { edited, FILES, makeCapture, NOW, planOf, SOURCE } from './captured.ts';
 
 describe('replaying a capture with --from', () => {
   test.each([
@@ -19,7 +19,7 @@ describe('replaying a capture with --from', () => {
     ['explain', 'cj/early', '-o', 'json'],
     ['explain', 'cj/missing'],
   ])('gives the same output as the source for: %s %s %s %s', async (...argv) => {
-    const { run } = await made();
+    const { run } = await makeCapture();
     const source = await run(...argv, ...SOURCE);
     expect(source.stdout + source.stderr).not.toBe('');
     const { code, stdout } = await run(...argv, '--from', 'capture.yaml');
@@ -27,7 +27,7 @@ describe('replaying a capture with --from', () => {
   });
 
   test('accepts a JSON capture on standard input', async () => {
-    const { cwd, run } = await made();
+    const { cwd, run } = await makeCapture();
     const { stdout } = await run('capture', ...SOURCE, '-o', 'json');
     expect(stdout.startsWith('{\n')).toBe(true);
     const replay = await runMinutehand(['plan', '--from', '-'], { cwd, stdin: stdout });
@@ -35,7 +35,7 @@ describe('replaying a capture with --from', () => {
   });
 
   test('plans the slots that are due at a later --now', async () => {
-    const { run } = await made();
+    const { run } = await makeCapture();
     const later = ['--now', '2026-06-10T04:00:10Z', '-o', 'json'];
     const { stdout } = await run('plan', '--from', 'capture.yaml', ...later);
     expect(stdout).toBe((await run('plan', '-f', 'in', ...later)).stdout);
@@ -47,7 +47,7 @@ describe('replaying a capture with --from', () => {
     [['-l', 'tier in (gold,silver)'], 1],
     [['--grace', '0s', '--dst', 'safe', '--max-creates', '0'], 4],
   ])('applies the flags %j that the capture was made with', async (flags, schedules) => {
-    const { run } = await made(...flags);
+    const { run } = await makeCapture(...flags);
     const source = await run('plan', ...SOURCE, ...flags, '-o', 'json');
     const replay = await run('plan', '--from', 'capture.yaml', '-o', 'json');
     expect(replay.stdout).toBe(source.stdout);
@@ -72,7 +72,7 @@ describe('replaying a capture with --from', () => {
   });
 
   test('includes the runs that a tick recorded in the state directory', async () => {
-    const { cwd, run } = await made();
+    const { cwd, run } = await makeCapture();
     const later = [...SOURCE.slice(0, 2), '--now', '2026-06-11T03:00:20Z', '--state', 'state'];
     expect((await run('reconcile', ...SOURCE, '--state', 'state')).code).toBe(0);
     const captured = await run('capture', ...later);
@@ -90,7 +90,7 @@ describe('replaying a capture with --from', () => {
   });
 
   test('treats a list that is missing from the capture as unreadable, not empty', async () => {
-    const { text } = await made();
+    const { text } = await makeCapture();
     const { code, stdout, stderr } = await planOf(
       edited(text, /\n {2}- group: batch\n {4}kind: Job\n[\s\S]*?(?=\n {2}- group)/, ''),
     );
@@ -100,7 +100,7 @@ describe('replaying a capture with --from', () => {
   });
 
   test('reports positions in the original manifests, without source excerpts', async () => {
-    const { run } = await made();
+    const { run } = await makeCapture();
     const source = await run('plan', ...SOURCE);
     const replay = await run('plan', '--from', 'capture.yaml');
     expect(source.stderr).toMatch(/in\/a\.json:1:\d+/);
@@ -116,7 +116,7 @@ describe('notes about the state directory', () => {
     ['capture', '--state', 'nope'],
     ['plan', '--state', 'nope'],
   ])('%s notes that the --state directory does not exist', async (...argv) => {
-    const { run } = await made();
+    const { run } = await makeCapture();
     const { stderr } = await run(...argv, ...SOURCE);
     expect(stderr).toContain('note: state directory nope does not exist; using only the manifests\n');
   });
@@ -131,7 +131,7 @@ describe('notes about the state directory', () => {
 describe('a capture of a cluster', () => {
   const fault = { reason: 'forbidden', fix: 'ask for the right', denied: true };
 
-  function world(): CliWorld {
+  function world(): CliOverrides {
     const store = {
       ...memoryStore({ objects: [] }),
       diagnostics: () => [

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 export const NOW = '2026-06-10T03:00:30Z';
@@ -18,14 +18,14 @@ export const FILES = {
 };
 export const SOURCE = ['-f', 'in', '--now', NOW];
 
-export interface Made {
+export interface CaptureFixture {
   readonly cwd: string;
   readonly text: string;
   readonly run: (...argv: readonly string[]) => Promise<CliResult>;
 }
 
 /** Captures the manifests into `capture.yaml` in a new temporary directory. */
-export async function made(...flags: readonly string[]): Promise<Made> {
+export async function makeCapture(...flags: readonly string[]): Promise<CaptureFixture> {
   const cwd = await temporaryFolder(FILES);
   const { code, stdout } = await runMinutehand(['capture', ...SOURCE, ...flags], { cwd });
   expect(code).toBe(0);
@@ -34,7 +34,7 @@ export async function made(...flags: readonly string[]): Promise<Made> {
 }
 
 /** Runs `plan` on the given capture text. */
-export async function planOf(text: string, world: CliWorld = {}): Promise<CliResult> {
+export async function planOf(text: string, world: CliOverrides = {}): Promise<CliResult> {
   const cwd = await temporaryFolder({ 'capture.yaml': text });
   return runMinutehand(['plan', '--from', 'capture.yaml'], { cwd, ...world });
 }

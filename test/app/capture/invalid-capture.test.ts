@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { parseCapture } from '#app/capture/parse-capture.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { edited, made, planOf } from './captured.ts';
+import { edited, makeCapture, planOf } from './captured.ts';
 
 describe('plan --from with an invalid capture', () => {
   test.each([
@@ -35,7 +35,7 @@ describe('plan --from with an invalid capture', () => {
       /the position of \/spec must be LINE:COLUMN/,
     ],
   ] as const)('rejects a file with %s', async (_name, [from, to], message) => {
-    const { text } = await made();
+    const { text } = await makeCapture();
     const { code, stdout, stderr } = await planOf(edited(text, from, to));
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
     expect(stderr).toMatch(message);
@@ -43,7 +43,7 @@ describe('plan --from with an invalid capture', () => {
   });
 
   test('rejects a duplicate object or list', async () => {
-    const { text } = await made();
+    const { text } = await makeCapture();
     const document = parse(text);
     const jobs = document.lists.find(({ kind }: { kind: string }) => kind === 'CronJob');
     jobs.objects.push(jobs.objects[0]);
@@ -57,7 +57,7 @@ describe('plan --from with an invalid capture', () => {
   });
 
   test('rejects a truncated file', async () => {
-    const { text } = await made('-o', 'yaml');
+    const { text } = await makeCapture('-o', 'yaml');
     const end = text.trimEnd().length;
     const cuts = [...Array(400).keys()].map((index) => end - 1 - index);
     for (let at = 0; at < end; at += 997) cuts.push(at);
@@ -95,7 +95,7 @@ describe('plan --from with an invalid capture', () => {
   });
 
   test('reports InvalidYaml for a capture followed by a second document', async () => {
-    const { text } = await made();
+    const { text } = await makeCapture();
     const { stderr } = await planOf(`${text}---\nkind: Pod\n`);
     expect(stderr).toContain('InvalidYaml');
     expect(stderr).not.toContain('not a capture');
@@ -111,7 +111,7 @@ describe('plan --from with an invalid capture', () => {
   });
 
   test('plan -f also rejects a valid capture as a manifest', async () => {
-    const { run } = await made();
+    const { run } = await makeCapture();
     const { code, stderr } = await run('plan', '-f', 'capture.yaml');
     expect(code).toBe(1);
     expect(stderr).toContain('capture.yaml:1:1');

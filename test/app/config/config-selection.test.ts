@@ -2,10 +2,10 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
@@ -26,7 +26,7 @@ async function directory(config: string, more: Readonly<Record<string, string>> 
   });
 }
 
-function run(cwd: string, argv: readonly string[], world: CliWorld = {}): Promise<CliResult> {
+function run(cwd: string, argv: readonly string[], world: CliOverrides = {}): Promise<CliResult> {
   return runMinutehand([...argv, '-f', 'in', '--config', 'c.yaml', ...NOW], { ...world, cwd });
 }
 
@@ -42,7 +42,7 @@ async function listedKinds(config: string): Promise<readonly string[]> {
   const kinds: string[] = [];
   const { code } = await run(cwd, ['plan'], {
     openStore: async (request) => {
-      const store = await openDirectoryStore({ ...request, cwd, holder: lockHolder(), clock: Date.now });
+      const store = await openDirectoryStore({ ...request, cwd, holder: newLockHolderId(), clock: Date.now });
       return {
         ...store,
         list: (type) => {

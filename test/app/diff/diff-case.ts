@@ -5,8 +5,8 @@ import * as z from 'zod/mini';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { KINDS } from '#kinds/index.ts';
-import { metaText } from '#store/directory/files/meta.ts';
-import { stateText } from '#store/directory/files/state-object.ts';
+import { serializeMeta } from '#store/directory/files/meta.ts';
+import { serializeState } from '#store/directory/files/state-object.ts';
 import { objectPath } from '#store/directory/files/state-path.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -48,7 +48,7 @@ export function loadChange(name: string): ChangeCase {
 }
 
 function stateFiles(text: string): Record<string, string> {
-  const files: Record<string, string> = { 'state/meta.json': metaText(100) };
+  const files: Record<string, string> = { 'state/meta.json': serializeMeta(100) };
   for (const document of parseAllDocuments(text)) {
     const { metadata, ...rest } = StateObject.parse(document.toJS());
     const known = { generation: 1, resourceVersion: '7', creationTimestamp: '2026-01-01T00:00:00Z' };
@@ -56,7 +56,7 @@ function stateFiles(text: string): Record<string, string> {
     // A tick records schedules with the origin `manifest`, so they disappear with their manifest.
     const isSchedule = KINDS.some(({ resource }) => resource.kind === object.kind);
     const origin = isSchedule ? 'manifest' : 'store';
-    files[`state/${objectPath(keyOf(object))}`] = stateText({ object, origin });
+    files[`state/${objectPath(keyOf(object))}`] = serializeState({ object, origin });
   }
   return files;
 }

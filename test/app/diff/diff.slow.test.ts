@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T12:00:00Z'];
@@ -19,7 +19,7 @@ const SIDES = { 'base/a.json': BEFORE, 'head/a.json': AFTER };
 async function diff(
   files: Readonly<Record<string, string>>,
   argv: readonly string[],
-  world: CliWorld = {},
+  world: CliOverrides = {},
 ): Promise<CliResult> {
   const cwd = await temporaryFolder(files);
   return runMinutehand(['diff', ...NOW, ...argv], { cwd, ...world });

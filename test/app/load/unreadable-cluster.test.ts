@@ -7,7 +7,7 @@ import { ALL_TYPES, FIRST_TYPES, isReferred } from '#test/support/cluster-lists.
 import { policy } from '#test/support/given-tick.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = '2026-06-10T03:00:10Z';
@@ -43,7 +43,7 @@ async function run(
   server: string,
   argv: readonly string[],
   config = 'retries: {budget: 0s, timeout: 1s}\n',
-  world: CliWorld = {},
+  world: CliOverrides = {},
 ): Promise<CliResult> {
   const cwd = await temporaryFolder({ kubeconfig: plainKubeconfig(server), 'c.yaml': config });
   const flags = ['--kubeconfig', `${cwd}/kubeconfig`, '--config', 'c.yaml', '--now', NOW];
@@ -54,7 +54,7 @@ async function run(
 describe('an unreachable API server', () => {
   const fix = 'check that the server is up and reachable, or select another cluster with --context';
 
-  test.each<[string, readonly string[], CliWorld, number]>([
+  test.each<[string, readonly string[], CliOverrides, number]>([
     ['plan prints one retry note on a terminal', ['plan'], { terminal: { stderr: true } }, 1],
     ['reconcile prints one retry note on a terminal', ['reconcile'], { terminal: { stderr: true } }, 1],
     [

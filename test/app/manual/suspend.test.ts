@@ -7,8 +7,8 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
-import { metaText } from '#store/directory/files/meta.ts';
-import { stateText } from '#store/directory/files/state-object.ts';
+import { serializeMeta } from '#store/directory/files/meta.ts';
+import { serializeState } from '#store/directory/files/state-object.ts';
 import { objectPath } from '#store/directory/files/state-path.ts';
 import { failure } from '#test/fakes/api-server/answer.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
@@ -52,8 +52,8 @@ spec:
 async function directoryWith(object: KubeObject): Promise<string> {
   return temporaryFolder({
     'manifests/others.yaml': OTHER,
-    [`state/${objectPath(keyOf(object))}`]: stateText({ object, origin: 'store' }),
-    'state/meta.json': metaText(100),
+    [`state/${objectPath(keyOf(object))}`]: serializeState({ object, origin: 'store' }),
+    'state/meta.json': serializeMeta(100),
   });
 }
 

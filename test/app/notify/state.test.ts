@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { advanceAlerts } from '#analysis/notify/alerts.ts';
-import type { Observation } from '#analysis/notify/observation.ts';
-import { ALERTS_BYTES, openState } from '#app/notify/state.ts';
+import type { HealthObservation } from '#analysis/notify/observation.ts';
+import { MAX_ALERT_STATE_BYTES, openState } from '#app/notify/state.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
@@ -10,7 +10,7 @@ import type { Store } from '#store/port.ts';
 const NOW = instant(1_800_000_000);
 const LEASE = { namespace: 'minutehand', name: 'state' };
 
-function brokenSchedules(nameLength: number): ReadonlyMap<string, Observation> {
+function brokenSchedules(nameLength: number): ReadonlyMap<string, HealthObservation> {
   const health = { health: 'overdue', reason: 'SlotNotStarted', message: '"語'.repeat(200) } as const;
   return new Map(
     Array.from({ length: 10_000 }, (_, index) => {
@@ -28,7 +28,7 @@ test.each([
 ])(
   'the largest state of %i sinks, with names of %i characters, fits in an annotation',
   async (count, length) => {
-    const view = { now: NOW, isRouted: () => true, covers: () => true, bytes: ALERTS_BYTES / count };
+    const view = { now: NOW, isRouted: () => true, covers: () => true, bytes: MAX_ALERT_STATE_BYTES / count };
     const opened = advanceAlerts([], { ...view, observations: brokenSchedules(length) }).alerts;
     const alerts = opened.map((alert) => ({ ...alert, ending: 'recovered' as const, at: NOW }));
     const sink = {

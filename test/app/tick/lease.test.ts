@@ -9,7 +9,7 @@ import { openCluster } from '#store/cluster/open-cluster.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { policy } from '#test/support/given-tick.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const OTHER = 'vm-hand/1a2b/40 99 0f1e';
@@ -29,7 +29,7 @@ beforeEach(() => {
 async function run(
   argv: readonly string[],
   clock: string,
-  more: CliWorld & { config?: string } = {},
+  more: CliOverrides & { config?: string } = {},
 ): Promise<CliResult> {
   const { config = '', ...world } = more;
   const cwd = await temporaryFolder({ kubeconfig: plainKubeconfig(server.url), 'c.yaml': config });
@@ -46,7 +46,7 @@ async function run(
 function reconcile(
   clock: string,
   more: readonly string[] = LEASED,
-  world: CliWorld & { config?: string } = {},
+  world: CliOverrides & { config?: string } = {},
 ) {
   return run(['reconcile', ...more], clock, world);
 }

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
-import { Site, statusField } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 const NOW = instant(SLOT + 10);
 const { schedules, runOf } = planWorld(1);
 
-function largeSite(annotations: Record<string, string>): Site {
-  const site = new Site(annotations);
+function largeSite(annotations: Record<string, string>): BackupCluster {
+  const site = new BackupCluster(annotations);
   site.store = largeStore(site.store);
   site.reading = 'needed';
   return site;
 }
 
-async function sweep(site: Site, namespace: string): Promise<void> {
-  while (!isSwept(namespace, instant(site.now + 60))) site.now = instant(site.now + 60);
+async function sweep(site: BackupCluster, namespace: string): Promise<void> {
+  while (!isSweepDue(namespace, instant(site.now + 60))) site.now = instant(site.now + 60);
   await site.settle();
 }
 
@@ -67,6 +67,6 @@ test('a failed lookup blocks only the schedules in its namespace', async () => {
     list: async (type, narrowing) =>
       narrowing?.name ? { state: 'unreadable', reason: 'timeout' } : inner.list(type, narrowing),
   };
-  const { changeSet } = await foresee(store, NOW, SETTINGS, 'needed');
+  const { changeSet } = await planTick(store, NOW, SETTINGS, 'needed');
   expect(changeSet.schedules.map(({ verdict }) => verdict.code)).toEqual(['unreadable', 'fired']);
 });

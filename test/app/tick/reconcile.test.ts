@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
@@ -12,7 +12,7 @@ const NOW = '2026-06-10T03:00:10Z';
 async function reconcile(
   cwd: string,
   more: readonly string[] = [],
-  world: CliWorld = {},
+  world: CliOverrides = {},
 ): Promise<CliResult> {
   return runMinutehand(['reconcile', '-f', 'in', '--state', 'state', '--now', NOW, ...more], {
     cwd,

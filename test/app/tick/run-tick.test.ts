@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
-import { nameOf, Site } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { memoryWatermark } from '#test/fakes/memory-watermark.ts';
+import { memoryLease } from '#test/fakes/memory-watermark.ts';
 import { runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { planWorld, SLOT } from '#tools/bench/history-worlds.ts';
 
 function nextSweep(namespace: string, from: number) {
   let now = instant(from);
-  while (!isSwept(namespace, now)) now = instant(now + 60);
+  while (!isSweepDue(namespace, now)) now = instant(now + 60);
   return now;
 }
 
 /** A slot is due, and two Backups and BackupJobs are surplus. */
 async function busySite() {
-  const site = await new Site().days(3);
+  const site = await new BackupCluster().days(3);
   site.annotate(site.first('Plan'), { retention: 'latest=1', 'successful-history-limit': '1' });
   site.nextDay();
   site.now = nextSweep('shop', site.now);
@@ -57,8 +57,8 @@ test.each([false, true])(
   'after a long computation, a tick writes unless its Lease was taken: %s',
   async (isTaken) => {
     const site = await busySite();
-    const leases = memoryWatermark();
-    const { tenure: lease } = await leases.open('slow').take();
+    const leases = memoryLease();
+    const { lease } = await leases.open('slow').take();
     leases.killAll();
     await leases.pass(30);
     if (isTaken) await leases.open('other').take();

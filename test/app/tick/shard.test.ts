@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
@@ -10,7 +10,7 @@ const MANIFESTS = list(...NAMES.flatMap((name) => [cronJob(name, DUE), policy(`p
 
 type Env = Readonly<Record<string, string>>;
 
-async function run(argv: readonly string[], world: CliWorld = {}): Promise<CliResult> {
+async function run(argv: readonly string[], world: CliOverrides = {}): Promise<CliResult> {
   const cwd = await temporaryFolder({ 'in/a.json': MANIFESTS });
   return runMinutehand([...argv, '-f', 'in', '--now', '2026-06-10T03:00:10Z'], { ...world, cwd });
 }

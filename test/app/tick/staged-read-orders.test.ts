@@ -4,14 +4,14 @@ import { orderTable } from '#analysis/telemetry/tick-totals.ts';
 import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { runName } from '#kinds/backup-plan/build.ts';
-import type { ListNarrowing, Store } from '#store/port.ts';
+import type { ListOptions, Store } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { checkBothReadings } from '#test/system/properties/support/both-readings.ts';
-import { effort, PATIENCE } from '#test/system/properties/support/effort.ts';
-import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { propertyOptions, TIMEOUT_MS } from '#test/system/properties/support/effort.ts';
+import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
 const VERSION = 'backups.cozystack.io/v1alpha1';
 /** A time at which no namespace in these tests is swept. */
@@ -78,7 +78,7 @@ function watched(
   between: (store: MemoryStore) => void = () => {},
 ): { readonly store: Store; readonly asked: string[] } {
   const asked: string[] = [];
-  const list = (type: typeof JOB, narrowing: ListNarrowing = {}): ReturnType<Store['list']> => {
+  const list = (type: typeof JOB, narrowing: ListOptions = {}): ReturnType<Store['list']> => {
     const { namespaces, without, records } = narrowing;
     const isOrders = type.kind === BACKUP_JOB.kind;
     if (isOrders && namespaces !== undefined) between(inner);
@@ -118,7 +118,7 @@ describe('BackupJobs in a staged read', () => {
     ],
   ])('%s', async (_what, objects, further) => {
     const { store, asked } = watched(memoryStore({ objects, now: NOW }));
-    await foresee(store, NOW, SETTINGS, 'needed');
+    await planTick(store, NOW, SETTINGS, 'needed');
     expect(asked).toEqual([FIRST, ...further]);
   });
 
@@ -127,8 +127,8 @@ describe('BackupJobs in a staged read', () => {
     for (let minute = 1; minute <= 60; minute++) {
       const now = instant(NOW + 60 * minute);
       const { store, asked } = watched(memoryStore({ objects, now }));
-      await foresee(store, now, SETTINGS, 'needed');
-      const swept = ['gold', 'silver'].filter((namespace) => isSwept(namespace, now));
+      await planTick(store, now, SETTINGS, 'needed');
+      const swept = ['gold', 'silver'].filter((namespace) => isSweepDue(namespace, now));
       expect(asked).toEqual([FIRST, ...(swept.length === 0 ? [] : [`backupjobs of ${swept}, with status`])]);
     }
   });
@@ -157,7 +157,7 @@ describe('BackupJobs in a staged read', () => {
   test('are evaluated with their Jobs and class if they appear between two lists', async () => {
     const inner = memoryStore({ objects: [plan('gold', YESTERDAY), BACKUP_CLASS], now: NOW });
     const { store, asked } = watched(inner, (one) => one.put(backupJob('gold', 'sudden')));
-    const { changeSet } = await foresee(store, NOW, SETTINGS, 'needed');
+    const { changeSet } = await planTick(store, NOW, SETTINGS, 'needed');
     expect(asked).toEqual([FIRST, 'backupjobs of gold, with status', 'jobs of gold, with none']);
     const wanted = 'BackupClass daily has no strategy for Redis of apps.cozystack.io';
     expect(changeSet.works).toMatchObject([{ key: { name: 'sudden' }, state: 'failed', detail: wanted }]);
@@ -168,7 +168,7 @@ describe('BackupJobs in a staged read', () => {
     const over = backupJob('gold', 'by-hand', { phase: 'Succeeded' });
     const inner = memoryStore({ objects: [plan('gold', YESTERDAY), open, BACKUP_CLASS], now: NOW });
     const { store } = watched(inner, (one) => one.put(over));
-    const { changeSet } = await foresee(store, NOW, SETTINGS, 'needed');
+    const { changeSet } = await planTick(store, NOW, SETTINGS, 'needed');
     expect(changeSet.works).toEqual([]);
   });
 });
@@ -182,7 +182,7 @@ test('BackupJob counts are the same in a staged read and a full read', async () 
     backupJob('silver', 'odd', { phase: 'Paused' }),
   ];
   const counts = async (reading: 'whole' | 'needed') => {
-    const { works } = await foresee(memoryStore({ objects, now: NOW }), NOW, SETTINGS, reading);
+    const { works } = await planTick(memoryStore({ objects, now: NOW }), NOW, SETTINGS, reading);
     const report = { schedules: [], retention: [], works: [], diagnostics: [], partial: false };
     return [...(orderTable({ works, report }).get('BackupJob') ?? [])].sort();
   };
@@ -261,10 +261,10 @@ describe('generated Plans and BackupJobs', () => {
           await checkBothReadings(store, now, SETTINGS);
           await checkBothReadings(plain(store), now, SETTINGS);
         }),
-        effort('settled'),
+        propertyOptions('settled'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test(
@@ -283,9 +283,9 @@ describe('generated Plans and BackupJobs', () => {
           };
           expect(await names('needed')).toEqual(await names('whole'));
         }),
-        effort('settled'),
+        propertyOptions('settled'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

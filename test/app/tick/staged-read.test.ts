@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 
 /** A time at which no namespace in these tests is swept. */
 const NOW = parseInstant('2026-06-10T03:00:10Z') as Instant;
@@ -79,7 +79,7 @@ async function askedFor(
   settings = SETTINGS,
 ): Promise<string[]> {
   const { store, asked } = watched(memoryStore({ objects, now }));
-  await foresee(store, now, settings, 'needed');
+  await planTick(store, now, settings, 'needed');
   return asked.sort();
 }
 
@@ -175,7 +175,7 @@ describe('a staged read', () => {
     const asked = await Promise.all(minutes.map((now) => askedFor(objects, now)));
     for (const name of ['blue', 'pink']) {
       const seen = asked.map((lists) => lists.some((list) => list.includes(name)));
-      expect(seen).toEqual(minutes.map((now) => isSwept(name, now)));
+      expect(seen).toEqual(minutes.map((now) => isSweepDue(name, now)));
     }
   });
 

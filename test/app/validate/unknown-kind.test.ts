@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { unknownKind } from '#app/validate/unknown-kind.ts';
+import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import { KINDS } from '#kinds/index.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -10,7 +10,8 @@ const ETCD = 'etcd-operator.cozystack.io';
 
 /** The suggested fix for this type, or undefined if it gets no diagnostic. */
 function fixFor(apiVersion: string, kind: string): string | undefined {
-  return unknownKind({ object: { apiVersion, kind, metadata: { name: 'nightly' } } }, TYPES)?.fix;
+  return misspelledKindDiagnostic({ object: { apiVersion, kind, metadata: { name: 'nightly' } } }, TYPES)
+    ?.fix;
 }
 
 describe('a misspelled known type', () => {

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { KINDS } from '#kinds/index.ts';
 import { cronJob, list, policy, TEMPLATE } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 async function validate(
   files: Readonly<Record<string, string>>,
   more: readonly string[] = [],
-  world: CliWorld = {},
+  world: CliOverrides = {},
 ): Promise<CliResult> {
   const cwd = await temporaryFolder(files);
   return runMinutehand(['validate', '-f', '.', '--now', '2026-06-10T03:00:10Z', ...more], { cwd, ...world });

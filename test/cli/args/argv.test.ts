@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { expandFlags, type FlagForms } from '#cli/args/argv.ts';
+import { expandFlags, type FlagSyntax } from '#cli/args/argv.ts';
 
-const FORMS: FlagForms = {
+const FORMS: FlagSyntax = {
   switches: new Set(['recursive', 'all-namespaces']),
   letters: new Map([
     ['f', 'filename'],

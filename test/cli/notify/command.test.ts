@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { parseConfig } from '#app/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
-import { notifyWorld, SINK } from './world.ts';
+import { notificationFixture, SINK } from './world.ts';
 
 test('notify test sends one message to each type of sink', async () => {
   const types = ['alertmanager', 'ntfy', 'slack', 'webhook'];
-  const { run, received } = await notifyWorld(types.map((type) => ({ ...SINK, name: type, type })));
+  const { run, received } = await notificationFixture(types.map((type) => ({ ...SINK, name: type, type })));
   const stdout = types.map((type) => `${type} (${type}): sent\n`).join('');
   expect(await run(['notify', 'test'])).toEqual({ code: 0, stdout, stderr: '' });
   expect(
@@ -14,7 +14,7 @@ test('notify test sends one message to each type of sink', async () => {
 });
 
 test('notify test names the failing sinks, but not their URLs', async () => {
-  const { run, env, behave } = await notifyWorld([SINK, { ...SINK, name: 'bad', urlEnv: 'BAD' }]);
+  const { run, env, behave } = await notificationFixture([SINK, { ...SINK, name: 'bad', urlEnv: 'BAD' }]);
   const io = { env: { ...env, BAD: 'chat.example/s3cret' } };
   expect(await run(['notify', 'test'], io)).toMatchObject({
     code: 3,
@@ -34,7 +34,7 @@ test.each([
   [[SINK], ['notify', 'now'], 'use minutehand notify test'],
   [[SINK], ['reconcile'], 'notifications need a Lease'],
 ])('the sinks %j with the command %j are a usage error', async (sinks, args, error) => {
-  const { run } = await notifyWorld(sinks);
+  const { run } = await notificationFixture(sinks);
   expect(await run(args)).toMatchObject({ code: 64, stderr: expect.stringContaining(error) });
 });
 

@@ -2,9 +2,9 @@ import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cronJob } from '#test/support/manifests.ts';
-import { notifyWorld, SINK } from './world.ts';
+import { notificationFixture, SINK } from './world.ts';
 
-/** Minute 0 of `notifyWorld` is 2026-06-10T04:00Z. This month includes the end of daylight saving time. */
+/** Minute 0 of `notificationFixture` is 2026-06-10T04:00Z. This month includes the end of daylight saving time. */
 const START = (Date.parse('2026-10-10T00:00:00Z') - Date.parse('2026-06-10T04:00:00Z')) / 60_000;
 const metadata = { creationTimestamp: '2026-10-09T23:59:00Z' };
 const SCHEDULES = [
@@ -37,7 +37,10 @@ test(
     timeout: 600_000,
   },
   async () => {
-    const { tick, cwd, received } = await notifyWorld([SINK, { ...SINK, name: 'am', type: 'alertmanager' }]);
+    const { tick, cwd, received } = await notificationFixture([
+      SINK,
+      { ...SINK, name: 'am', type: 'alertmanager' },
+    ]);
     const slot = async (hour: number, outcome: string) => {
       for (const minute of [0, 1]) expect((await tick(START + hour * 60 + minute, SCHEDULES)).code).toBe(0);
       const count = await finishJobs(cwd, outcome);

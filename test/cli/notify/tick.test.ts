@@ -3,15 +3,15 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { fromJSONSchema } from 'zod';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { backupPlan, cronJob } from '#test/support/manifests.ts';
-import { type Manner, startReceiver } from '#test/support/receiver.ts';
-import type { CliWorld } from '#test/support/run-cli.ts';
-import { broken, healthy, notifyWorld, SINK, STATE_FILE } from './world.ts';
+import { type ReceiverBehaviour, startReceiver } from '#test/support/receiver.ts';
+import type { CliOverrides } from '#test/support/run-cli.ts';
+import { broken, healthy, notificationFixture, SINK, STATE_FILE } from './world.ts';
 
 test('a tick notifies once of a failure and once of its recovery, and stores nothing while healthy', async () => {
-  const { tick, cwd } = await notifyWorld();
+  const { tick, cwd } = await notificationFixture();
   expect((await tick(0, [healthy('a')])).requests).toEqual([]);
   expect(existsSync(join(cwd, STATE_FILE))).toBe(false);
   expect(await tick(1, [broken('a')])).toMatchObject({ code: 0, events: ['firing a'] });
@@ -21,7 +21,7 @@ test('a tick notifies once of a failure and once of its recovery, and stores not
   expect((await tick(3, [healthy('a')])).events).toEqual(['recovered a']);
 });
 
-test.each<Manner>([
+test.each<ReceiverBehaviour>([
   'reset',
   { status: 500 },
   { status: 302 },
@@ -29,7 +29,7 @@ test.each<Manner>([
 ])(
   'a sink that responds with %j loses no notification, and fails the tick after ten minutes',
   async (manner) => {
-    const { tick, behave, cwd } = await notifyWorld();
+    const { tick, behave, cwd } = await notificationFixture();
     behave(manner);
     const first = await tick(0, [broken('a')]);
     expect(first).toMatchObject({
@@ -51,7 +51,7 @@ test.each<Manner>([
 );
 
 test('a sink gets no request before its Retry-After', async () => {
-  const { tick, behave } = await notifyWorld();
+  const { tick, behave } = await notificationFixture();
   behave({ status: 429, headers: { 'Retry-After': '150' } });
   await tick(0, [broken('a')]);
   behave('take');
@@ -61,7 +61,7 @@ test('a sink gets no request before its Retry-After', async () => {
 
 test('a hanging sink affects neither the runs nor another sink', async () => {
   const hanging = await startReceiver('hang');
-  const { tick, env } = await notifyWorld([SINK, { ...SINK, name: 'slow', urlEnv: 'SLOW' }]);
+  const { tick, env } = await notificationFixture([SINK, { ...SINK, name: 'slow', urlEnv: 'SLOW' }]);
   const due = cronJob('due', {
     spec: { schedule: '0 4 * * *' },
     status: { lastScheduleTime: '2026-06-09T04:00:00Z' },
@@ -73,7 +73,7 @@ test('a hanging sink affects neither the runs nor another sink', async () => {
 
 describe('budgets.healthTime', () => {
   const clock = () => 0;
-  const world = () => notifyWorld([SINK], { budgets: { healthTime: '46s' } });
+  const world = () => notificationFixture([SINK], { budgets: { healthTime: '46s' } });
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     return () => vi.useRealTimers();
@@ -82,8 +82,8 @@ describe('budgets.healthTime', () => {
   test('abandons a slow health read without resolving alerts, and fails the tick after ten minutes', async () => {
     const { tick, cwd } = await world();
     await tick(0, [broken('a')], [], { clock });
-    const openStore: CliWorld['openStore'] = async (request) => {
-      const store = await openDirectoryStore({ ...request, cwd, holder: lockHolder(), clock: Date.now });
+    const openStore: CliOverrides['openStore'] = async (request) => {
+      const store = await openDirectoryStore({ ...request, cwd, holder: newLockHolderId(), clock: Date.now });
       let hanging: Promise<never> | undefined;
       const hang = () => (hanging ??= new Promise(() => void vi.advanceTimersByTime(42_000)));
       return {
@@ -118,7 +118,7 @@ test.each([
   ['an unreadable manifest', '{"apiVersion": "batch/v1", "kind": "CronJob", ', []],
   ['a dry run', [healthy('a')], ['--dry-run=client']],
 ])('a tick with %s does not resolve an open alert', async (_, objects, more) => {
-  const { tick } = await notifyWorld();
+  const { tick } = await notificationFixture();
   await tick(0, [broken('a')]);
   expect((await tick(1, objects, more)).events).toEqual([]);
   expect((await tick(2, [healthy('b')], ['-n', 'harbor'])).events).toEqual(['deleted a']);
@@ -126,7 +126,7 @@ test.each([
 
 test('each sink gets its namespaces and labels, and its own reminders', async () => {
   const team = await startReceiver();
-  const { tick, cwd } = await notifyWorld([
+  const { tick, cwd } = await notificationFixture([
     { ...SINK, namespaces: ['harbor'], remindAfter: '1h' },
     { name: 'team', type: 'slack', urlFile: 'url', selector: 'team=b', remindAfter: 'never' },
   ]);
@@ -140,7 +140,7 @@ test('each sink gets its namespaces and labels, and its own reminders', async ()
 });
 
 test('each shard reports only its own schedules', async () => {
-  const { tick } = await notifyWorld();
+  const { tick } = await notificationFixture();
   const objects = [...'abcdef'].map((name) => broken(name));
   const events: string[] = [];
   for (const minute of [0, 1, 2, 3])
@@ -149,7 +149,7 @@ test('each shard reports only its own schedules', async () => {
 });
 
 test('a Plan can be muted, and a mistyped value is reported without stopping its deletions', async () => {
-  const { tick } = await notifyWorld();
+  const { tick } = await notificationFixture();
   const plan = (cron: string, mute: string) => ({
     ...backupPlan('p', { cron }),
     metadata: { name: 'p', namespace: 'elm', annotations: { 'minutehand.dev/mute': mute } },
@@ -163,7 +163,7 @@ test('a Plan can be muted, and a mistyped value is reported without stopping its
 });
 
 test('a damaged notification state is replaced', async () => {
-  const { tick, cwd } = await notifyWorld();
+  const { tick, cwd } = await notificationFixture();
   await tick(0, [broken('a')]);
   const path = join(cwd, STATE_FILE);
   await writeFile(path, (await readFile(path, 'utf8')).replace('sinks', 'other'));
@@ -176,7 +176,7 @@ test('a damaged notification state is replaced', async () => {
 
 test('a missing sink URL appears in the log and the metrics while all schedules are healthy', async () => {
   const gateway = await startReceiver();
-  const { tick } = await notifyWorld();
+  const { tick } = await notificationFixture();
   const { stdout } = await tick(0, [healthy('a')], ['--log-format=json', '--pushgateway', gateway.url], {
     env: {},
   });

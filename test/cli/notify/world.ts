@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { JsonObject } from '#core/object/object.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const STATUS = { lastScheduleTime: '2026-06-10T03:00:00Z', lastSuccessfulTime: '2026-06-10T03:01:00Z' };
@@ -16,14 +16,14 @@ export const broken = (name: string, metadata: JsonObject = {}) =>
   cronJob(name, { status: STATUS, metadata, spec: { schedule: 'every day' } });
 
 /** A state directory and a receiver, whose URL is in the variable HOOK. */
-export async function notifyWorld(sinks: readonly object[] = [SINK], config: object = {}) {
+export async function notificationFixture(sinks: readonly object[] = [SINK], config: object = {}) {
   const receiver = await startReceiver();
   const cwd = await temporaryFolder({
     'in/a.json': list(),
     'config.yaml': JSON.stringify({ notifications: { sinks }, ...config }),
   });
   const env = { HOOK: `${receiver.url}/Tok3n-s3cret` };
-  const run = (args: readonly string[], io: CliWorld = {}) =>
+  const run = (args: readonly string[], io: CliOverrides = {}) =>
     runMinutehand([...args, '--config', 'config.yaml'], { cwd, env, ...io });
 
   /** Runs a tick some minutes after 04:00, and returns the events that the receiver got. */
@@ -31,7 +31,7 @@ export async function notifyWorld(sinks: readonly object[] = [SINK], config: obj
     minute: number,
     objects: readonly object[] | string,
     more: readonly string[] = [],
-    io: CliWorld = {},
+    io: CliOverrides = {},
   ) {
     await writeFile(join(cwd, 'in/a.json'), typeof objects === 'string' ? objects : list(...objects));
     const before = receiver.received.length;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
@@ -9,7 +9,7 @@ const NOW = ['--now', '2026-06-10T03:00:10Z'];
 const ESCAPE = '\u001b';
 
 describe('colour', () => {
-  const ROWS: readonly (readonly [string, readonly string[], CliWorld, boolean])[] = [
+  const ROWS: readonly (readonly [string, readonly string[], CliOverrides, boolean])[] = [
     ['a terminal', [], { terminal: { stdout: true } }, true],
     ['a pipe', [], {}, false],
     ['a terminal with NO_COLOR', [], { terminal: { stdout: true }, env: { NO_COLOR: '1' } }, false],

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadedBy } from '#test/support/loaded-modules.ts';
+import { modulesLoadedBy } from '#test/support/loaded-modules.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { WHEN, world } from './ticking.ts';
+import { makeTickDirectory, NOW_FLAG } from './ticking.ts';
 
 /** Modules that should load only if a push is configured. */
 const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/push/send.ts', 'src/render/metrics/'];
@@ -11,9 +11,12 @@ async function pushersIn(
   more: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<readonly string[]> {
-  const cwd = await world();
+  const cwd = await makeTickDirectory();
   const state = ['--state', join(cwd, 'state')];
-  const urls = await loadedBy(['reconcile', '-f', join(cwd, 'in'), ...state, ...WHEN, ...more], env);
+  const urls = await modulesLoadedBy(
+    ['reconcile', '-f', join(cwd, 'in'), ...state, ...NOW_FLAG, ...more],
+    env,
+  );
   expect(urls).toContain('src/cli/command/reconcile.ts');
   return PUSHERS.filter((part) => urls.includes(part));
 }
@@ -29,9 +32,9 @@ test.each([[[]], [['--log-format', 'json']]])(
 );
 
 test('a tick without sinks loads no notification modules', async () => {
-  const cwd = await world();
-  const args = ['reconcile', '-f', join(cwd, 'in'), '--state', join(cwd, 'state'), '--health', ...WHEN];
-  const urls = await loadedBy(args, {});
+  const cwd = await makeTickDirectory();
+  const args = ['reconcile', '-f', join(cwd, 'in'), '--state', join(cwd, 'state'), '--health', ...NOW_FLAG];
+  const urls = await modulesLoadedBy(args, {});
   expect(urls).toContain('src/app/tick/after-tick.ts');
   expect(urls).not.toContain('/notify/notify.ts');
 });

@@ -4,9 +4,9 @@ import { fromJSONSchema, type ZodType } from 'zod';
 import type { JsonObject } from '#core/object/object.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { freshTick, NOW, tick, world } from './ticking.ts';
+import { freshTick, makeTickDirectory, NOW, tick } from './ticking.ts';
 
 /** Loaded from the published file, so that the tests cover the file and not its generator. */
 let published: ZodType;
@@ -35,10 +35,10 @@ function typesOf(lines: readonly JsonObject[]): readonly unknown[] {
 }
 
 const JSON_LOG = ['--log-format', 'json'];
-const POD: CliWorld = { env: { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' } };
+const POD: CliOverrides = { env: { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' } };
 
 describe('the log format', () => {
-  const rows: readonly (readonly [string, readonly string[], CliWorld, 'text' | 'json'])[] = [
+  const rows: readonly (readonly [string, readonly string[], CliOverrides, 'text' | 'json'])[] = [
     ['is text outside a pod', [], {}, 'text'],
     ['is JSON in a pod', [], POD, 'json'],
     ['is text in a pod with a terminal', [], { ...POD, terminal: { stdout: true } }, 'text'],
@@ -75,7 +75,7 @@ describe('the log format', () => {
   });
 
   test('can be set in the configuration, and the flag overrides it', async () => {
-    const cwd = await world({ 'c.yaml': 'telemetry: {logFormat: json}\n' });
+    const cwd = await makeTickDirectory({ 'c.yaml': 'telemetry: {logFormat: json}\n' });
     const configured = await tick(cwd, ['--config', 'c.yaml']);
     expect(typesOf(linesOf(configured.stdout)).at(-1)).toBe('tick');
     const { stdout } = await tick(cwd, ['--config', 'c.yaml', '--log-format', 'text']);
@@ -169,7 +169,7 @@ describe('the JSON log', () => {
     ['--plan-max-age without --plan', ['--plan-max-age', '1m'], 64, '--plan-max-age requires'],
   ];
   test.each(FAILURES)('reports %s as JSON lines', async (_name, more, want, words) => {
-    const cwd = await world({ 'wrong.yaml': 'cronJobs: off\n' });
+    const cwd = await makeTickDirectory({ 'wrong.yaml': 'cronJobs: off\n' });
     const { code, stdout, stderr } = await tick(cwd, [...JSON_LOG, ...more]);
     expect({ code, stderr }).toEqual({ code: want, stderr: '' });
     const lines = linesOf(stdout);
@@ -180,7 +180,7 @@ describe('the JSON log', () => {
   });
 
   test('reports an unusable state directory', async () => {
-    const cwd = await world({ 'state/foreign': 'of somebody else' });
+    const cwd = await makeTickDirectory({ 'state/foreign': 'of somebody else' });
     const { code, stdout, stderr } = await tick(cwd, JSON_LOG);
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
     const lines = linesOf(stdout);

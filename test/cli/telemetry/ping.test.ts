@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { startReceiver } from '#test/support/receiver.ts';
-import { freshTick, tick, world } from './ticking.ts';
+import { freshTick, makeTickDirectory, tick } from './ticking.ts';
 
 describe('a ping', () => {
   const rows: readonly (readonly [string, readonly string[], number, readonly string[]])[] = [
@@ -11,7 +11,10 @@ describe('a ping', () => {
   test.each(rows)('goes to the matching URL after %s', async (_name, more, want, lines) => {
     const { url, received } = await startReceiver();
     const urls = ['--ping', `${url}/id?from=minutehand`, '--ping-fail', `${url}/id/fail`];
-    const { code } = await tick(await world({ 'wrong.yaml': 'cronJobs: off\n' }), [...urls, ...more]);
+    const { code } = await tick(await makeTickDirectory({ 'wrong.yaml': 'cronJobs: off\n' }), [
+      ...urls,
+      ...more,
+    ]);
     expect(code).toBe(want);
     expect(received.map(({ method, path }) => `${method} ${path}`)).toEqual(lines);
     expect(received[0]?.body.length).toBe(0);
@@ -27,7 +30,7 @@ describe('a ping', () => {
   test('URL can be set in the configuration, and the flag overrides it', async () => {
     const { url, received } = await startReceiver();
     const config = `telemetry:\n  ping: ${url}/config\n  pingFail: ${url}/config-fail\n`;
-    const cwd = await world({ 'c.yaml': config });
+    const cwd = await makeTickDirectory({ 'c.yaml': config });
     await tick(cwd, ['--config', 'c.yaml']);
     await tick(cwd, ['--config', 'c.yaml', '--ping', `${url}/flag`]);
     await tick(cwd, ['--config', 'c.yaml', '--fail-on', 'invalid']);

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { startReceiver } from '#test/support/receiver.ts';
-import { WHEN, world } from './ticking.ts';
+import { makeTickDirectory, NOW_FLAG } from './ticking.ts';
 
 const MAIN = resolve(import.meta.dirname, '..', '..', '..', 'src', 'main.ts');
 
@@ -15,8 +15,8 @@ interface Ended {
 }
 
 async function start(more: readonly string[], preload: readonly string[] = []) {
-  const cwd = await world();
-  const argv = [...preload, MAIN, 'reconcile', '-f', 'in', '--state', 'state', ...WHEN, ...more];
+  const cwd = await makeTickDirectory();
+  const argv = [...preload, MAIN, 'reconcile', '-f', 'in', '--state', 'state', ...NOW_FLAG, ...more];
   const child = spawn(process.execPath, argv, { cwd, env: { PATH: process.env['PATH'] } });
   const text = { stdout: '', stderr: '' };
   child.stdout.on('data', (piece) => {
@@ -67,8 +67,8 @@ test('the process exits even if a DNS lookup hangs', async () => {
 });
 
 test('a process in a pod logs JSON by default', async () => {
-  const cwd = await world();
-  const argv = [MAIN, 'reconcile', '-f', 'in', '--state', join(cwd, 'state'), ...WHEN];
+  const cwd = await makeTickDirectory();
+  const argv = [MAIN, 'reconcile', '-f', 'in', '--state', join(cwd, 'state'), ...NOW_FLAG];
   const child = spawn(process.execPath, argv, {
     cwd,
     env: { PATH: process.env['PATH'], KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' },

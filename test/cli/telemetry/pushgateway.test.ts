@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { deadAddress, type Manner, startReceiver } from '#test/support/receiver.ts';
-import { freshTick, tick, world } from './ticking.ts';
+import { deadAddress, type ReceiverBehaviour, startReceiver } from '#test/support/receiver.ts';
+import { freshTick, makeTickDirectory, tick } from './ticking.ts';
 
 /** Every series of a body, with its value. */
 function seriesOf(body: Buffer | undefined): ReadonlyMap<string, number> {
@@ -50,7 +50,7 @@ describe('a Pushgateway', () => {
 
   test('receives a POST from a failed tick, which keeps the earlier schedule metrics', async () => {
     const { url, received } = await startReceiver();
-    const cwd = await world({ 'state/foreign': 'of somebody else' });
+    const cwd = await makeTickDirectory({ 'state/foreign': 'of somebody else' });
     const { code } = await tick(cwd, ['--pushgateway', url]);
     expect(code).toBe(1);
     expect(received.map(({ method }) => method)).toEqual(['POST']);
@@ -82,7 +82,7 @@ describe('a Pushgateway', () => {
     );
   });
 
-  const FAULTS: readonly (readonly [Manner, string])[] = [
+  const FAULTS: readonly (readonly [ReceiverBehaviour, string])[] = [
     [
       { status: 500, text: 'pushed metrics are invalid: token=abc\n' },
       'the response was 500: pushed metrics are invalid: token=(masked 1)',

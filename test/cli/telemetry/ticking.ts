@@ -1,10 +1,10 @@
 import { cronJob, list, policy } from '#test/support/manifests.ts';
-import { type CliResult, type CliWorld, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const DUE = { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } };
 export const NOW = '2026-06-10T03:00:10Z';
-export const WHEN = ['--now', NOW];
+export const NOW_FLAG = ['--now', NOW];
 
 /** Four schedules: one that fires, one that waits, one that has expired and one that is invalid. */
 const MANIFESTS = list(
@@ -18,15 +18,15 @@ const MANIFESTS = list(
 );
 
 /** Creates a temporary directory with the manifests in `in`. */
-export function world(files: Readonly<Record<string, string>> = {}): Promise<string> {
+export function makeTickDirectory(files: Readonly<Record<string, string>> = {}): Promise<string> {
   return temporaryFolder({ 'in/a.json': MANIFESTS, ...files });
 }
 
-export function tick(cwd: string, more: readonly string[] = [], io: CliWorld = {}): Promise<CliResult> {
-  return runMinutehand(['reconcile', '-f', 'in', '--state', 'state', ...WHEN, ...more], { cwd, ...io });
+export function tick(cwd: string, more: readonly string[] = [], io: CliOverrides = {}): Promise<CliResult> {
+  return runMinutehand(['reconcile', '-f', 'in', '--state', 'state', ...NOW_FLAG, ...more], { cwd, ...io });
 }
 
 /** Runs a tick in a new temporary directory. */
-export async function freshTick(more: readonly string[] = [], io: CliWorld = {}): Promise<CliResult> {
-  return tick(await world(), more, io);
+export async function freshTick(more: readonly string[] = [], io: CliOverrides = {}): Promise<CliResult> {
+  return tick(await makeTickDirectory(), more, io);
 }

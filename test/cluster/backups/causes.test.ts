@@ -7,7 +7,7 @@ import { needsKubernetes, SINCE } from '#test/cluster/support/server-version.ts'
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { create, patchStatus, read } from '#test/cluster/world/api.ts';
-import { isWrite, lineOf, sentTo } from '#test/cluster/world/sent.ts';
+import { isWrite, lineOf, requestsSentTo } from '#test/cluster/world/sent.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const NO_SECRET = 'CreateContainerConfigError: secret "orders-backup" not found';
@@ -24,7 +24,7 @@ const explain = async (name: string, kubeconfig?: string) =>
 
 /** A minute passes. Returns the tick's writes to objects other than events, and its lists of causes. */
 async function tick() {
-  const sent = sentTo(site.server);
+  const sent = requestsSentTo(site.server);
   await sent.next();
   site.now = Math.max(site.now, Math.ceil(Date.now() / 1000)) + 60;
   await site.minutehand('reconcile', site.account);

@@ -1,7 +1,7 @@
 import { BACKUP_CLASS, PLAN } from '#api/backups/resources.ts';
 import { endJobs } from '#test/cluster/built-in/end-pods.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
+import { MERGE, mustRequest, pathOf, remove } from '#test/cluster/world/api.ts';
 import type { Write } from '#test/cluster/world/command-line.ts';
 import { backupJobs, jobs, minutehand, PLAN_NAME, restoreJobs, type Tenant, tick } from './world.ts';
 
@@ -49,7 +49,7 @@ export async function restore(tenant: Tenant, backup: string): Promise<readonly 
 /** Replaces the strategies of a class with this entry. */
 export async function editClass({ server }: Tenant, name: string, strategy: object): Promise<void> {
   const where = { type: BACKUP_CLASS, namespace: '', name };
-  await must(server, 'PATCH', pathOf(where), { spec: { strategies: [strategy] } }, MERGE);
+  await mustRequest(server, 'PATCH', pathOf(where), { spec: { strategies: [strategy] } }, MERGE);
 }
 
 export async function deletePlan(tenant: Tenant): Promise<void> {
@@ -84,7 +84,7 @@ const MOST_TICKS = 40;
  * Runs ticks that are each killed after one write until nothing is left, and returns the writes. A tick that only
  * repeats the previous write is allowed one more.
  */
-export async function creep(tenant: Tenant): Promise<readonly string[]> {
+export async function tickOneWriteAtATime(tenant: Tenant): Promise<readonly string[]> {
   const lines: string[] = [];
   let most = 1;
   for (let count = 0; count < MOST_TICKS; count += 1) {

@@ -11,7 +11,7 @@ import { type ApiServer, startApiServer } from '#test/cluster/support/api-server
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { patchStatus } from '#test/cluster/world/api.ts';
-import { runHere } from '#test/cluster/world/command-line.ts';
+import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { runJobs } from './kubelet.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { EXAMPLES, installSite, SERVER_OPTIONS, type Site, SLOT } from './site.ts';
@@ -214,7 +214,7 @@ function defineStorageTest(): void {
     const now = formatInstant(instant(site.now));
     const inStage = async (line: string) => {
       const flags = `-n stage --now ${now} --kubeconfig ${server.kubeconfig} --config ${server.folder}/config.yaml`;
-      const { code, stdout, stderr } = await runHere(`${line} ${flags}`.split(' '));
+      const { code, stdout, stderr } = await runInProcess(`${line} ${flags}`.split(' '));
       expect(code, stdout + stderr).toBe(0);
     };
     await site.kubectl('create namespace stage');

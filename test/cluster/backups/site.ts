@@ -10,8 +10,8 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
-import { listAll, must } from '#test/cluster/world/api.ts';
-import { runHere } from '#test/cluster/world/command-line.ts';
+import { listAll, mustRequest } from '#test/cluster/world/api.ts';
+import { runInProcess } from '#test/cluster/world/command-line.ts';
 import type { Claims, PodSpec } from './container.ts';
 import { type Images, runJobs, type Secrets } from './kubelet.ts';
 
@@ -37,11 +37,11 @@ export async function installSite(
   const list = async (type: ResourceType) => (await listAll(server, type, 'shop')) as unknown as KubeObject[];
   await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
   await areServed(server);
-  await must(server, 'POST', '/api/v1/namespaces', {
+  await mustRequest(server, 'POST', '/api/v1/namespaces', {
     metadata: { name: 'shop', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
   });
   for (const name of ['default', 'minutehand-reconcile'])
-    await must(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
+    await mustRequest(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
   await mustKubectl(server, ['apply', '-f', EXAMPLES]);
   for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
     await kubectl(
@@ -90,9 +90,9 @@ export async function installSite(
     points: async () => (await list(BACKUP)).map(restorePointOf),
 
     /** Runs a command that may fail. */
-    run(line: string, kubeconfig = server.kubeconfig): ReturnType<typeof runHere> {
+    run(line: string, kubeconfig = server.kubeconfig): ReturnType<typeof runInProcess> {
       const clock = line.startsWith('adopt') ? [] : ['--now', formatInstant(instant(++site.now))];
-      return runHere([
+      return runInProcess([
         ...line.split(' '),
         '--kubeconfig',
         kubeconfig,

@@ -9,7 +9,7 @@ import { ENDS_LABEL } from '#test/cluster/built-in/job-template.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { ApiBody } from '#test/cluster/support/request.ts';
 import { create, createNamespace, listAll, read } from '#test/cluster/world/api.ts';
-import { type BeforeWrite, runHere, tickAt } from '#test/cluster/world/command-line.ts';
+import { type BeforeWrite, runInProcess, tickAt } from '#test/cluster/world/command-line.ts';
 import { type Definition, install } from '#test/cluster/world/definitions.ts';
 
 export const PLAN_NAME = 'sessions-redis';
@@ -53,7 +53,10 @@ function configOf({ folder }: ApiServer): string {
 }
 
 /** Installs the CRDs, and one class and strategy each for pods that succeed and pods that fail. */
-export async function furnish(server: ApiServer, definitions: readonly Definition[]): Promise<void> {
+export async function installBackupFixtures(
+  server: ApiServer,
+  definitions: readonly Definition[],
+): Promise<void> {
   await writeFile(configOf(server), 'jobDriver: manage\n');
   await install(server, [...definitions, REDIS_DEFINITION]);
   for (const ends of ['Succeeded', 'Failed']) {
@@ -105,7 +108,7 @@ export interface Tenant {
   readonly now: Instant;
 }
 
-export async function moveIn(server: ApiServer, namespace: string, ends: string): Promise<Tenant> {
+export async function createTenant(server: ApiServer, namespace: string, ends: string): Promise<Tenant> {
   await createNamespace(server, namespace);
   await create(server, REDIS, {
     apiVersion: 'apps.cozystack.io/v1alpha1',
@@ -129,22 +132,22 @@ export async function moveIn(server: ApiServer, namespace: string, ends: string)
 
 /** Runs one tick in the tenant's namespace. */
 export function tick({ server, namespace, now }: Tenant, before?: BeforeWrite) {
-  return runHere(tickAt(server.kubeconfig, now, '-n', namespace, '--config', configOf(server)), before);
+  return runInProcess(tickAt(server.kubeconfig, now, '-n', namespace, '--config', configOf(server)), before);
 }
 
 export function minutehand({ server, namespace, now }: Tenant, ...argv: readonly string[]) {
   const where = ['--kubeconfig', server.kubeconfig, '-n', namespace, '--config', configOf(server)];
-  return runHere([...argv, ...where, '--now', formatInstant(now)]);
+  return runInProcess([...argv, ...where, '--now', formatInstant(now)]);
 }
 
-export interface Told {
+export interface ObjectSummary {
   readonly name: string;
   readonly status: Readonly<Record<string, unknown>>;
   readonly spec: Readonly<Record<string, unknown>>;
   readonly object: ApiBody;
 }
 
-async function all({ server, namespace }: Tenant, type: ResourceType): Promise<readonly Told[]> {
+async function all({ server, namespace }: Tenant, type: ResourceType): Promise<readonly ObjectSummary[]> {
   const objects = await listAll(server, type, namespace);
   return objects.map((object) => ({
     name: object.metadata?.name ?? '',

@@ -3,12 +3,12 @@ import { JOB } from '#api/resources.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
-import { MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
-import { APART, LOST_BY_ESTIMATE, NAMESPACE, WITHIN_THE_GRACE } from './cron-jobs.ts';
+import { MERGE, mustRequest, pathOf, remove } from '#test/cluster/world/api.ts';
+import { DIVERGENT_NAMESPACE, LOST_BY_ESTIMATE, NAMESPACE, WITHIN_THE_GRACE } from './cron-jobs.ts';
 import { endJobs } from './end-pods.ts';
 import { type Job, listJobs, type Start, startOf } from './jobs.ts';
-import { foretoldStarts, plan, reconcile, startsOf, type Tick } from './minutehand.ts';
-import { minuteAfter, now, type Sides, settled, sleepUntil } from './minutes.ts';
+import { forecastStarts, plan, reconcile, startsOf, type Tick } from './minutehand.ts';
+import { minuteAfter, now, type ServerPair, sleepUntil, stableVersions } from './minutes.ts';
 import { CRON_JOB_CONTROLLER } from './worlds.ts';
 
 /** Seconds needed before the next slot to plan, start the controller and let it finish one pass. */
@@ -20,7 +20,7 @@ export const DELETED = 'forbid-suspended-job';
 export const RESUMED = 'suspended';
 export const RESCHEDULED = 'later';
 
-export interface ComeBack {
+export interface RestartResult {
   /** The first slot that was not due yet, in seconds since the epoch. */
   readonly next: number;
   readonly plan: ChangeSetDocument;
@@ -33,7 +33,7 @@ export interface ComeBack {
 }
 
 async function change(server: ApiServer, namespace: string, name: string, spec: object): Promise<void> {
-  await must(server, 'PATCH', pathOf({ type: CRON_JOB, namespace, name }), { spec }, MERGE);
+  await mustRequest(server, 'PATCH', pathOf({ type: CRON_JOB, namespace, name }), { spec }, MERGE);
 }
 
 function isOf(cronJob: string): (job: Job) => boolean {
@@ -49,8 +49,8 @@ async function meanwhile(server: ApiServer): Promise<void> {
   await change(server, NAMESPACE, RESUMED, { suspend: false });
   await change(server, NAMESPACE, RESCHEDULED, { schedule: '* * * * *' });
   for (const name of [LOST_BY_ESTIMATE, WITHIN_THE_GRACE])
-    await change(server, APART, name, { suspend: false });
-  await settled(server);
+    await change(server, DIVERGENT_NAMESPACE, name, { suspend: false });
+  await stableVersions(server);
 }
 
 /** Waits until the forecast number of Jobs exists, or for 25 seconds. */
@@ -58,7 +58,7 @@ async function awaitJobs(server: ApiServer, known: ReadonlySet<string>, count: n
   for (const end = now() + 25; now() < end; await sleep(200)) {
     if ((await newJobs(server, known)).length >= count) break;
   }
-  await settled(server);
+  await stableVersions(server);
 }
 
 async function newJobs(server: ApiServer, known: ReadonlySet<string>): Promise<readonly Job[]> {
@@ -66,13 +66,13 @@ async function newJobs(server: ApiServer, known: ReadonlySet<string>): Promise<r
 }
 
 /** Forecasts the due Jobs, restarts the controller, and then runs a tick on the other server. */
-export async function comeBack({ theirs, ours, config }: Sides): Promise<ComeBack> {
+export async function restartController({ theirs, ours, config }: ServerPair): Promise<RestartResult> {
   await Promise.all([theirs, ours].map(meanwhile));
   const next = minuteAfter(ROOM);
   await sleepUntil(next - 60 + 2);
   const known = new Set((await listJobs(theirs, NAMESPACE)).map(({ metadata }) => metadata.uid));
   const foretold = await plan(theirs.kubeconfig);
-  const starts = foretoldStarts(foretold, NAMESPACE);
+  const starts = forecastStarts(foretold, NAMESPACE);
   const controller = await theirs.controllerManager(CRON_JOB_CONTROLLER);
   const [tick] = await Promise.all([
     reconcile(ours.kubeconfig, '--config', config),
@@ -86,6 +86,9 @@ export async function comeBack({ theirs, ours, config }: Sides): Promise<ComeBac
     theirs: (await newJobs(theirs, known)).map(startOf),
     tick,
     ours: startsOf(tick, NAMESPACE),
-    apart: { theirs: await listJobs(theirs, APART), ours: await listJobs(ours, APART) },
+    apart: {
+      theirs: await listJobs(theirs, DIVERGENT_NAMESPACE),
+      ours: await listJobs(ours, DIVERGENT_NAMESPACE),
+    },
   };
 }

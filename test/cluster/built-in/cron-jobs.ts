@@ -8,7 +8,7 @@ import { FULL_TEMPLATE, jobTemplate } from './job-template.ts';
 /** The namespace of the 30 CronJobs that both schedulers must treat alike. */
 export const NAMESPACE = 'beside';
 /** The namespace of the CronJobs for which the two schedulers are known to differ. */
-export const APART = 'apart';
+export const DIVERGENT_NAMESPACE = 'apart';
 
 /** This CronJob has a manually created Job running. */
 export const WITH_MANUAL_JOB = 'forbid-beside-manual';
@@ -114,11 +114,11 @@ export const WITHIN_THE_GRACE = 'deadline-within-the-grace';
  * the other CronJob is past its deadline, but within the tick's grace period. `lastSlot` is the last observed
  * slot.
  */
-export function cronJobsApart(first: number, lastSlot: number): readonly CreateBody[] {
+export function divergentCronJobs(first: number, lastSlot: number): readonly CreateBody[] {
   const [one, two, end] = [first, first + 60, lastSlot].map((slot) => civilTime(slot).minute);
   return [
-    cronJob(APART, LOST_BY_ESTIMATE, { schedule: `${one},${two} * * * *`, suspend: true }),
-    cronJob(APART, WITHIN_THE_GRACE, {
+    cronJob(DIVERGENT_NAMESPACE, LOST_BY_ESTIMATE, { schedule: `${one},${two} * * * *`, suspend: true }),
+    cronJob(DIVERGENT_NAMESPACE, WITHIN_THE_GRACE, {
       schedule: `${end} * * * *`,
       startingDeadlineSeconds: 30,
       suspend: true,

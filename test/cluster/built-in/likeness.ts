@@ -7,7 +7,7 @@ const OURS = [SLOT_ANNOTATION, OWNER_UID_ANNOTATION];
  * Normalizes a Job for comparison. Drops server-assigned fields and Minutehand's two annotations, and replaces
  * uids with placeholders.
  */
-export function likenessOf(job: Job): unknown {
+export function comparableJob(job: Job): unknown {
   const { name, namespace, labels, annotations = {}, ownerReferences, uid } = job.metadata;
   const kept = Object.entries(annotations).filter(([key]) => !OURS.includes(key));
   const likeness = {
@@ -21,7 +21,7 @@ export function likenessOf(job: Job): unknown {
 }
 
 /** Normalizes a CronJob status for comparison. Wall-clock times are reduced to whether they are set. */
-export function statusLikeness({ metadata, status }: CronJob): unknown {
+export function comparableStatus({ metadata, status }: CronJob): unknown {
   const { active = [], lastScheduleTime, lastSuccessfulTime } = status;
   return {
     name: metadata.name,

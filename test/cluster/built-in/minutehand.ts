@@ -37,7 +37,7 @@ export function schedulesIn(changeSet: ChangeSetDocument, namespace: string): re
 }
 
 /** The Jobs that the built-in controller is forecast to start. */
-export function foretoldStarts(changeSet: ChangeSetDocument, namespace: string): readonly Start[] {
+export function forecastStarts(changeSet: ChangeSetDocument, namespace: string): readonly Start[] {
   return schedulesIn(changeSet, namespace).flatMap(({ name, verdict: { foreseen } }) => {
     if (foreseen?.code !== 'fired' || foreseen.slot === undefined) return [];
     const { slot, runs = [] } = foreseen;
@@ -64,6 +64,6 @@ export function startsOf({ changeSet, applied }: Tick, namespace: string): reado
 }
 
 /** The forecast verdict code of one CronJob. */
-export function foreseenOf(changeSet: ChangeSetDocument, cronJob: string): string | undefined {
+export function forecastCodeOf(changeSet: ChangeSetDocument, cronJob: string): string | undefined {
   return changeSet.schedules.find(({ name }) => name === cronJob)?.verdict.foreseen?.code;
 }

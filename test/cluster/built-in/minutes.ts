@@ -5,7 +5,7 @@ import { until } from '#test/cluster/support/until.ts';
 import { NAMESPACE, SHORT_DEADLINE } from './cron-jobs.ts';
 import { endJobs, isDueBy } from './end-pods.ts';
 import { type Job, listCronJobs, listJobs, slotOf, slotText } from './jobs.ts';
-import { foretoldStarts, plan, reconcile, type Tick } from './minutehand.ts';
+import { forecastStarts, plan, reconcile, type Tick } from './minutehand.ts';
 
 /** The plan's clock is set this many seconds after the slot that it forecasts. */
 const LEAD = 3;
@@ -19,7 +19,7 @@ const DELAY = 20;
 /** The maximum number of extra minutes to observe on a slow machine. */
 const SPARE = 4;
 
-export interface Sides {
+export interface ServerPair {
   /** The server on which the built-in CronJob controller runs. */
   readonly theirs: ApiServer;
   /** The server on which Minutehand runs the CronJobs. */
@@ -65,7 +65,7 @@ async function versions(server: ApiServer): Promise<readonly string[]> {
 }
 
 /** Returns the object versions once they have not changed for a second. */
-export async function settled(server: ApiServer): Promise<readonly string[]> {
+export async function stableVersions(server: ApiServer): Promise<readonly string[]> {
   let last = await versions(server);
   return until('the controllers have come to rest', async () => {
     await sleep(1000);
@@ -96,14 +96,14 @@ async function awaitJobs(server: ApiServer, names: readonly string[], upTo: numb
   }
 }
 
-interface Watching extends Sides {
+interface Watching extends ServerPair {
   readonly theirNew: () => Promise<readonly Job[]>;
   readonly ourNew: () => Promise<readonly Job[]>;
 }
 
 /** Runs a tick on the controller's server, at a time when the next slot is due. */
 async function idleBeside(server: ApiServer, slot: number): Promise<Minute['idle']> {
-  const before = await settled(server);
+  const before = await stableVersions(server);
   const tick = await reconcile(server.kubeconfig, '--now', slotText(slot + 60 + LEAD));
   return { tick, before, after: await versions(server) };
 }
@@ -115,7 +115,7 @@ async function watchMinute(slot: number, watching: Watching): Promise<Minute> {
   const foretold = await plan(theirs.kubeconfig, '--now', slotText(slot + LEAD));
   const isForetold = now() < slot;
   await sleepUntil(slot + 1);
-  const names = foretoldStarts(foretold, NAMESPACE).map(({ job }) => job);
+  const names = forecastStarts(foretold, NAMESPACE).map(({ job }) => job);
   const [tick] = await Promise.all([
     reconcile(ours.kubeconfig, '--config', config),
     awaitJobs(theirs, names, slot + DELAY),
@@ -132,7 +132,11 @@ async function watchMinute(slot: number, watching: Watching): Promise<Minute> {
 }
 
 /** Observes consecutive minutes until `count` of them were forecast in time, or the spare minutes are used up. */
-export async function watchMinutes(sides: Sides, first: number, count: number): Promise<readonly Minute[]> {
+export async function watchMinutes(
+  sides: ServerPair,
+  first: number,
+  count: number,
+): Promise<readonly Minute[]> {
   const watching = { ...sides, theirNew: newJobs(sides.theirs), ourNew: newJobs(sides.ours) };
   const minutes: Minute[] = [];
   for (let slot = first; ; slot += 60) {

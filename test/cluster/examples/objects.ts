@@ -3,7 +3,7 @@ import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
-import { MERGE, must, pathOf } from '#test/cluster/world/api.ts';
+import { MERGE, mustRequest, pathOf } from '#test/cluster/world/api.ts';
 import { mustKubectl } from './must-kubectl.ts';
 
 /** An object as kubectl prints it. */
@@ -59,8 +59,8 @@ export async function clear(server: ApiServer, namespace: string): Promise<void>
     if (type === undefined) throw new Error(`no resource for ${kind}`);
     const path = pathOf({ type, namespace: metadata.namespace ?? '', name: metadata.name });
     if (metadata.finalizers !== undefined) {
-      await must(server, 'PATCH', path, { metadata: { finalizers: null } }, MERGE);
+      await mustRequest(server, 'PATCH', path, { metadata: { finalizers: null } }, MERGE);
     }
-    await must(server, 'DELETE', path, { propagationPolicy: 'Background' });
+    await mustRequest(server, 'DELETE', path, { propagationPolicy: 'Background' });
   }
 }

@@ -2,7 +2,7 @@ import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
-import { APPLY, must } from '#test/cluster/world/api.ts';
+import { APPLY, mustRequest } from '#test/cluster/world/api.ts';
 import type { ClusterObject } from '#test/system/examples/cluster-files.ts';
 import { mustKubectl } from './must-kubectl.ts';
 
@@ -142,7 +142,7 @@ async function applyOwnersFirst(
  * Applies manifests with kubectl, and returns them with the uids that the server assigned. Schedule statuses are
  * written with Minutehand's field manager, and run statuses with the operator's.
  */
-export async function plant(
+export async function applyExample(
   server: ApiServer,
   objects: readonly ClusterObject[],
 ): Promise<readonly ClusterObject[]> {
@@ -154,7 +154,13 @@ export async function plant(
   ] as const) {
     // An older kubectl cannot apply a subresource.
     for (const object of owned)
-      await must(server, 'PATCH', `${statusPath(object)}?fieldManager=${manager}`, statusOf(object), APPLY);
+      await mustRequest(
+        server,
+        'PATCH',
+        `${statusPath(object)}?fieldManager=${manager}`,
+        statusOf(object),
+        APPLY,
+      );
   }
   return planted;
 }

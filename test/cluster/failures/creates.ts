@@ -2,11 +2,16 @@ import { JOB } from '#api/resources.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
-import { must, patchMetadata, pathOf, remove } from '#test/cluster/world/api.ts';
+import { mustRequest, patchMetadata, pathOf, remove } from '#test/cluster/world/api.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
-import { createProbe, exhaust, refuse, terminate } from '#test/cluster/world/obstacles.ts';
+import {
+  createProbe,
+  denyByPolicy,
+  exhaustQuota,
+  terminateNamespace,
+} from '#test/cluster/world/obstacles.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
-import { refuseByWebhook } from '#test/cluster/world/webhook.ts';
+import { denyByWebhook } from '#test/cluster/world/webhook.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { defragProbe, type FailureCase, FIRST, SECOND } from './case.ts';
 import { stampOf } from './stamp.ts';
@@ -28,7 +33,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     objects: [[CRON_JOB, cronJob('quota-jobs/rotate', { spec: { schedule: DAILY } })]],
     putUp: (server) => {
       const probe = createProbe(JOB, 'quota-jobs', 'probe', TEMPLATE['spec'] as object);
-      return exhaust(server, { namespace: 'quota-jobs', type: JOB, probe });
+      return exhaustQuota(server, { namespace: 'quota-jobs', type: JOB, probe });
     },
     failure: [
       `create of Job rotate-${SECOND / 60}: jobs.batch "rotate-${SECOND / 60}" is forbidden: exceeded quota: few, requested: count/jobs.batch=1`,
@@ -43,7 +48,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     namespace: 'quota-runs',
     objects: [[POLICY, defragPolicy('quota-runs/defrag', { spec: { schedule: DAILY, historyLimit: 0 } })]],
     putUp: (server) =>
-      exhaust(server, { namespace: 'quota-runs', type: DEFRAG, probe: defragProbe('quota-runs') }),
+      exhaustQuota(server, { namespace: 'quota-runs', type: DEFRAG, probe: defragProbe('quota-runs') }),
     failure: [
       `create of EtcdDefrag ${DEFRAG_RUN}: etcddefrags.etcd-operator.cozystack.io "${DEFRAG_RUN}" is forbidden: exceeded quota: few`,
       `EtcdDefrag quota-runs/${DEFRAG_RUN}`,
@@ -57,7 +62,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     namespace: 'refused-create',
     objects: [[POLICY, defragPolicy('refused-create/defrag', { spec: { schedule: DAILY } })]],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-create',
         type: DEFRAG,
         operation: 'CREATE',
@@ -74,7 +79,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
     namespace: 'webhook',
     objects: [[POLICY, defragPolicy('webhook/defrag', { spec: { schedule: DAILY } })]],
     putUp: (server) =>
-      refuseByWebhook(server, {
+      denyByWebhook(server, {
         namespace: 'webhook',
         type: DEFRAG,
         message: 'ask the database team',
@@ -97,7 +102,7 @@ export const CREATE_CASES: readonly FailureCase[] = [
       ],
     ],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-target',
         type: SNAPSHOT,
         operation: 'CREATE',
@@ -127,12 +132,12 @@ export const CREATE_CASES: readonly FailureCase[] = [
     ],
     putUp: async (server) => {
       const policy = { type: POLICY, namespace: 'leaving', name: 'defrag' };
-      const terminating = await terminate(server, 'leaving', defragProbe('leaving'));
+      const terminating = await terminateNamespace(server, 'leaving', defragProbe('leaving'));
       return {
         remove: async () => {
           await patchMetadata(server, policy, { finalizers: null });
           await remove(server, policy);
-          await must(
+          await mustRequest(
             server,
             'DELETE',
             pathOf({ type: DEFRAG, namespace: 'leaving', name: `defrag-${FIRST}` }),

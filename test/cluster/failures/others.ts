@@ -5,9 +5,9 @@ import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
-import { create, patchMetadata, pathOf, remove, type Whereabouts } from '#test/cluster/world/api.ts';
+import { create, type ObjectLocation, patchMetadata, pathOf, remove } from '#test/cluster/world/api.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
-import { type Obstacle, refuse } from '#test/cluster/world/obstacles.ts';
+import { denyByPolicy, type Obstacle } from '#test/cluster/world/obstacles.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
 import { type FailureCase, FIRST, SECOND } from './case.ts';
 import { stampOf } from './stamp.ts';
@@ -23,7 +23,7 @@ const REPLACE = { schedule: DAILY, concurrencyPolicy: 'Replace' };
 const NO_HISTORY = { spec: { schedule: DAILY, historyLimit: 0 } };
 
 /** Adds a finalizer that no controller removes. */
-async function hold(server: Endpoint, where: Whereabouts): Promise<Obstacle> {
+async function hold(server: Endpoint, where: ObjectLocation): Promise<Obstacle> {
   await patchMetadata(server, where, { finalizers: ['example.com/hold'] });
   return {
     remove: async () => {
@@ -39,7 +39,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     namespace: 'refused-victim',
     objects: [[CRON_JOB, cronJob('refused-victim/rotate', { spec: REPLACE })]],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-victim',
         type: JOB,
         operation: 'DELETE',
@@ -62,7 +62,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
       [SCHEDULE, snapshotSchedule('refused-mark/nightly', { cron: DAILY, concurrencyPolicy: 'Replace' })],
     ],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-mark',
         type: SNAPSHOT,
         operation: 'UPDATE',
@@ -88,7 +88,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     namespace: 'refused-history',
     objects: [[POLICY, defragPolicy('refused-history/defrag', NO_HISTORY)]],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-history',
         type: DEFRAG,
         operation: 'DELETE',
@@ -108,7 +108,7 @@ export const OTHER_CASES: readonly FailureCase[] = [
     namespace: 'refused-status',
     objects: [[POLICY, defragPolicy('refused-status/defrag', NO_HISTORY)]],
     putUp: (server) =>
-      refuse(server, {
+      denyByPolicy(server, {
         namespace: 'refused-status',
         type: POLICY,
         subresource: 'status',

@@ -2,7 +2,15 @@ import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/ob
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
-import { APPLY, type CreateBody, create, MERGE, must, pathOf, remove } from '#test/cluster/world/api.ts';
+import {
+  APPLY,
+  type CreateBody,
+  create,
+  MERGE,
+  mustRequest,
+  pathOf,
+  remove,
+} from '#test/cluster/world/api.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
 
@@ -55,16 +63,16 @@ async function writeStatus(server: Endpoint, object: KubeObject, namespace: stri
   const { name, managedFields = [] } = metadata;
   const path = pathOf({ type: typeOf(object), namespace, name }, 'status');
   if (managedFields.length === 0) {
-    await must(server, 'PATCH', `${path}?fieldManager=operator`, { status }, MERGE);
+    await mustRequest(server, 'PATCH', `${path}?fieldManager=operator`, { status }, MERGE);
   }
   for (const entry of managedFields) {
     const owned = Object.entries(status).filter(([field]) => fieldsOf(entry).includes(field));
     const part = { status: Object.fromEntries(owned) };
     const url = `${path}?fieldManager=${entry.manager ?? ''}`;
     if (entry.operation === 'Apply') {
-      await must(server, 'PATCH', url, { apiVersion, kind, metadata: { name }, ...part }, APPLY);
+      await mustRequest(server, 'PATCH', url, { apiVersion, kind, metadata: { name }, ...part }, APPLY);
     } else {
-      await must(server, 'PATCH', url, part, MERGE);
+      await mustRequest(server, 'PATCH', url, part, MERGE);
     }
   }
 }
@@ -92,7 +100,7 @@ async function createAll(server: Endpoint, objects: readonly KubeObject[], names
 }
 
 /** Creates a scenario's objects in a namespace, replacing its uids with those that the server assigns. */
-export async function plant(
+export async function createScenarioObjects(
   server: Endpoint,
   objects: readonly KubeObject[],
   namespace: string,

@@ -4,22 +4,22 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type ClusterStore, openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import type { Scene } from '#test/store/cluster/fault-matrix/scene.ts';
-import type { Disturbance } from '#test/store/cluster/fault-matrix/stage.ts';
+import type { ScenarioTick } from '#test/store/cluster/fault-matrix/scene.ts';
+import type { FaultOptions } from '#test/store/cluster/fault-matrix/stage.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
 import { decide } from '#test/system/scenarios/support/run-scenario.ts';
 import { readAll } from '#test/system/scenarios/support/scenario-store.ts';
 import { type Outcome, objectsIn, outcomeOf } from './outcome.ts';
-import { plant } from './plant.ts';
+import { createScenarioObjects } from './plant.ts';
 
 /** A real server behind a fault-injecting proxy. Each test run gets its own namespace. */
-export interface Stage {
+export interface ProxiedServer {
   readonly server: ApiServer;
   readonly proxy: FaultProxy;
   readonly nextNamespace: () => string;
 }
 
-export async function openStage(server: ApiServer): Promise<Stage> {
+export async function openProxiedServer(server: ApiServer): Promise<ProxiedServer> {
   const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca } });
   let plays = 0;
   return {
@@ -34,9 +34,9 @@ export async function openStage(server: ApiServer): Promise<Stage> {
 
 /** Opens a store for one namespace through the proxy. A fake clock makes retry delays instant. */
 function open(
-  { server, proxy }: Stage,
+  { server, proxy }: ProxiedServer,
   namespace: string,
-  options: Omit<Disturbance, 'rules'>,
+  options: Omit<FaultOptions, 'rules'>,
 ): ClusterStore {
   let passed = 0;
   return openClusterStore({
@@ -56,25 +56,25 @@ function open(
 }
 
 /** A scenario whose objects exist on the server. */
-export interface Play {
-  readonly scene: Scene;
+export interface InstalledScenario {
+  readonly scene: ScenarioTick;
   readonly namespace: string;
   readonly before: readonly KubeObject[];
 }
 
-export async function setScene(stage: Stage, scene: Scene): Promise<Play> {
+export async function installScenario(stage: ProxiedServer, scene: ScenarioTick): Promise<InstalledScenario> {
   const namespace = stage.nextNamespace();
   await createNamespace(stage.server, namespace);
-  await plant(stage.server, scene.objects, namespace);
+  await createScenarioObjects(stage.server, scene.objects, namespace);
   stage.proxy.set([]);
   return { scene, namespace, before: await objectsIn(open(stage, namespace, {})) };
 }
 
 /** @returns whether the tick changed something */
-export async function playTick(
-  stage: Stage,
-  { scene: { tick }, namespace }: Play,
-  { rules, ...options }: Disturbance = { rules: [] },
+export async function runScenarioTick(
+  stage: ProxiedServer,
+  { scene: { tick }, namespace }: InstalledScenario,
+  { rules, ...options }: FaultOptions = { rules: [] },
 ): Promise<boolean> {
   stage.proxy.set(rules);
   const store = open(stage, namespace, options);
@@ -87,13 +87,13 @@ export async function playTick(
 const MOST_TICKS = 6;
 
 /** Runs fault-free ticks until nothing changes. Returns how many made changes, and the final state. */
-export async function settle(
-  stage: Stage,
-  play: Play,
+export async function tickUntilStable(
+  stage: ProxiedServer,
+  play: InstalledScenario,
 ): Promise<{ readonly ticks: number; readonly outcome: Outcome }> {
   const { namespace, before } = play;
   for (let ticks = 0; ticks < MOST_TICKS; ticks += 1) {
-    if (await playTick(stage, play)) continue;
+    if (await runScenarioTick(stage, play)) continue;
     const store = open(stage, namespace, {});
     const outcome = outcomeOf(namespace, before, await objectsIn(store));
     await store.close();

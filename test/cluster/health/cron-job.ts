@@ -112,7 +112,7 @@ export async function started(site: Site, options?: CronJobOptions): Promise<Run
 }
 
 /** Leaves the run unfinished, with its containers in these states. */
-export async function keep(site: Site, run: Run, states: States): Promise<Run> {
+export async function keepRunning(site: Site, run: Run, states: States): Promise<Run> {
   if (await report(site, run.pod, states))
     await untilJob(site, run.job, 'is ready', ({ status }) => status.ready);
   return run;
@@ -133,7 +133,7 @@ export async function end(site: Site, { job, pod }: Run, states: States, podStat
 
 /** The slot's run is unfinished. */
 export async function unfinished(site: Site, states: States, options?: CronJobOptions): Promise<Run> {
-  return keep(site, await started(site, options), states);
+  return keepRunning(site, await started(site, options), states);
 }
 
 /** The slot's run has finished. */

@@ -4,7 +4,7 @@ import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { finished } from './cron-job.ts';
 import { DONE, OOM_KILLED } from './kubelet.ts';
@@ -81,7 +81,10 @@ describeOnServer(
   () => {
     beforeAll(async () => {
       const server = await sharedServer();
-      await install(server, [...(await readDefinitions(OUR_DEFINITIONS)), ...(await operatorDefinitions())]);
+      await install(server, [
+        ...(await readDefinitions(BUNDLED_CRD_DIRECTORY)),
+        ...(await operatorDefinitions()),
+      ]);
       await mustKubectl(server, ['create', '-f', `${POLICIES}/rbac/read.yaml`]);
       await mustKubectl(server, ['create', '-f', '-'], {
         apiVersion: 'rbac.authorization.k8s.io/v1',

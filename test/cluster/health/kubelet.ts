@@ -1,5 +1,5 @@
 import { JOB, POD } from '#api/resources.ts';
-import { must } from '#test/cluster/world/api.ts';
+import { mustRequest } from '#test/cluster/world/api.ts';
 import { type Site, type Stored, secondsOf, stamp } from './site.ts';
 import { CORE_EVENT } from './types.ts';
 
@@ -107,7 +107,12 @@ function phaseOf({ spec }: Pod, states: States): string {
 export async function report(site: Site, pod: Pod, states: States, more: object = {}): Promise<boolean> {
   const { name, creationTimestamp: time } = pod.metadata;
   const binding = { metadata: { name }, target: { kind: 'Node', name: 'node-1' } };
-  await must(site.server, 'POST', `/api/v1/namespaces/${site.namespace}/pods/${name}/binding`, binding);
+  await mustRequest(
+    site.server,
+    'POST',
+    `/api/v1/namespaces/${site.namespace}/pods/${name}/binding`,
+    binding,
+  );
   const statusOf = (container: Container) => containerStatus(container, states[container.name], time);
   const containerStatuses = pod.spec.containers.map(statusOf);
   const ready = containerStatuses.every((status) => status.ready);

@@ -34,13 +34,19 @@ export async function operatorDefinitions(): Promise<readonly Definition[]> {
 }
 
 /** Writes a status as the kind's operator would have at that time. */
-export function operate(site: Site, at: number, type: ResourceType, name: string, status: object) {
+export function writeOperatorStatus(
+  site: Site,
+  at: number,
+  type: ResourceType,
+  name: string,
+  status: object,
+) {
   const subresource = hasStatusSubresource(type) ? 'status' : undefined;
   return site.patchAt(at, type, name, { status }, 'operator', subresource);
 }
 
 /** Creates an object at one time, and writes its status at the same time or a later one. */
-export async function plantObject(
+export async function createWithStatus(
   site: Site,
   type: ResourceType,
   { status, ...manifest }: Manifest & { readonly status: object },
@@ -48,7 +54,7 @@ export async function plantObject(
   updated = created,
 ): Promise<Stored> {
   const object = await site.createAt(created, type, manifest);
-  await operate(site, updated, type, object.metadata.name, status);
+  await writeOperatorStatus(site, updated, type, object.metadata.name, status);
   return object;
 }
 

@@ -6,7 +6,7 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { call } from '#test/cluster/support/etcd.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { listAll, MERGE, must } from '#test/cluster/world/api.ts';
+import { listAll, MERGE, mustRequest } from '#test/cluster/world/api.ts';
 
 const PATIENCE_MS = 180_000;
 const POLL_MS = 250;
@@ -84,7 +84,7 @@ export class Site {
   }
 
   private async send<T>(...request: [method: string, path: string, body?: unknown, type?: string]) {
-    return (await must(this.server, ...request)) as unknown as T;
+    return (await mustRequest(this.server, ...request)) as unknown as T;
   }
 
   create(type: ResourceType, manifest: Manifest, query: Record<string, string> = {}): Promise<Stored> {

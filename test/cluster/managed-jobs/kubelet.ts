@@ -15,10 +15,10 @@ interface LivePod {
 }
 
 /** A pod either exits with this code or keeps running. */
-export type SlotOutcome = { readonly exitCode: number } | 'runs';
+export type PodOutcome = { readonly exitCode: number } | 'runs';
 
 /** Chooses a pod's outcome from its Job's name and its index, if any. */
-export type Fates = (job: string, index: number | undefined) => SlotOutcome;
+export type PodOutcomes = (job: string, index: number | undefined) => PodOutcome;
 
 const NODE = 'made-up-node';
 
@@ -63,7 +63,7 @@ function running(): object {
 }
 
 /** Advances a pod by one step: bound, running, finished. A terminating pod is stopped and then removed. */
-async function move(server: Endpoint, namespace: string, pod: LivePod, fates: Fates): Promise<void> {
+async function move(server: Endpoint, namespace: string, pod: LivePod, fates: PodOutcomes): Promise<void> {
   const { name, labels = {}, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
   const status = (body: object) => send(server, 'PATCH', `${path}/status`, { status: body }, MERGE);
@@ -87,7 +87,7 @@ async function move(server: Endpoint, namespace: string, pod: LivePod, fates: Fa
 }
 
 /** Simulates the scheduler and kubelet by advancing every pod in the namespace by one step. */
-export async function movePods(server: Endpoint, namespace: string, fates: Fates): Promise<void> {
+export async function advancePods(server: Endpoint, namespace: string, fates: PodOutcomes): Promise<void> {
   const pods = (await listAll(server, POD, namespace)) as unknown as readonly LivePod[];
   for (const pod of pods) await move(server, namespace, pod, fates);
 }

@@ -25,7 +25,7 @@ function isEmpty(value: Json | undefined): boolean {
 }
 
 /** Normalizes a Job status for comparison. Ignores the values of times, and treats zero as absent. */
-export function statusLikeness(status: unknown): JsonObject {
+export function comparableStatus(status: unknown): JsonObject {
   const all = plain(JSON.parse(JSON.stringify(status ?? {})) as Json);
   if (!isObject(all)) return {};
   return Object.fromEntries(Object.entries(all).filter(([, value]) => !isEmpty(value)));

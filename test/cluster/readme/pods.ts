@@ -1,7 +1,7 @@
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { request } from '#test/cluster/support/request.ts';
-import { listAll, MERGE, must, read } from '#test/cluster/world/api.ts';
+import { listAll, MERGE, mustRequest, read } from '#test/cluster/world/api.ts';
 
 function core(kind: string, plural: string): ResourceType {
   const singular = kind.toLowerCase();
@@ -100,10 +100,10 @@ export async function forget(server: ApiServer, pod: Pod): Promise<void> {
 
 /** A node whose kubelet is asked for logs on this port of this machine. */
 export async function register(server: ApiServer, name: string, port: number): Promise<void> {
-  await must(server, 'POST', '/api/v1/nodes', { metadata: { name } });
+  await mustRequest(server, 'POST', '/api/v1/nodes', { metadata: { name } });
   const status = {
     addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
     daemonEndpoints: { kubeletEndpoint: { Port: port } },
   };
-  await must(server, 'PATCH', `/api/v1/nodes/${name}/status`, { status }, MERGE);
+  await mustRequest(server, 'PATCH', `/api/v1/nodes/${name}/status`, { status }, MERGE);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
-import { type Role, rightsOf, type Subject, untilAllowed } from './rights.ts';
+import { permissionsOf, type Role, type Subject, untilAllowed } from './rights.ts';
 
 /** An account that runs ticks. */
 export interface Account extends Subject {
@@ -12,7 +12,7 @@ export interface Account extends Subject {
   readonly config: string;
 }
 
-export interface AccountWish {
+export interface AccountOptions {
   readonly namespace: string;
   readonly name: string;
   readonly roles: readonly Role[];
@@ -39,7 +39,7 @@ export async function serviceAccount(
 /** Creates an account with the commands from `docs/reference/permissions.md`. */
 export async function makeAccount(
   server: ApiServer,
-  { namespace, name, roles }: AccountWish,
+  { namespace, name, roles }: AccountOptions,
 ): Promise<Account> {
   await createNamespace(server, namespace);
   await mustKubectl(server, ['create', 'serviceaccount', name, '-n', namespace]);
@@ -48,13 +48,13 @@ export async function makeAccount(
   for (const role of roles) {
     const flags = [`--clusterrole=${role}`, `--serviceaccount=${namespace}:${name}`];
     await mustKubectl(server, ['create', 'clusterrolebinding', `${namespace}.${role}`, ...flags]);
-    for (const right of rightsOf(role)) await untilAllowed(server, account, right);
+    for (const right of permissionsOf(role)) await untilAllowed(server, account, right);
   }
   return account;
 }
 
 /** The same name and role, without and with the role for CronJobs. */
-export interface Pair {
+export interface AccountPair {
   readonly plain: Account;
   readonly withCronJobs: Account;
 }
@@ -62,14 +62,14 @@ export interface Pair {
 export interface Accounts {
   readonly administrator: Account;
   readonly read: Account;
-  readonly plan: Pair;
-  readonly reconcile: Pair;
+  readonly plan: AccountPair;
+  readonly reconcile: AccountPair;
 }
 
 export async function makeAccounts(server: ApiServer): Promise<Accounts> {
   const make = (name: Role, ...more: readonly Role[]): Promise<Account> =>
     makeAccount(server, { namespace: [name, ...more].join('-'), name, roles: [name, ...more] });
-  const pair = async (name: Role): Promise<Pair> => ({
+  const pair = async (name: Role): Promise<AccountPair> => ({
     plain: await make(name),
     withCronJobs: await make(name, 'minutehand-cron-jobs'),
   });

@@ -1,5 +1,5 @@
 import type { BeforeWrite } from '#test/cluster/world/command-line.ts';
-import type { Place } from './place.ts';
+import type { TestNamespace } from './place.ts';
 import type { State } from './state.ts';
 
 /** One action of a tick, small enough to show which RBAC permissions it needs. */
@@ -10,9 +10,9 @@ export interface Behaviour {
   readonly managesCronJobs?: true;
   /** The permissions that it needs. Of the lists that every tick sends, names only the relevant ones. */
   readonly needs: readonly string[];
-  readonly plant: (place: Place) => Promise<void>;
+  readonly plant: (place: TestNamespace) => Promise<void>;
   /** A concurrent change between two writes of the tick. */
-  readonly meanwhile?: (place: Place) => BeforeWrite;
+  readonly meanwhile?: (place: TestNamespace) => BeforeWrite;
   readonly wants: State;
   /** The permissions for writes that are left to the next tick. Default: none. */
   readonly leaves?: readonly string[];

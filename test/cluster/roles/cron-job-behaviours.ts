@@ -12,21 +12,21 @@ import {
   createAll,
   editedMeanwhile,
   endRuns,
-  type Place,
   SECOND,
   startedMeanwhile,
+  type TestNamespace,
   THIRD,
   tickAfter,
   tickBefore,
 } from './place.ts';
-import { rightTo } from './rights.ts';
+import { permissionTo } from './rights.ts';
 
-const CREATE = [rightTo('create', JOB), rightTo('update', CRON_JOB, 'finalizers')];
-const STATUS = rightTo('patch', CRON_JOB, 'status');
-const TELL = rightTo('create', EVENT);
-const DELETE = rightTo('delete', JOB);
+const CREATE = [permissionTo('create', JOB), permissionTo('update', CRON_JOB, 'finalizers')];
+const STATUS = permissionTo('patch', CRON_JOB, 'status');
+const TELL = permissionTo('create', EVENT);
+const DELETE = permissionTo('delete', JOB);
 
-function plantCronJob(place: Place, spec: JsonObject = {}): Promise<void> {
+function plantCronJob(place: TestNamespace, spec: JsonObject = {}): Promise<void> {
   const { namespace } = place;
   return createAll(place, [
     [CRON_JOB, cronJob(`${namespace}/rotate`, { spec: { schedule: DAILY, ...spec } })],
@@ -62,7 +62,7 @@ const CREATED = 'SuccessfulCreate rotate';
 const MANAGED: readonly Behaviour[] = [
   {
     does: 'starts the Job of a CronJob',
-    needs: [...CREATE, STATUS, TELL, rightTo('list', CRON_JOB), rightTo('list', JOB)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('list', CRON_JOB), permissionTo('list', JOB)],
     plant: (place) => plantCronJob(place),
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [CREATED] },
   },
@@ -91,14 +91,14 @@ const MANAGED: readonly Behaviour[] = [
   },
   {
     does: 'finds the Job that a crashed tick did not record',
-    needs: [...CREATE, STATUS, rightTo('get', JOB)],
+    needs: [...CREATE, STATUS, permissionTo('get', JOB)],
     plant: (place) => plantCronJob(place),
     meanwhile: startedMeanwhile,
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [] },
   },
   {
     does: 'records the slot of a CronJob that was edited during the tick',
-    needs: [...CREATE, STATUS, TELL, rightTo('get', CRON_JOB)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('get', CRON_JOB)],
     plant: (place) => plantCronJob(place),
     meanwhile: (place) => editedMeanwhile(place, 'apply', CRON_JOB),
     // The status does not show that the active Job is unrecorded, so that is left to a sweep.
@@ -106,7 +106,7 @@ const MANAGED: readonly Behaviour[] = [
   },
   {
     does: 'reports only once that a running Job holds a CronJob',
-    needs: [TELL, rightTo('list', EVENT)],
+    needs: [TELL, permissionTo('list', EVENT)],
     plant: async (place) => {
       await plantCronJob(place, { concurrencyPolicy: 'Forbid' });
       await tickBefore(place, tickAfter(SECOND));
@@ -119,7 +119,7 @@ const MANAGED: readonly Behaviour[] = [
   },
   {
     does: 'makes a handed-over CronJob the controller of its Job after the status write',
-    needs: [...CREATE, STATUS, TELL, rightTo('get', CRON_JOB), rightTo('patch', JOB)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('get', CRON_JOB), permissionTo('patch', JOB)],
     plant: (place) => {
       const metadata = { annotations: { 'minutehand.dev/scheduler': 'minutehand' } };
       const spec = { schedule: DAILY, suspend: true, successfulJobsHistoryLimit: 0 };
@@ -132,7 +132,7 @@ const MANAGED: readonly Behaviour[] = [
 export const CRON_JOB_BEHAVIOURS: readonly Behaviour[] = [
   {
     does: 'forecasts the Job of an observed CronJob',
-    needs: [rightTo('list', CRON_JOB), rightTo('list', JOB)],
+    needs: [permissionTo('list', CRON_JOB), permissionTo('list', JOB)],
     plant: (place) => plantCronJob(place),
     wants: { runs: [], settled: ['rotate never'], told: [] },
   },

@@ -10,26 +10,26 @@ import {
   editedMeanwhile,
   endRuns,
   FIRST,
-  type Place,
   SECOND,
   startedMeanwhile,
+  type TestNamespace,
   THIRD,
   tickAfter,
   tickBefore,
 } from './place.ts';
-import { rightTo } from './rights.ts';
+import { permissionTo } from './rights.ts';
 
-const CREATE = [rightTo('create', DEFRAG), rightTo('update', POLICY, 'finalizers')];
-const STATUS = rightTo('patch', POLICY, 'status');
-const TELL = rightTo('create', EVENT);
-const DELETE = rightTo('delete', DEFRAG);
+const CREATE = [permissionTo('create', DEFRAG), permissionTo('update', POLICY, 'finalizers')];
+const STATUS = permissionTo('patch', POLICY, 'status');
+const TELL = permissionTo('create', EVENT);
+const DELETE = permissionTo('delete', DEFRAG);
 
-function policy({ namespace }: Place, name: string, spec = {}): readonly [typeof POLICY, CreateBody] {
+function policy({ namespace }: TestNamespace, name: string, spec = {}): readonly [typeof POLICY, CreateBody] {
   return [POLICY, defragPolicy(`${namespace}/${name}`, { spec: { schedule: DAILY, ...spec } })];
 }
 
 /** Runs these slots. Each run ends 30 seconds after its slot. */
-async function runNights(place: Place, slots: readonly (typeof FIRST)[]): Promise<void> {
+async function runNights(place: TestNamespace, slots: readonly (typeof FIRST)[]): Promise<void> {
   for (const slot of slots) {
     await tickBefore(place, tickAfter(slot));
     await endRuns(place, DEFRAG, ({ name }) =>
@@ -47,7 +47,7 @@ const SETTLED = [`nightly ${at(THIRD)}`];
 export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   {
     does: 'creates the run of an EtcdDefragPolicy',
-    needs: [...CREATE, STATUS, TELL, rightTo('list', POLICY), rightTo('list', DEFRAG)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('list', POLICY), permissionTo('list', DEFRAG)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     wants: { runs: [run(THIRD)], settled: SETTLED, told: ['StampedRun nightly'] },
   },
@@ -68,14 +68,14 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'finds the EtcdDefrag that a crashed tick did not record',
-    needs: [...CREATE, STATUS, rightTo('get', DEFRAG)],
+    needs: [...CREATE, STATUS, permissionTo('get', DEFRAG)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     meanwhile: startedMeanwhile,
     wants: { runs: [run(THIRD)], settled: SETTLED, told: [] },
   },
   {
     does: 'records the slot of an EtcdDefragPolicy that was edited during the tick',
-    needs: [...CREATE, STATUS, TELL, rightTo('get', POLICY)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('get', POLICY)],
     plant: (place) => createAll(place, [policy(place, 'nightly')]),
     meanwhile: (place) => editedMeanwhile(place, 'apply', POLICY),
     wants: { runs: [run(THIRD)], settled: SETTLED, told: ['StampedRun nightly'] },
@@ -83,7 +83,7 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 're-reads an EtcdDefrag that changed before it was deleted',
-    needs: [...CREATE, STATUS, TELL, DELETE, rightTo('get', DEFRAG)],
+    needs: [...CREATE, STATUS, TELL, DELETE, permissionTo('get', DEFRAG)],
     plant: async (place) => {
       await createAll(place, [policy(place, 'nightly', { historyLimit: 0 })]);
       await runNights(place, [SECOND]);
@@ -93,7 +93,7 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'reports only once that the name of an EtcdDefrag is taken',
-    needs: [STATUS, TELL, rightTo('list', EVENT)],
+    needs: [STATUS, TELL, permissionTo('list', EVENT)],
     plant: async (place) => {
       const { server, namespace } = place;
       await createAll(place, [policy(place, 'nightly')]);
@@ -112,7 +112,7 @@ export const DEFRAG_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'gives the run of a handed-over EtcdDefragPolicy its time to live after the status write',
-    needs: [...CREATE, STATUS, TELL, rightTo('get', POLICY), rightTo('patch', DEFRAG)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('get', POLICY), permissionTo('patch', DEFRAG)],
     plant: (place) => {
       const metadata = { annotations: { 'minutehand.dev/scheduler': 'minutehand' } };
       const spec = { schedule: DAILY, suspend: true, ttlSecondsAfterFinished: 0 };

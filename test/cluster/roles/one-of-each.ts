@@ -4,10 +4,10 @@ import { POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts'
 import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
-import { at, createAll, FOURTH, type Place, stamp, THIRD, tickBefore } from './place.ts';
+import { at, createAll, FOURTH, stamp, type TestNamespace, THIRD, tickBefore } from './place.ts';
 
 /** Creates one schedule of each kind, due on the third night. */
-export async function plantOneOfEach(place: Place): Promise<void> {
+export async function createOneOfEachKind(place: TestNamespace): Promise<void> {
   const { namespace } = place;
   const spec = { schedule: DAILY };
   await createAll(place, [

@@ -2,12 +2,12 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { type CreateBody, create, listAll, patchMetadata, patchStatus } from '#test/cluster/world/api.ts';
-import { type BeforeWrite, runHere, type Write } from '#test/cluster/world/command-line.ts';
+import { type BeforeWrite, runInProcess, type Write } from '#test/cluster/world/command-line.ts';
 import { daysAfter, SLOT } from '#test/cluster/world/times.ts';
 import type { Account } from './accounts.ts';
 
 /** A namespace in which one behaviour is tested. */
-export interface Place {
+export interface TestNamespace {
   readonly server: ApiServer;
   readonly namespace: string;
   readonly administrator: Account;
@@ -27,37 +27,44 @@ export function tickAfter(slot: Instant): Instant {
 export const NOW = tickAfter(THIRD);
 
 export async function createAll(
-  { server }: Place,
+  { server }: TestNamespace,
   objects: readonly (readonly [ResourceType, CreateBody])[],
 ): Promise<void> {
   for (const [type, object] of objects) await create(server, type, object);
 }
 
 /** The flags to run a command as this account in this namespace. */
-export function flagsOf({ namespace }: Place, { kubeconfig, config }: Account, now = NOW): readonly string[] {
+export function flagsOf(
+  { namespace }: TestNamespace,
+  { kubeconfig, config }: Account,
+  now = NOW,
+): readonly string[] {
   return ['--kubeconfig', kubeconfig, '--config', config, '--now', formatInstant(now), '-n', namespace];
 }
 
 /** Runs a tick in the namespace as the administrator. */
-export async function tickBefore(place: Place, now: Instant): Promise<void> {
-  const { code, stdout, stderr } = await runHere(['reconcile', ...flagsOf(place, place.administrator, now)]);
+export async function tickBefore(place: TestNamespace, now: Instant): Promise<void> {
+  const { code, stdout, stderr } = await runInProcess([
+    'reconcile',
+    ...flagsOf(place, place.administrator, now),
+  ]);
   if (code !== 0) throw new Error(`the run-up: exit code ${code}\n${stdout}${stderr}`);
 }
 
 /** Runs an administrator's tick that starts due runs and dies before it writes any status. */
-async function dyingTick(place: Place): Promise<void> {
+async function dyingTick(place: TestNamespace): Promise<void> {
   const died = new Error('died');
   const dies: BeforeWrite = ({ verb }) => {
     if (verb === 'apply') throw died;
   };
-  await runHere(['reconcile', ...flagsOf(place, place.administrator)], dies).catch((error: unknown) => {
+  await runInProcess(['reconcile', ...flagsOf(place, place.administrator)], dies).catch((error: unknown) => {
     if (error !== died) throw error;
   });
 }
 
 /** Writes a final status to every run of a type, as its operator would. */
 export async function endRuns(
-  { server, namespace }: Place,
+  { server, namespace }: TestNamespace,
   type: ResourceType,
   status: (run: { readonly name: string }) => Parameters<typeof patchStatus>[2] | undefined,
 ): Promise<void> {
@@ -78,7 +85,7 @@ function once(isMoment: (write: Write) => boolean, act: (write: Write) => Promis
 }
 
 /** Another tick starts the run first, and dies. */
-export function startedMeanwhile(place: Place): BeforeWrite {
+export function startedMeanwhile(place: TestNamespace): BeforeWrite {
   return once(
     ({ verb, key }) => verb === 'create' && key.namespace === place.namespace,
     () => dyingTick(place),
@@ -87,7 +94,7 @@ export function startedMeanwhile(place: Place): BeforeWrite {
 
 /** Adds a label to an object of this type just before the tick writes to it. */
 export function editedMeanwhile(
-  { server, namespace }: Place,
+  { server, namespace }: TestNamespace,
   verb: Write['verb'],
   type: ResourceType,
 ): BeforeWrite {

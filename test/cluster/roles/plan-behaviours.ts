@@ -11,20 +11,22 @@ import {
   editedMeanwhile,
   endRuns,
   NOW,
-  type Place,
   startedMeanwhile,
+  type TestNamespace,
   THIRD,
   tickBefore,
 } from './place.ts';
-import { rightTo } from './rights.ts';
+import { permissionTo } from './rights.ts';
 
-const CREATE = [rightTo('create', BACKUP_JOB), rightTo('update', PLAN, 'finalizers')];
-const STATUS = rightTo('patch', PLAN, 'status');
-const TELL = rightTo('create', EVENT);
+const CREATE = [permissionTo('create', BACKUP_JOB), permissionTo('update', PLAN, 'finalizers')];
+const STATUS = permissionTo('patch', PLAN, 'status');
+const TELL = permissionTo('create', EVENT);
 /** The lists that the Job driver needs even when it only observes. */
-const ORDERS = [BACKUP_CLASS, BACKUP, RESTORE_JOB, JOB_BACKUP_STRATEGY].map((type) => rightTo('list', type));
+const ORDERS = [BACKUP_CLASS, BACKUP, RESTORE_JOB, JOB_BACKUP_STRATEGY].map((type) =>
+  permissionTo('list', type),
+);
 
-function plan({ namespace }: Place, annotations = {}): readonly [typeof PLAN, CreateBody] {
+function plan({ namespace }: TestNamespace, annotations = {}): readonly [typeof PLAN, CreateBody] {
   const metadata = { name: 'sessions', namespace, annotations };
   return [
     PLAN,
@@ -47,13 +49,13 @@ const SETTLED = [`sessions ${at(THIRD)}`];
 export const PLAN_BEHAVIOURS: readonly Behaviour[] = [
   {
     does: 'creates the BackupJob of a Plan',
-    needs: [...CREATE, STATUS, TELL, rightTo('list', PLAN), rightTo('list', BACKUP_JOB), ...ORDERS],
+    needs: [...CREATE, STATUS, TELL, permissionTo('list', PLAN), permissionTo('list', BACKUP_JOB), ...ORDERS],
     plant: (place) => createAll(place, [plan(place)]),
     wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },
   },
   {
     does: 'prunes the history of a Plan',
-    needs: [...CREATE, STATUS, TELL, rightTo('delete', BACKUP_JOB)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('delete', BACKUP_JOB)],
     plant: async (place) => {
       await createAll(place, [plan(place, { 'minutehand.dev/failed-history-limit': '0' })]);
       await tickBefore(place, instant(NOW - 86_400));
@@ -63,14 +65,14 @@ export const PLAN_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'finds the BackupJob that a crashed tick did not record',
-    needs: [...CREATE, STATUS, rightTo('get', BACKUP_JOB)],
+    needs: [...CREATE, STATUS, permissionTo('get', BACKUP_JOB)],
     plant: (place) => createAll(place, [plan(place)]),
     meanwhile: startedMeanwhile,
     wants: { runs: MADE, settled: SETTLED, told: [] },
   },
   {
     does: 'records the slot of a Plan that was edited during the tick',
-    needs: [...CREATE, STATUS, TELL, rightTo('get', PLAN)],
+    needs: [...CREATE, STATUS, TELL, permissionTo('get', PLAN)],
     plant: (place) => createAll(place, [plan(place)]),
     meanwhile: (place) => editedMeanwhile(place, 'apply', PLAN),
     wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },

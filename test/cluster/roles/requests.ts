@@ -1,7 +1,7 @@
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { isWrite, type SentRequests } from '#test/cluster/world/sent.ts';
 import type { Account } from './accounts.ts';
-import { rightTaken } from './rights.ts';
+import { permissionUsed } from './rights.ts';
 
 /** The distinct permissions that an account's requests used. */
 export interface Requests {
@@ -15,7 +15,7 @@ export interface Requests {
 }
 
 function rights(entries: readonly AuditEntry[]): readonly string[] {
-  return [...new Set(entries.map(rightTaken))].sort();
+  return [...new Set(entries.map(permissionUsed))].sort();
 }
 
 /** Summarizes the account's requests since the last call. */

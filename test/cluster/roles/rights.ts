@@ -3,7 +3,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { MERGE, must } from '#test/cluster/world/api.ts';
+import { MERGE, mustRequest } from '#test/cluster/world/api.ts';
 import { objectAt, objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
 export type Role =
@@ -16,7 +16,7 @@ export type Role =
   | 'minutehand-reconcile';
 
 /** An RBAC permission: one verb on one resource. */
-export interface Right {
+export interface Permission {
   readonly verb: string;
   readonly group: string;
   /** `resource` or `resource/subresource`. */
@@ -27,13 +27,13 @@ const ROLES = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
 const REVIEWS = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
 
 /** Formats a permission as `verb resource.group/subresource`. */
-export function rightText({ verb, group, resource }: Right): string {
+export function permissionText({ verb, group, resource }: Permission): string {
   const [plural, ...subresource] = resource.split('/');
   return `${verb} ${[group === '' ? plural : `${plural}.${group}`, ...subresource].join('/')}`;
 }
 
-export function rightTo(verb: string, { group, plural }: ResourceType, subresource?: string): string {
-  return rightText({
+export function permissionTo(verb: string, { group, plural }: ResourceType, subresource?: string): string {
+  return permissionText({
     verb,
     group,
     resource: subresource === undefined ? plural : `${plural}/${subresource}`,
@@ -41,9 +41,9 @@ export function rightTo(verb: string, { group, plural }: ResourceType, subresour
 }
 
 /** The permission that a request used. */
-export function rightTaken({ verb, objectRef = {} }: AuditEntry): string {
+export function permissionUsed({ verb, objectRef = {} }: AuditEntry): string {
   const { apiGroup: group = '', resource = '', subresource } = objectRef;
-  return rightText({
+  return permissionText({
     verb,
     group,
     resource: subresource === undefined ? resource : `${resource}/${subresource}`,
@@ -58,7 +58,7 @@ function rulesOf(role: Role): readonly JsonObject[] {
 }
 
 /** The permissions of a role in `policies/rbac`. */
-export function rightsOf(role: Role): readonly Right[] {
+export function permissionsOf(role: Role): readonly Permission[] {
   return rulesOf(role).flatMap(({ apiGroups, resources, verbs }) =>
     texts(apiGroups).flatMap((group) =>
       texts(resources).flatMap((resource) => texts(verbs).map((verb) => ({ verb, group, resource }))),
@@ -75,11 +75,11 @@ export interface Subject {
 async function isAllowed(
   server: ApiServer,
   { user, namespace }: Subject,
-  { verb, group, ...right }: Right,
+  { verb, group, ...right }: Permission,
 ): Promise<boolean> {
   const [resource, subresource] = right.resource.split('/');
   const spec = { user, resourceAttributes: { namespace, verb, group, resource, subresource } };
-  const { status } = await must(server, 'POST', REVIEWS, { spec });
+  const { status } = await mustRequest(server, 'POST', REVIEWS, { spec });
   return (status as { readonly allowed: boolean }).allowed;
 }
 
@@ -87,39 +87,39 @@ async function isAllowed(
 export async function untilAllowed(
   server: ApiServer,
   subject: Subject,
-  right: Right,
+  right: Permission,
   allowed = true,
 ): Promise<void> {
-  await until(`${rightText(right)} is ${allowed ? 'granted' : 'gone'}`, async () =>
+  await until(`${permissionText(right)} is ${allowed ? 'granted' : 'gone'}`, async () =>
     (await isAllowed(server, subject, right)) === allowed ? true : undefined,
   );
 }
 
 interface Lack {
   readonly role: Role;
-  readonly right: Right;
+  readonly right: Permission;
   /** A user who is bound to the role. */
   readonly subject: Subject;
 }
 
-function ruleOf({ verb, group, resource }: Right): object {
+function ruleOf({ verb, group, resource }: Permission): object {
   return { apiGroups: [group], resources: [resource], verbs: [verb] };
 }
 
 /** Removes one permission from a role while `act` runs, and always restores it. */
-export async function without<T>(
+export async function withoutPermission<T>(
   server: ApiServer,
   { role, right, subject }: Lack,
   act: () => Promise<T>,
 ): Promise<T> {
   const path = `${ROLES}/${role}`;
-  const rest = rightsOf(role).filter((one) => rightText(one) !== rightText(right));
-  await must(server, 'PATCH', path, { rules: rest.map(ruleOf) }, MERGE);
+  const rest = permissionsOf(role).filter((one) => permissionText(one) !== permissionText(right));
+  await mustRequest(server, 'PATCH', path, { rules: rest.map(ruleOf) }, MERGE);
   try {
     await untilAllowed(server, subject, right, false);
     return await act();
   } finally {
-    await must(server, 'PATCH', path, { rules: rulesOf(role) }, MERGE);
+    await mustRequest(server, 'PATCH', path, { rules: rulesOf(role) }, MERGE);
     await untilAllowed(server, subject, right);
   }
 }

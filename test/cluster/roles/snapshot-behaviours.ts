@@ -22,24 +22,24 @@ import {
   endRuns,
   FIRST,
   FOURTH,
-  type Place,
   SECOND,
   stamp,
   startedMeanwhile,
+  type TestNamespace,
   THIRD,
   tickAfter,
   tickBefore,
 } from './place.ts';
-import { rightTo } from './rights.ts';
+import { permissionTo } from './rights.ts';
 
 type Planted = readonly [ResourceType, CreateBody];
 
-const CREATE = rightTo('create', SNAPSHOT);
-const STATUS = rightTo('patch', SCHEDULE, 'status');
-const GET = rightTo('get', SNAPSHOT);
-const ANNOTATE = rightTo('patch', SNAPSHOT);
-const PRUNE = [ANNOTATE, rightTo('delete', SNAPSHOT)];
-const REPLACE = [CREATE, STATUS, rightTo('create', EVENT), ...PRUNE, GET, rightTo('delete', JOB)];
+const CREATE = permissionTo('create', SNAPSHOT);
+const STATUS = permissionTo('patch', SCHEDULE, 'status');
+const GET = permissionTo('get', SNAPSHOT);
+const ANNOTATE = permissionTo('patch', SNAPSHOT);
+const PRUNE = [ANNOTATE, permissionTo('delete', SNAPSHOT)];
+const REPLACE = [CREATE, STATUS, permissionTo('create', EVENT), ...PRUNE, GET, permissionTo('delete', JOB)];
 
 const BACKUP = { backup: 'yes' };
 
@@ -56,17 +56,17 @@ function object(type: ResourceType, namespace: string, name: string, { metadata,
   ];
 }
 
-function policy({ namespace }: Place, name: string, spec: JsonObject = {}): Planted {
+function policy({ namespace }: TestNamespace, name: string, spec: JsonObject = {}): Planted {
   return [POLICY, snapshotPolicy(`${namespace}/${name}`, { spec, metadata: { labels: BACKUP } })];
 }
 
-function schedule({ namespace }: Place, timetable: JsonObject = {}, spec: JsonObject = {}): Planted {
+function schedule({ namespace }: TestNamespace, timetable: JsonObject = {}, spec: JsonObject = {}): Planted {
   return [SCHEDULE, snapshotSchedule(`${namespace}/nightly`, { cron: DAILY, ...timetable }, { spec })];
 }
 
 /** Creates the objects, runs a tick to pin the first slot, and then runs the earlier nights. */
 async function plantUntil(
-  place: Place,
+  place: TestNamespace,
   objects: readonly Planted[],
   slots: readonly Instant[],
 ): Promise<void> {
@@ -80,7 +80,7 @@ function ended(phase: string, slot: Instant): JsonObject {
   return { phase, timing: { endTime: at(tickAfter(slot)) } };
 }
 
-async function endNights(place: Place, phase: string, slots: readonly Instant[]): Promise<void> {
+async function endNights(place: TestNamespace, phase: string, slots: readonly Instant[]): Promise<void> {
   await endRuns(place, SNAPSHOT, ({ name }) => {
     const slot = slots.find((one) => name.endsWith(stamp(one)));
     return slot === undefined ? undefined : ended(phase, slot);
@@ -94,7 +94,7 @@ function nightly(slot: Instant, policy = '', source = ''): string {
 const SETTLED = [`nightly ${at(THIRD)} > ${at(FOURTH)}`];
 
 /** Creates a running Snapshot and its Job. */
-async function plantRunning(place: Place): Promise<void> {
+async function plantRunning(place: TestNamespace): Promise<void> {
   const { server, namespace } = place;
   await plantUntil(place, [policy(place, 'pg'), schedule(place, { concurrencyPolicy: 'Replace' })], [SECOND]);
   await endRuns(place, SNAPSHOT, () => ({ phase: 'Running' }));
@@ -107,7 +107,7 @@ async function plantRunning(place: Place): Promise<void> {
 }
 
 /** Creates two schedules that inherit their time zone, from a Repository and from a ClusterRepository. */
-async function plantZones(place: Place): Promise<void> {
+async function plantZones(place: TestNamespace): Promise<void> {
   const { namespace } = place;
   const zone = { spec: { scheduleDefaults: { timezone: 'Asia/Tokyo' } } };
   const far = { kind: 'ClusterRepository', name: namespace };
@@ -130,7 +130,7 @@ async function plantZones(place: Place): Promise<void> {
 /** The same local time in Tokyo, nine hours before the UTC slot. */
 const IN_TOKYO = at(instant(FOURTH - 9 * 3600));
 
-function claim({ namespace }: Place, name: string): Planted {
+function claim({ namespace }: TestNamespace, name: string): Planted {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   return object(PERSISTENT_VOLUME_CLAIM, namespace, name, { spec, metadata: { labels: BACKUP } });
 }
@@ -138,7 +138,13 @@ function claim({ namespace }: Place, name: string): Planted {
 export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
   {
     does: 'starts the Snapshots of two SnapshotPolicies',
-    needs: [CREATE, STATUS, rightTo('list', SCHEDULE), rightTo('list', POLICY), rightTo('list', SNAPSHOT)],
+    needs: [
+      CREATE,
+      STATUS,
+      permissionTo('list', SCHEDULE),
+      permissionTo('list', POLICY),
+      permissionTo('list', SNAPSHOT),
+    ],
     plant: (place) => {
       const objects = [
         policy(place, 'kv'),
@@ -151,7 +157,7 @@ export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'starts a Snapshot for each PersistentVolumeClaim that a SnapshotPolicy selects',
-    needs: [CREATE, STATUS, rightTo('list', PERSISTENT_VOLUME_CLAIM)],
+    needs: [CREATE, STATUS, permissionTo('list', PERSISTENT_VOLUME_CLAIM)],
     plant: (place) => {
       const sources = [{ pvcSelector: { matchLabels: BACKUP } }];
       const objects = [
@@ -170,19 +176,19 @@ export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'pins the first slot in the time zone of a repository',
-    needs: [STATUS, rightTo('list', REPOSITORY), rightTo('list', CLUSTER_REPOSITORY)],
+    needs: [STATUS, permissionTo('list', REPOSITORY), permissionTo('list', CLUSTER_REPOSITORY)],
     plant: plantZones,
     wants: { runs: [], settled: [`far never > ${IN_TOKYO}`, `near never > ${IN_TOKYO}`], told: [] },
   },
   {
     does: 'replaces a running Snapshot and deletes its Job',
-    needs: [...REPLACE, rightTo('list', JOB)],
+    needs: [...REPLACE, permissionTo('list', JOB)],
     plant: plantRunning,
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: ['ReplacedActiveRun nightly'] },
   },
   {
     does: 're-reads the Job of a Snapshot that changed before it was deleted',
-    needs: [...REPLACE, rightTo('get', JOB)],
+    needs: [...REPLACE, permissionTo('get', JOB)],
     plant: plantRunning,
     meanwhile: (place) => editedMeanwhile(place, 'delete', JOB),
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: ['ReplacedActiveRun nightly'] },
@@ -223,7 +229,7 @@ export const SNAPSHOT_BEHAVIOURS: readonly Behaviour[] = [
   },
   {
     does: 'records the slot of a SnapshotSchedule that was edited during the tick',
-    needs: [CREATE, STATUS, rightTo('get', SCHEDULE)],
+    needs: [CREATE, STATUS, permissionTo('get', SCHEDULE)],
     plant: (place) => plantUntil(place, [policy(place, 'pg'), schedule(place)], []),
     meanwhile: (place) => editedMeanwhile(place, 'apply', SCHEDULE),
     wants: { runs: [nightly(THIRD)], settled: SETTLED, told: [] },

@@ -9,7 +9,7 @@ import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { PRUNED_BY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import type { ApiBody } from '#test/cluster/support/request.ts';
 import { listAll } from '#test/cluster/world/api.ts';
-import { NOW, type Place } from './place.ts';
+import { NOW, type TestNamespace } from './place.ts';
 
 /** The state after a tick, as one sorted line per object. */
 export interface State {
@@ -65,7 +65,7 @@ function toldLine({ reason, regarding }: ApiBody): string {
   return `${reason} ${textMember(regarding as Json, 'name')}`;
 }
 
-export async function stateOf({ server, namespace }: Place): Promise<State> {
+export async function stateOf({ server, namespace }: TestNamespace): Promise<State> {
   const runs = Promise.all(
     RUNS.map(async (type) => (await listAll(server, type, namespace)).map((one) => runLine(type, one))),
   );

@@ -3,16 +3,16 @@ import type { Instant } from '#core/time/instant.ts';
 import { startTick, type TickEnd, type Ticker } from '#test/cluster/support/tick-process.ts';
 import { type FaultProxy, type FaultRule, faults, type ProxiedRequest } from '#test/support/fault-proxy.ts';
 import { median } from '#tools/bench/section.ts';
-import type { Dice } from './dice.ts';
-import { disturb } from './disturbance.ts';
-import { count, type Minute, type Tally } from './report.ts';
+import type { SeededRandom } from './dice.ts';
+import { randomFaults } from './disturbance.ts';
+import { count, type Minute, type SoakStats } from './report.ts';
 
 /** Everything needed to start ticks and inject faults. */
-export interface Stage {
+export interface SoakContext {
   readonly ticker: Ticker;
   readonly proxy: FaultProxy;
-  readonly chances: Dice;
-  readonly tally: Tally;
+  readonly chances: SeededRandom;
+  readonly tally: SoakStats;
 }
 
 /** The maximum number of fault-free ticks needed to complete one minute. */
@@ -28,19 +28,19 @@ const WAYS = { killed: 8, faulty: 4, 'two at once': 2 } as const;
 /** When to kill a process: after some milliseconds, or at its nth write. */
 type Death = { readonly after: number } | { readonly atWrite: number };
 
-function lately({ tally }: Stage, of: (minute: Minute) => number, guess: number): number {
+function lately({ tally }: SoakContext, of: (minute: Minute) => number, guess: number): number {
   const some = tally.minutes.slice(-9).map(of);
   return some.length === 0 ? guess : median(some);
 }
 
 /** Picks a random moment during a tick or shortly after its end. */
-function someTime(stage: Stage): Death {
+function someTime(stage: SoakContext): Death {
   const typical = lately(stage, ({ milliseconds }) => milliseconds, FIRST_GUESS_MS);
   return { after: stage.chances.below(Math.ceil(typical * 1.1)) };
 }
 
 /** Half of the kills happen at a write, because start-up takes most of a short tick's time. */
-function someDeath(stage: Stage): Death {
+function someDeath(stage: SoakContext): Death {
   if (stage.chances.chance(0.5)) return someTime(stage);
   const typical = lately(stage, ({ writes }) => writes, FIRST_GUESS_WRITES);
   return { atWrite: 1 + stage.chances.below(Math.ceil(typical)) };
@@ -62,7 +62,7 @@ interface SlotOutcome {
 }
 
 /** Runs one tick process to its end. */
-async function runTick(stage: Stage, now: Instant, { death, rules }: SlotOutcome): Promise<TickEnd> {
+async function runTick(stage: SoakContext, now: Instant, { death, rules }: SlotOutcome): Promise<TickEnd> {
   const { tally, proxy } = stage;
   const tick = startTick(stage.ticker, now);
   tally.ticks += 1;
@@ -78,10 +78,10 @@ async function runTick(stage: Stage, now: Instant, { death, rules }: SlotOutcome
   return end;
 }
 
-async function twoTicks(stage: Stage, now: Instant): Promise<void> {
+async function twoTicks(stage: SoakContext, now: Instant): Promise<void> {
   const { chances, tally } = stage;
   const areKilled = chances.chance(0.5);
-  const { rules, met } = disturb(chances, chances.pick([0, 0.02]), areKilled);
+  const { rules, met } = randomFaults(chances, chances.pick([0, 0.02]), areKilled);
   const death = (): Death | undefined => (areKilled ? someTime(stage) : undefined);
   tally.doubles += 1;
   const first = runTick(stage, now, { death: death(), rules });
@@ -90,29 +90,29 @@ async function twoTicks(stage: Stage, now: Instant): Promise<void> {
   for (const [name, times] of met) count(tally.faults, name, times);
 }
 
-async function oneTick(stage: Stage, now: Instant, isKilled: boolean): Promise<void> {
+async function oneTick(stage: SoakContext, now: Instant, isKilled: boolean): Promise<void> {
   const { chances, tally } = stage;
   const death = isKilled ? someDeath(stage) : undefined;
   const probability = isKilled ? chances.pick([0, 0, 0.02]) : chances.pick([0.005, 0.02, 0.1]);
-  const { rules, met } = disturb(chances, probability, death !== undefined && 'after' in death);
+  const { rules, met } = randomFaults(chances, probability, death !== undefined && 'after' in death);
   await runTick(stage, now, { death, rules });
   for (const [name, times] of met) count(tally.faults, name, times);
 }
 
-async function disturbedTick(stage: Stage, now: Instant): Promise<void> {
+async function disturbedTick(stage: SoakContext, now: Instant): Promise<void> {
   const way = stage.chances.weighed(WAYS);
   await (way === 'two at once' ? twoTicks(stage, now) : oneTick(stage, now, way === 'killed'));
 }
 
 /** Runs ticks for one minute with kills and faults. */
-export async function disturbMinute(stage: Stage, now: Instant): Promise<void> {
+export async function tickWithFaults(stage: SoakContext, now: Instant): Promise<void> {
   const number = COUNTS[stage.chances.weighed(NUMBERS)];
   for (let tick = 0; tick < number; tick++) await disturbedTick(stage, now);
 }
 
 /** Repeats fault-free ticks for the same minute until one reports that all is done. */
-export async function settleMinute(
-  stage: Stage,
+export async function tickUntilDone(
+  stage: SoakContext,
   now: Instant,
 ): Promise<{ readonly end: TickEnd; readonly reads: number }> {
   const { proxy, tally } = stage;

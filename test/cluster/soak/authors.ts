@@ -1,17 +1,17 @@
-import type { Timetable as SnapshotTimetable } from '#test/system/properties/support/snapshot/objects.ts';
+import type { ScheduleSettings as SnapshotTimetable } from '#test/system/properties/support/snapshot/objects.ts';
 import type { Timetable } from '#test/system/properties/support/timetable.ts';
 import type { PlanTimetable } from './books/plan.ts';
-import type { Cell } from './books/snapshots.ts';
-import type { Dice } from './dice.ts';
+import type { ScheduleGroup } from './books/snapshots.ts';
+import type { SeededRandom } from './dice.ts';
 
 /** The generated schedules. Each list entry becomes one `Book`. */
-export interface Authors {
+export interface GeneratedSchedules {
   readonly minutely: readonly { readonly timetable: Timetable; readonly isValid: boolean }[];
   readonly plans: readonly PlanTimetable[];
-  readonly cells: readonly Cell[];
+  readonly cells: readonly ScheduleGroup[];
 }
 
-export interface Wish {
+export interface GeneratorOptions {
   /** The total over all four kinds. */
   readonly schedules: number;
   /** The percentage of schedules that are due every minute. */
@@ -59,20 +59,20 @@ function numbered(prefix: string, index: number): string {
   return `${prefix}-${String(index).padStart(4, '0')}`;
 }
 
-function expressionOf(dice: Dice, { minutely }: Wish, expressions = EXPRESSIONS): string {
+function expressionOf(dice: SeededRandom, { minutely }: GeneratorOptions, expressions = EXPRESSIONS): string {
   return dice.chance(minutely / 100) ? '* * * * *' : dice.pick(expressions);
 }
 
-function zoneOf(dice: Dice): string | undefined {
+function zoneOf(dice: SeededRandom): string | undefined {
   return dice.chance(0.5) ? dice.pick(ZONES) : undefined;
 }
 
 function timetableOf(
   kind: Timetable['kind'],
   index: number,
-  dice: Dice,
-  wish: Wish,
-): Authors['minutely'][number] {
+  dice: SeededRandom,
+  wish: GeneratorOptions,
+): GeneratedSchedules['minutely'][number] {
   const isJob = kind === 'CronJob';
   // The API server rejects a CronJob with an unparseable schedule.
   const isValid = isJob || !dice.chance(0.03);
@@ -93,7 +93,7 @@ function timetableOf(
   return { timetable, isValid };
 }
 
-function planOf(index: number, dice: Dice, wish: Wish): PlanTimetable {
+function planOf(index: number, dice: SeededRandom, wish: GeneratorOptions): PlanTimetable {
   const isValid = !dice.chance(0.03);
   return {
     namespace: dice.pick(NAMESPACES),
@@ -111,7 +111,11 @@ interface CellWish {
   readonly schedules: number;
 }
 
-function snapshotTimetable(name: string, dice: Dice, wish: Wish): Omit<SnapshotTimetable, 'aim'> {
+function snapshotTimetable(
+  name: string,
+  dice: SeededRandom,
+  wish: GeneratorOptions,
+): Omit<SnapshotTimetable, 'aim'> {
   return {
     name,
     cron: expressionOf(dice, wish, CRONS),
@@ -134,7 +138,7 @@ function neverReplaces(timetable: SnapshotTimetable): SnapshotTimetable {
 }
 
 /** Generates one schedule with a policy, two that share one, or one that selects two. Some have two repositories. */
-function cellOf({ index, schedules }: CellWish, dice: Dice, wish: Wish): Cell {
+function cellOf({ index, schedules }: CellWish, dice: SeededRandom, wish: GeneratorOptions): ScheduleGroup {
   const selects = schedules === 1 && dice.chance(0.3);
   const tier = numbered('tier', index);
   const policies = selects ? [`${tier}-a`, `${tier}-b`] : [numbered('policy', index)];
@@ -169,8 +173,8 @@ function cellOf({ index, schedules }: CellWish, dice: Dice, wish: Wish): Cell {
   };
 }
 
-function cells(count: number, dice: Dice, wish: Wish): readonly Cell[] {
-  const made: Cell[] = [];
+function cells(count: number, dice: SeededRandom, wish: GeneratorOptions): readonly ScheduleGroup[] {
+  const made: ScheduleGroup[] = [];
   for (let left = count; left > 0; ) {
     const schedules = left > 1 && dice.chance(0.25) ? 2 : 1;
     made.push(cellOf({ index: made.length, schedules }, dice, wish));
@@ -179,7 +183,7 @@ function cells(count: number, dice: Dice, wish: Wish): readonly Cell[] {
   return made;
 }
 
-export function drawAuthors(dice: Dice, wish: Wish): Authors {
+export function generateSchedules(dice: SeededRandom, wish: GeneratorOptions): GeneratedSchedules {
   const share = (part: number): number => Math.round(wish.schedules * part);
   const jobs = share(0.3);
   const policies = share(0.3);

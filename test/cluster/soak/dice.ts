@@ -1,5 +1,5 @@
 /** A seeded random number generator. */
-export interface Dice {
+export interface SeededRandom {
   /** An integer from 0 to `limit - 1`. */
   below(limit: number): number;
   chance(probability: number): boolean;
@@ -8,7 +8,7 @@ export interface Dice {
   weighed<T extends string>(weights: Readonly<Record<T, number>>): T;
 }
 
-export function dice(seed: number): Dice {
+export function seededRandom(seed: number): SeededRandom {
   let state = seed >>> 0;
   const next = (): number => {
     state = (state + 0x6d2b79f5) >>> 0;

@@ -5,7 +5,7 @@ import {
   isNextPage,
   type ProxiedRequest,
 } from '#test/support/fault-proxy.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRandom } from './dice.ts';
 
 /** The possible faults and their relative weights. */
 const WRITES = {
@@ -52,20 +52,20 @@ const FAULTS: Readonly<Record<FaultName, Fault>> = {
   expired: faults.expired,
 };
 
-function choose(request: ProxiedRequest, dice: Dice, canHang: boolean): FaultName {
+function choose(request: ProxiedRequest, dice: SeededRandom, canHang: boolean): FaultName {
   if (isNextPage(request) && dice.chance(0.5)) return 'expired';
   const name = request.write > 0 ? dice.weighed(WRITES) : dice.weighed(LISTS);
   return name === 'hang' && !canHang ? 'slow' : name;
 }
 
-export interface Disturbance {
+export interface RandomFaults {
   readonly rules: readonly FaultRule[];
   /** How often each fault was injected. */
   readonly met: ReadonlyMap<FaultName, number>;
 }
 
 /** Injects a fault into each request with this probability. Set `canHang` only if the process will be killed. */
-export function disturb(dice: Dice, probability: number, canHang: boolean): Disturbance {
+export function randomFaults(dice: SeededRandom, probability: number, canHang: boolean): RandomFaults {
   const met = new Map<FaultName, number>();
   let asked = 0;
   let chosen: FaultName | undefined;

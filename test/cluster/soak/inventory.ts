@@ -2,18 +2,18 @@ import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.
 import type { ResourceType } from '#core/object/resource.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiBody, Endpoint } from '#test/cluster/support/request.ts';
-import { must } from '#test/cluster/world/api.ts';
+import { mustRequest } from '#test/cluster/world/api.ts';
 import { member } from '#test/system/properties/support/expected.ts';
-import { type Book, runId, runNamespace } from './books/book.ts';
+import { runId, runNamespace, type ScheduleModel } from './books/book.ts';
 
 async function listAll(server: Endpoint, type: ResourceType): Promise<readonly ApiBody[]> {
-  const { items = [] } = await must(server, 'GET', resourcePath(type, { namespace: '' }));
+  const { items = [] } = await mustRequest(server, 'GET', resourcePath(type, { namespace: '' }));
   return items;
 }
 
 function typesOf(
-  books: readonly Book[],
-  of: (book: Book) => readonly ResourceType[],
+  books: readonly ScheduleModel[],
+  of: (book: ScheduleModel) => readonly ResourceType[],
 ): readonly ResourceType[] {
   return [...new Set(books.flatMap(of))];
 }
@@ -24,7 +24,10 @@ function idOf(type: ResourceType, { metadata = {} }: ApiBody): string {
 }
 
 /** Maps the id of each run in the cluster to its slot. */
-async function runsThere(server: Endpoint, books: readonly Book[]): Promise<ReadonlyMap<string, string>> {
+async function runsThere(
+  server: Endpoint,
+  books: readonly ScheduleModel[],
+): Promise<ReadonlyMap<string, string>> {
   const types = typesOf(books, ({ runType }) => [runType]);
   const lists = await Promise.all(
     types.map(async (type) =>
@@ -41,7 +44,7 @@ function markOf({ metadata = {} }: ApiBody): string {
     : (annotations[SLOT_ANNOTATION] ?? 'no slot');
 }
 
-function runsExpected(books: readonly Book[]): ReadonlyMap<string, string> {
+function runsExpected(books: readonly ScheduleModel[]): ReadonlyMap<string, string> {
   return new Map(
     books.flatMap((book) =>
       [...book.runs.values()].map(({ metadata }): readonly [string, string] => [
@@ -57,7 +60,7 @@ function textAt(status: unknown, path: string): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-async function wrongAnchors(server: Endpoint, books: readonly Book[]): Promise<readonly string[]> {
+async function wrongAnchors(server: Endpoint, books: readonly ScheduleModel[]): Promise<readonly string[]> {
   const there = new Map<string, ApiBody>();
   for (const type of typesOf(books, ({ members }) => members.map((one) => one.type)))
     for (const schedule of await listAll(server, type)) there.set(idOf(type, schedule), schedule);
@@ -75,7 +78,10 @@ async function wrongAnchors(server: Endpoint, books: readonly Book[]): Promise<r
 }
 
 /** Describes how the cluster's runs, slots and statuses differ from the models. */
-export async function compareAll(server: Endpoint, books: readonly Book[]): Promise<readonly string[]> {
+export async function compareAll(
+  server: Endpoint,
+  books: readonly ScheduleModel[],
+): Promise<readonly string[]> {
   const expected = runsExpected(books);
   const there = await runsThere(server, books);
   return [

@@ -4,12 +4,12 @@ import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { isOurs, isWrite } from '#test/cluster/world/sent.ts';
-import { type Book, runId, runNamespace } from './books/book.ts';
+import { runId, runNamespace, type ScheduleModel } from './books/book.ts';
 
 const RUN_TYPES = [JOB, DEFRAG, SNAPSHOT, BACKUP_JOB];
 
 /** The effects of one minute's requests according to the audit log, even if the client lost the response. */
-export interface Deeds {
+export interface AuditedWrites {
   readonly created: readonly string[];
   readonly deleted: readonly string[];
   readonly requests: number;
@@ -26,7 +26,7 @@ function isDone({ responseStatus = {} }: AuditEntry): boolean {
   return (responseStatus.code ?? 0) < 300;
 }
 
-export function deedsOf(entries: readonly AuditEntry[]): Deeds {
+export function auditedWritesOf(entries: readonly AuditEntry[]): AuditedWrites {
   const ours = entries.filter(isOurs);
   const done = (verb: string): readonly string[] =>
     ours.flatMap((entry) => (entry.verb === verb && isDone(entry) ? (runOf(entry) ?? []) : []));
@@ -41,15 +41,15 @@ export function deedsOf(entries: readonly AuditEntry[]): Deeds {
 }
 
 /** Checks every create against the models. */
-export interface Ledger {
+export interface RunChecker {
   readonly created: () => number;
   /** @returns the problems found in this minute, if any */
-  settle(now: number, deeds: Deeds): readonly string[];
+  settle(now: number, deeds: AuditedWrites): readonly string[];
   /** The ids of runs that a history limit, time to live or retention should have deleted. */
   overdue(now: number): readonly string[];
 }
 
-function idsOf(book: Book, names: readonly string[]): readonly string[] {
+function idsOf(book: ScheduleModel, names: readonly string[]): readonly string[] {
   return names.map((name) => runId(book.runType, runNamespace(book), name));
 }
 
@@ -57,7 +57,7 @@ function missingFrom(some: readonly string[], others: ReadonlySet<string>): read
   return some.filter((id) => !others.has(id));
 }
 
-export function newLedger(books: readonly Book[]): Ledger {
+export function newRunChecker(books: readonly ScheduleModel[]): RunChecker {
   const ever = new Set<string>();
   return {
     created: () => ever.size,
@@ -89,7 +89,7 @@ export function newLedger(books: readonly Book[]): Ledger {
   };
 }
 
-function forget(books: readonly Book[], gone: ReadonlySet<string>): void {
+function forget(books: readonly ScheduleModel[], gone: ReadonlySet<string>): void {
   for (const book of books) {
     const names = [...book.runs.keys()];
     for (const name of names) {

@@ -1,10 +1,17 @@
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
-import { LANES, MERGE, must, patchStatus, pathOf, remove } from '#test/cluster/world/api.ts';
-import { type Book, runId, runNamespace } from './books/book.ts';
+import {
+  MERGE,
+  mustRequest,
+  patchStatus,
+  pathOf,
+  remove,
+  SETUP_CONCURRENCY,
+} from '#test/cluster/world/api.ts';
+import { runId, runNamespace, type ScheduleModel } from './books/book.ts';
 import { unwantedBackupJobs } from './books/plan.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRandom } from './dice.ts';
 
 /** The predetermined outcome of a run. */
 interface Life {
@@ -26,15 +33,15 @@ const MOST_ENDS = 45;
 const MINUTE = 60;
 
 interface Write {
-  readonly book: Book;
+  readonly book: ScheduleModel;
   readonly run: KubeObject;
   readonly status: JsonObject;
 }
 
-export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice): Operator {
+export function newOperator(server: Endpoint, books: readonly ScheduleModel[], dice: SeededRandom): Operator {
   const lives = new Map<string, Life>();
 
-  function lifeOf(book: Book, { metadata: { name } }: KubeObject, now: number): Life {
+  function lifeOf(book: ScheduleModel, { metadata: { name } }: KubeObject, now: number): Life {
     const id = runId(book.runType, runNamespace(book), name);
     const known = lives.get(id);
     if (known !== undefined) return known;
@@ -49,7 +56,7 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
   }
 
   /** Each run ends in a different second, so that their order is unambiguous. */
-  function writesFor(book: Book, last: number, isOver: (life: Life) => boolean): readonly Write[] {
+  function writesFor(book: ScheduleModel, last: number, isOver: (life: Life) => boolean): readonly Write[] {
     const writes: Write[] = [];
     let ends = 0;
     for (const run of book.runs.values()) {
@@ -72,7 +79,7 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
     book.runs.set(name, { ...run, status });
   }
 
-  async function tidy(book: Book): Promise<void> {
+  async function tidy(book: ScheduleModel): Promise<void> {
     for (const name of unwantedBackupJobs(book)) {
       await remove(server, { type: book.runType, namespace: runNamespace(book), name });
       book.runs.delete(name);
@@ -81,8 +88,8 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
 
   async function act(last: number, isOver: (life: Life) => boolean): Promise<void> {
     const writes = books.flatMap((book) => writesFor(book, last, isOver));
-    await inLanes(writes, LANES, write);
-    await inLanes(books, LANES, tidy);
+    await mapLimited(writes, SETUP_CONCURRENCY, write);
+    await mapLimited(books, SETUP_CONCURRENCY, tidy);
   }
 
   async function editSome(count: number): Promise<number> {
@@ -92,7 +99,7 @@ export function newOperator(server: Endpoint, books: readonly Book[], dice: Dice
     );
     // Sequential, because two edits may target the same schedule.
     for (const { member, spec } of edits)
-      await must(server, 'PATCH', `${pathOf(member)}?fieldManager=somebody`, { spec }, MERGE);
+      await mustRequest(server, 'PATCH', `${pathOf(member)}?fieldManager=somebody`, { spec }, MERGE);
     return edits.length;
   }
 

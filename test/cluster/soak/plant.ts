@@ -4,9 +4,9 @@ import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { REPOSITORY, SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
-import { create, createNamespace, LANES } from '#test/cluster/world/api.ts';
+import { create, createNamespace, SETUP_CONCURRENCY } from '#test/cluster/world/api.ts';
 import { secondsOf } from '#test/system/properties/support/expected.ts';
 import {
   NAMESPACE,
@@ -15,11 +15,11 @@ import {
   scheduleSpec,
 } from '#test/system/properties/support/snapshot/objects.ts';
 import { specOf } from '#test/system/properties/support/timetable.ts';
-import { type Authors, CRONS, EXPRESSIONS, namespaces } from './authors.ts';
-import type { Book } from './books/book.ts';
-import { minutelyBook } from './books/minutely.ts';
-import { type PlanTimetable, planBook } from './books/plan.ts';
-import { type Born, type Cell, snapshotBook } from './books/snapshots.ts';
+import { CRONS, EXPRESSIONS, type GeneratedSchedules, namespaces } from './authors.ts';
+import type { ScheduleModel } from './books/book.ts';
+import { cronScheduleModel } from './books/minutely.ts';
+import { type PlanTimetable, planModel } from './books/plan.ts';
+import { type ScheduleGroup, type ServerMetadata, snapshotScheduleModel } from './books/snapshots.ts';
 
 interface Draft {
   readonly namespace: string;
@@ -28,7 +28,7 @@ interface Draft {
   readonly spec: JsonObject;
 }
 
-async function plantObject(server: Endpoint, type: ResourceType, draft: Draft): Promise<Born> {
+async function plantObject(server: Endpoint, type: ResourceType, draft: Draft): Promise<ServerMetadata> {
   const { namespace, name, labels = {}, spec } = draft;
   const body = {
     apiVersion: apiVersionOf(type),
@@ -46,16 +46,16 @@ async function plantObject(server: Endpoint, type: ResourceType, draft: Draft): 
 
 async function plantMinutely(
   server: Endpoint,
-  { timetable, isValid }: Authors['minutely'][number],
-): Promise<Book> {
+  { timetable, isValid }: GeneratedSchedules['minutely'][number],
+): Promise<ScheduleModel> {
   const { kind, namespace, name } = timetable;
   const spec = specOf(timetable) as JsonObject;
   const type = kind === 'CronJob' ? CRON_JOB : DEFRAG_POLICY;
   const { created } = await plantObject(server, type, { namespace, name, spec });
-  return minutelyBook(timetable, { created, isValid, expressions: EXPRESSIONS });
+  return cronScheduleModel(timetable, { created, isValid, expressions: EXPRESSIONS });
 }
 
-async function plantPlan(server: Endpoint, plan: PlanTimetable): Promise<Book> {
+async function plantPlan(server: Endpoint, plan: PlanTimetable): Promise<ScheduleModel> {
   const { namespace, name, when } = plan;
   const prefix = when.zone === 'UTC' ? '' : `CRON_TZ=${when.zone} `;
   const spec = {
@@ -64,10 +64,10 @@ async function plantPlan(server: Endpoint, plan: PlanTimetable): Promise<Book> {
     schedule: { cron: `${prefix}${when.expression}` },
   };
   const { created } = await plantObject(server, PLAN, { namespace, name, spec });
-  return planBook(plan, created);
+  return planModel(plan, created);
 }
 
-async function plantCell(server: Endpoint, cell: Cell): Promise<Book> {
+async function plantCell(server: Endpoint, cell: ScheduleGroup): Promise<ScheduleModel> {
   for (const [name, defaults] of cell.defaults) {
     const { spec } = repositoryObject(name, defaults);
     await plantObject(server, REPOSITORY, { namespace: NAMESPACE, name, spec: spec as JsonObject });
@@ -82,20 +82,23 @@ async function plantCell(server: Endpoint, cell: Cell): Promise<Book> {
       spec: spec as JsonObject,
     });
   }
-  const born: Born[] = [];
+  const born: ServerMetadata[] = [];
   for (const timetable of cell.timetables) {
     const spec = scheduleSpec(timetable) as JsonObject;
     born.push(await plantObject(server, SCHEDULE, { namespace: NAMESPACE, name: timetable.name, spec }));
   }
-  return snapshotBook(cell, born, CRONS);
+  return snapshotScheduleModel(cell, born, CRONS);
 }
 
 /** Creates all objects on the server, and returns one model per group of related schedules. */
-export async function plant(server: Endpoint, authors: Authors): Promise<readonly Book[]> {
+export async function createSchedules(
+  server: Endpoint,
+  authors: GeneratedSchedules,
+): Promise<readonly ScheduleModel[]> {
   for (const namespace of [...namespaces, NAMESPACE]) await createNamespace(server, namespace);
   return [
-    ...(await inLanes(authors.minutely, LANES, (one) => plantMinutely(server, one))),
-    ...(await inLanes(authors.plans, LANES, (plan) => plantPlan(server, plan))),
-    ...(await inLanes(authors.cells, LANES, (cell) => plantCell(server, cell))),
+    ...(await mapLimited(authors.minutely, SETUP_CONCURRENCY, (one) => plantMinutely(server, one))),
+    ...(await mapLimited(authors.plans, SETUP_CONCURRENCY, (plan) => plantPlan(server, plan))),
+    ...(await mapLimited(authors.cells, SETUP_CONCURRENCY, (cell) => plantCell(server, cell))),
   ];
 }

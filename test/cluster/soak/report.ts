@@ -13,7 +13,7 @@ export interface Minute {
   readonly created: number;
 }
 
-export interface Tally {
+export interface SoakStats {
   ticks: number;
   kills: number;
   /** The number of times that ticks ran concurrently. */
@@ -26,7 +26,7 @@ export interface Tally {
   readonly minutes: Minute[];
 }
 
-export function newTally(): Tally {
+export function newSoakStats(): SoakStats {
   return {
     ticks: 0,
     kills: 0,
@@ -78,7 +78,7 @@ function listed(counts: ReadonlyMap<string, number>): string {
     .join(', ');
 }
 
-export function reportText(tally: Tally): string {
+export function reportText(tally: SoakStats): string {
   const { ticks, kills, doubles, edits, repeated, minutes, faults, codes } = tally;
   const rows = quarters(minutes).map(
     ({ peak, cpu, milliseconds, reads, writesPerRun, created }, index) =>

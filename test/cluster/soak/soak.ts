@@ -5,21 +5,21 @@ import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import type { Ticker } from '#test/cluster/support/tick-process.ts';
-import { install, OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { disturbMinute, type Stage, settleMinute } from './attempts.ts';
-import { drawAuthors, type Wish } from './authors.ts';
+import { type SoakContext, tickUntilDone, tickWithFaults } from './attempts.ts';
+import { type GeneratorOptions, generateSchedules } from './authors.ts';
 import { beforeClockChange } from './clock-change.ts';
-import { type Dice, dice } from './dice.ts';
+import { type SeededRandom, seededRandom } from './dice.ts';
 import { compareAll } from './inventory.ts';
-import { deedsOf, type Ledger, newLedger } from './ledger.ts';
+import { auditedWritesOf, newRunChecker, type RunChecker } from './ledger.ts';
 import { newOperator, type Operator } from './operator.ts';
-import { plant } from './plant.ts';
-import { newTally, type Tally } from './report.ts';
+import { createSchedules } from './plant.ts';
+import { newSoakStats, type SoakStats } from './report.ts';
 
-export interface SoakOptions extends Wish {
+export interface SoakOptions extends GeneratorOptions {
   readonly seed: number;
   /** The minimum duration, in real seconds and in simulated minutes. */
   readonly seconds: number;
@@ -52,11 +52,11 @@ async function openTicker(server: ApiServer): Promise<{ ticker: Ticker; proxy: F
 
 interface Soak {
   readonly options: SoakOptions;
-  readonly stage: Stage;
+  readonly stage: SoakContext;
   readonly operator: Operator;
-  readonly ledger: Ledger;
-  readonly tally: Tally;
-  readonly chances: Dice;
+  readonly ledger: RunChecker;
+  readonly tally: SoakStats;
+  readonly chances: SeededRandom;
   readonly look: () => Promise<readonly string[]>;
   readonly audit: ReturnType<ApiServer['auditTail']>;
 }
@@ -86,10 +86,10 @@ async function playMinute(
   { isDisturbed, isMeasured }: MinuteOptions,
 ): Promise<void> {
   const { stage, tally, ledger, audit } = soak;
-  if (isDisturbed) await disturbMinute(stage, now);
-  const { end, reads } = await settleMinute(stage, now);
+  if (isDisturbed) await tickWithFaults(stage, now);
+  const { end, reads } = await tickUntilDone(stage, now);
   await stage.proxy.idle();
-  const deeds = deedsOf(await audit.next());
+  const deeds = auditedWritesOf(await audit.next());
   demandNothing(ledger.settle(now, deeds), now, 'the runs of the minute');
   if (isMeasured && end.usage !== undefined)
     tally.minutes.push({
@@ -138,8 +138,8 @@ async function settleAll(soak: Soak, from: Instant): Promise<void> {
   }
   demandNothing(await soak.look(), last, 'the end');
   await soak.audit.next();
-  await settleMinute(soak.stage, last);
-  const idle = deedsOf(await soak.audit.next());
+  await tickUntilDone(soak.stage, last);
+  const idle = auditedWritesOf(await soak.audit.next());
   demandNothing(idle.writes === 0 ? [] : [`${idle.writes} writes`], last, 'a tick behind the end');
 }
 
@@ -148,15 +148,15 @@ export async function runSoak(
   server: ApiServer,
   options: SoakOptions,
   say: (line: string) => void,
-): Promise<Tally> {
-  await install(server, await readDefinitions(OUR_DEFINITIONS));
+): Promise<SoakStats> {
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   await mustKubectl(server, ['apply', '--server-side', '-k', join(POLICIES, 'rbac')]);
-  const chances = dice(options.seed);
-  const authors = drawAuthors(chances, options);
+  const chances = seededRandom(options.seed);
+  const authors = generateSchedules(chances, options);
   const { ticker, proxy } = await openTicker(server);
-  const books = await plant(server, authors);
+  const books = await createSchedules(server, authors);
   say(`${options.schedules} schedules in ${books.length} groups are there`);
-  const tally = newTally();
+  const tally = newSoakStats();
   const audit = server.auditTail();
   await audit.next();
   const soak: Soak = {
@@ -165,10 +165,10 @@ export async function runSoak(
     chances,
     audit,
     // Disturbances draw once per request, and a faster machine sends more requests before a kill.
-    stage: { ticker, proxy, chances: dice(options.seed + 1), tally },
+    stage: { ticker, proxy, chances: seededRandom(options.seed + 1), tally },
     // The operator draws once per run, and slots with `H` depend on the uids that the server assigns.
-    operator: newOperator(server, books, dice(options.seed + 2)),
-    ledger: newLedger(books),
+    operator: newOperator(server, books, seededRandom(options.seed + 2)),
+    ledger: newRunChecker(books),
     look: () => compareAll(server, books),
   };
   const last = await soakOn(soak, beforeClockChange(Date.now() / 1000), say);

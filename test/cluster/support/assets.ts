@@ -15,17 +15,21 @@ export type Binary = (typeof BINARIES)[number];
 /** A standard KUBEBUILDER_ASSETS directory has these three. The other binaries are optional. */
 export const REQUIRED: readonly Binary[] = ['etcd', 'kube-apiserver', 'kubectl'];
 
-export const OF_KUBERNETES: readonly Binary[] = ['kube-apiserver', 'kubectl', 'kube-controller-manager'];
+export const KUBERNETES_BINARIES: readonly Binary[] = [
+  'kube-apiserver',
+  'kubectl',
+  'kube-controller-manager',
+];
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface AssetFolder {
+export interface AssetDirectory {
   readonly folder: string;
   /** True if the user chose the directory. It is then never written to, and its version is not checked. */
   readonly given: boolean;
 }
 
-export interface Assets extends AssetFolder {
+export interface Assets extends AssetDirectory {
   /** The release from conda-forge that MINUTEHAND_TEST_KUBERNETES selects. */
   readonly version: string | undefined;
   readonly has: ReadonlySet<Binary>;
@@ -46,7 +50,7 @@ function first(...values: readonly (string | undefined)[]): string | undefined {
   return values.find((value) => value !== undefined && value !== '');
 }
 
-function assetFolder(environment: Environment = process.env): AssetFolder {
+function assetFolder(environment: Environment = process.env): AssetDirectory {
   const given = first(environment['KUBEBUILDER_ASSETS']);
   if (given !== undefined) return { folder: given, given: true };
   const caches = first(environment['XDG_CACHE_HOME'], join(homedir(), '.cache')) ?? '';
@@ -58,7 +62,7 @@ export function readAssets(environment: Environment = process.env): Assets {
   const folder = assetFolder(environment);
   const version = folder.given ? undefined : first(environment['MINUTEHAND_TEST_KUBERNETES']);
   const path = (binary: Binary) =>
-    version === undefined || !OF_KUBERNETES.includes(binary)
+    version === undefined || !KUBERNETES_BINARIES.includes(binary)
       ? join(folder.folder, binary)
       : join(folder.folder, '..', `conda-${version}`, 'bin', binary);
   return { ...folder, version, has: new Set(BINARIES.filter((binary) => isExecutable(path(binary)))), path };

@@ -20,7 +20,7 @@ function wordOf({ field = '', message = '' }: Cause): string {
 }
 
 /** The server's validation errors, one line per cause. */
-export function refusalWords({ status, body }: Answer): readonly string[] {
+export function validationErrors({ status, body }: Answer): readonly string[] {
   return status === 422 ? (body.details?.causes ?? []).map(wordOf) : [];
 }
 

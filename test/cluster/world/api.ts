@@ -1,7 +1,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import { inLanes } from '#store/in-lanes.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { ApiBody, Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
 
@@ -9,10 +9,10 @@ export const MERGE = 'application/merge-patch+json';
 export const APPLY = 'application/apply-patch+yaml';
 
 /** The number of concurrent set-up requests. */
-export const LANES = 16;
+export const SETUP_CONCURRENCY = 16;
 
 /** Sends a request as the administrator, and throws if it fails. */
-export async function must(
+export async function mustRequest(
   server: Endpoint,
   method: string,
   path: string,
@@ -28,22 +28,22 @@ export async function must(
 }
 
 export async function createNamespace(server: Endpoint, name: string): Promise<void> {
-  await must(server, 'POST', '/api/v1/namespaces', { metadata: { name } });
+  await mustRequest(server, 'POST', '/api/v1/namespaces', { metadata: { name } });
 }
 
 /** Identifies one object. */
-export interface Whereabouts {
+export interface ObjectLocation {
   readonly type: ResourceType;
   readonly namespace: string;
   readonly name: string;
 }
 
-export function pathOf({ type, namespace, name }: Whereabouts, subresource?: 'status'): string {
+export function pathOf({ type, namespace, name }: ObjectLocation, subresource?: 'status'): string {
   return resourcePath(type, { namespace, name, ...(subresource === undefined ? {} : { subresource }) });
 }
 
-export function read(server: Endpoint, where: Whereabouts): Promise<ApiBody> {
-  return must(server, 'GET', pathOf(where));
+export function read(server: Endpoint, where: ObjectLocation): Promise<ApiBody> {
+  return mustRequest(server, 'GET', pathOf(where));
 }
 
 export async function listAll(
@@ -51,7 +51,7 @@ export async function listAll(
   type: ResourceType,
   namespace: string,
 ): Promise<readonly ApiBody[]> {
-  const { items = [] } = await must(server, 'GET', resourcePath(type, { namespace }));
+  const { items = [] } = await mustRequest(server, 'GET', resourcePath(type, { namespace }));
   return items;
 }
 
@@ -62,24 +62,30 @@ export function namesOf(objects: readonly ApiBody[]): readonly string[] {
 /** Writes a status with another controller's field manager. */
 export function patchStatus(
   server: Endpoint,
-  where: Whereabouts,
+  where: ObjectLocation,
   status: JsonObject,
   manager = 'another-controller',
 ): Promise<ApiBody> {
-  return must(server, 'PATCH', `${pathOf(where, 'status')}?fieldManager=${manager}`, { status }, MERGE);
+  return mustRequest(
+    server,
+    'PATCH',
+    `${pathOf(where, 'status')}?fieldManager=${manager}`,
+    { status },
+    MERGE,
+  );
 }
 
-export function patchMetadata(server: Endpoint, where: Whereabouts, metadata: object): Promise<ApiBody> {
-  return must(server, 'PATCH', `${pathOf(where)}?fieldManager=somebody`, { metadata }, MERGE);
+export function patchMetadata(server: Endpoint, where: ObjectLocation, metadata: object): Promise<ApiBody> {
+  return mustRequest(server, 'PATCH', `${pathOf(where)}?fieldManager=somebody`, { metadata }, MERGE);
 }
 
-export async function remove(server: Endpoint, where: Whereabouts): Promise<void> {
-  await must(server, 'DELETE', pathOf(where), { propagationPolicy: 'Background' });
+export async function remove(server: Endpoint, where: ObjectLocation): Promise<void> {
+  await mustRequest(server, 'DELETE', pathOf(where), { propagationPolicy: 'Background' });
 }
 
 export function create(server: Endpoint, type: ResourceType, object: CreateBody): Promise<ApiBody> {
   const { namespace = '' } = object.metadata;
-  return must(server, 'POST', resourcePath(type, { namespace }, { fieldManager: 'somebody' }), object);
+  return mustRequest(server, 'POST', resourcePath(type, { namespace }, { fieldManager: 'somebody' }), object);
 }
 
 /** Creates objects with limited concurrency. */
@@ -88,7 +94,7 @@ export async function createAll(
   type: ResourceType,
   objects: readonly CreateBody[],
 ): Promise<void> {
-  await inLanes(objects, LANES, (object) => create(server, type, object));
+  await mapLimited(objects, SETUP_CONCURRENCY, (object) => create(server, type, object));
 }
 
 export interface CreateBody {

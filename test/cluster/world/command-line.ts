@@ -69,7 +69,7 @@ function watched(store: OpenedStore, before: BeforeWrite): OpenedStore {
 }
 
 /** Runs the CLI in this process against a real server. `before` is called ahead of each write. */
-export function runHere(argv: readonly string[], before: BeforeWrite = () => {}): Promise<CliResult> {
+export function runInProcess(argv: readonly string[], before: BeforeWrite = () => {}): Promise<CliResult> {
   const openWatched: Io['openCluster'] = async (request) => {
     const opened = await openCluster(request, { env: {}, clock: Date.now });
     return opened.ok ? { ok: true, store: watched(opened.store, before) } : opened;

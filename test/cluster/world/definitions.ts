@@ -4,11 +4,11 @@ import { parseAllDocuments } from 'yaml';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { must } from './api.ts';
+import { mustRequest } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 /** The bundled CRDs, for clusters without the operators' own. */
-export const OUR_DEFINITIONS = join(ROOT, 'policies', 'crd');
+export const BUNDLED_CRD_DIRECTORY = join(ROOT, 'policies', 'crd');
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
 interface Schema {
@@ -41,7 +41,7 @@ export async function readDefinitions(folder: string): Promise<readonly Definiti
 
 /** Creates the CRDs and waits until each is served. */
 export async function install(server: Endpoint, definitions: readonly Definition[]): Promise<void> {
-  for (const definition of definitions) await must(server, 'POST', DEFINITIONS, definition);
+  for (const definition of definitions) await mustRequest(server, 'POST', DEFINITIONS, definition);
   for (const { spec } of definitions) {
     for (const { name } of spec.versions) {
       const path = `/apis/${spec.group}/${name}/${spec.names.plural}`;

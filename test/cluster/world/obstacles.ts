@@ -3,7 +3,7 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Answer, Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { MERGE, must } from './api.ts';
+import { MERGE, mustRequest } from './api.ts';
 
 /** Something that makes the server reject a request. */
 export interface Obstacle {
@@ -27,7 +27,7 @@ function send(server: Endpoint, { method, path, body }: Probe): Promise<Answer> 
 }
 
 /** Waits for the rejection, because admission reads from caches. */
-export function untilRefused(server: Endpoint, probe: Probe, words: string): Promise<Answer> {
+export function untilRejected(server: Endpoint, probe: Probe, words: string): Promise<Answer> {
   return until(`${probe.method} ${probe.path} is refused: ${words}`, async () => {
     const answer = await send(server, probe);
     return answer.status >= 400 && answer.text.includes(words) ? answer : undefined;
@@ -50,7 +50,7 @@ export function createProbe(type: ResourceType, namespace: string, name: string,
 const POLICIES = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies';
 const BINDINGS = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings';
 
-export interface Refusal {
+export interface DenyRule {
   readonly namespace: string;
   readonly type: ResourceType;
   readonly subresource?: 'status';
@@ -62,7 +62,7 @@ export interface Refusal {
 }
 
 /** Installs an admission policy that denies the matching requests in one namespace. */
-export async function refuse(server: Endpoint, refusal: Refusal): Promise<Obstacle> {
+export async function denyByPolicy(server: Endpoint, refusal: DenyRule): Promise<Obstacle> {
   const { namespace, type, subresource, operation, when = 'true', message, probe } = refusal;
   const metadata = { name: `${namespace}.minutehand.test` };
   const rule = {
@@ -80,21 +80,21 @@ export async function refuse(server: Endpoint, refusal: Refusal): Promise<Obstac
     matchConditions: [{ name: 'meant', expression: when }],
     validations: [{ expression: 'false', message }],
   };
-  await must(server, 'POST', POLICIES, { metadata, spec });
+  await mustRequest(server, 'POST', POLICIES, { metadata, spec });
   const binding = { policyName: metadata.name, validationActions: ['Deny'] };
-  await must(server, 'POST', BINDINGS, { metadata, spec: binding });
-  await untilRefused(server, probe, message);
+  await mustRequest(server, 'POST', BINDINGS, { metadata, spec: binding });
+  await untilRejected(server, probe, message);
   return {
     remove: async () => {
-      await must(server, 'DELETE', `${BINDINGS}/${metadata.name}`);
-      await must(server, 'DELETE', `${POLICIES}/${metadata.name}`);
+      await mustRequest(server, 'DELETE', `${BINDINGS}/${metadata.name}`);
+      await mustRequest(server, 'DELETE', `${POLICIES}/${metadata.name}`);
       await untilAccepted(server, probe);
     },
   };
 }
 
 /** Creates an exhausted quota. No quota controller runs, so this writes its status. */
-export async function exhaust(
+export async function exhaustQuota(
   server: Endpoint,
   {
     namespace,
@@ -105,26 +105,36 @@ export async function exhaust(
   const count = `count/${type.plural}.${type.group}`;
   const path = `/api/v1/namespaces/${namespace}/resourcequotas`;
   const hard = { [count]: '1' };
-  await must(server, 'POST', path, { metadata: { name: 'few' }, spec: { hard } });
-  await must(server, 'PATCH', `${path}/few/status`, { status: { hard, used: { [count]: '1' } } }, MERGE);
-  await untilRefused(server, probe, 'exceeded quota: few');
+  await mustRequest(server, 'POST', path, { metadata: { name: 'few' }, spec: { hard } });
+  await mustRequest(
+    server,
+    'PATCH',
+    `${path}/few/status`,
+    { status: { hard, used: { [count]: '1' } } },
+    MERGE,
+  );
+  await untilRejected(server, probe, 'exceeded quota: few');
   return {
     remove: async () => {
-      await must(server, 'DELETE', `${path}/few`);
+      await mustRequest(server, 'DELETE', `${path}/few`);
       await untilAccepted(server, probe);
     },
   };
 }
 
 /** Deletes a namespace, which stays terminating because no controller empties it. */
-export async function terminate(server: Endpoint, namespace: string, probe: Probe): Promise<Obstacle> {
+export async function terminateNamespace(
+  server: Endpoint,
+  namespace: string,
+  probe: Probe,
+): Promise<Obstacle> {
   const path = `/api/v1/namespaces/${namespace}`;
-  await must(server, 'DELETE', path);
-  await untilRefused(server, probe, 'is being terminated');
+  await mustRequest(server, 'DELETE', path);
+  await untilRejected(server, probe, 'is being terminated');
   return {
     remove: async () => {
-      const body = await must(server, 'GET', path);
-      await must(server, 'PUT', `${path}/finalize`, { ...body, spec: { finalizers: [] } });
+      const body = await mustRequest(server, 'GET', path);
+      await mustRequest(server, 'PUT', `${path}/finalize`, { ...body, spec: { finalizers: [] } });
     },
   };
 }

@@ -17,7 +17,7 @@ export interface SentRequests {
   next(): Promise<readonly AuditEntry[]>;
 }
 
-export function sentTo(server: ApiServer): SentRequests {
+export function requestsSentTo(server: ApiServer): SentRequests {
   const tail = server.auditTail();
   return { next: async () => (await tail.next()).filter(isOurs) };
 }

@@ -1,4 +1,4 @@
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 
 const HOUR = 3600;
@@ -15,8 +15,8 @@ export const DAILY = `0 ${(SLOT % DAY) / HOUR} * * *`;
  * A namespace name that a tick at this time does not sweep. `SLOT` follows the real date, so a test that counts
  * requests in a namespace with a fixed name fails in one hour out of sixty.
  */
-export function unswept(name: string, now: Instant = NOW): string {
-  return isSwept(name, now) ? unswept(`${name}x`, now) : name;
+export function unsweptNamespace(name: string, now: Instant = NOW): string {
+  return isSweepDue(name, now) ? unsweptNamespace(`${name}x`, now) : name;
 }
 
 export function daysAfter(time: Instant, days: number): Instant {

@@ -4,12 +4,12 @@ import { createServer } from 'node:https';
 import { join } from 'node:path';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
-import { must } from './api.ts';
-import { type Obstacle, type Probe, untilAccepted, untilRefused } from './obstacles.ts';
+import { mustRequest } from './api.ts';
+import { type Obstacle, type Probe, untilAccepted, untilRejected } from './obstacles.ts';
 
 const CONFIGURATIONS = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
 
-export interface WebhookRefusal {
+export interface WebhookDenial {
   readonly namespace: string;
   readonly type: ResourceType;
   readonly message: string;
@@ -41,7 +41,7 @@ async function serve(server: ApiServer, message: string) {
   return webhook;
 }
 
-export async function refuseByWebhook(server: ApiServer, refusal: WebhookRefusal): Promise<Obstacle> {
+export async function denyByWebhook(server: ApiServer, refusal: WebhookDenial): Promise<Obstacle> {
   const { namespace, type, message, probe } = refusal;
   const webhook = await serve(server, message);
   const address = webhook.address();
@@ -66,11 +66,11 @@ export async function refuseByWebhook(server: ApiServer, refusal: WebhookRefusal
     admissionReviewVersions: ['v1'],
     failurePolicy: 'Fail',
   };
-  await must(server, 'POST', CONFIGURATIONS, { metadata: { name }, webhooks: [one] });
-  await untilRefused(server, probe, message);
+  await mustRequest(server, 'POST', CONFIGURATIONS, { metadata: { name }, webhooks: [one] });
+  await untilRejected(server, probe, message);
   return {
     remove: async () => {
-      await must(server, 'DELETE', `${CONFIGURATIONS}/${name}`);
+      await mustRequest(server, 'DELETE', `${CONFIGURATIONS}/${name}`);
       await untilAccepted(server, probe);
       webhook.closeAllConnections();
       webhook.close();

@@ -5,13 +5,13 @@ import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import { decided, observedOf } from '#test/system/properties/support/decided.ts';
-import { apartObjects } from '#test/system/properties/support/snapshot/apart.ts';
+import { unrelatedObjects } from '#test/system/properties/support/snapshot/apart.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 
 const NOW = instant(1_781_060_410);
 
 /** Two policies that share a repository. The second also uses another repository. */
-const OBJECTS = apartObjects(NOW).map(
+const OBJECTS = unrelatedObjects(NOW).map(
   (object): KubeObject =>
     object.kind === 'SnapshotPolicy' && object.metadata.name === 'apart-media'
       ? {

@@ -7,7 +7,7 @@ import type { OrderApply, OrderChange, OrderCreate } from '#core/model/change.ts
 import { typeId } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { NOTHING_LIVE } from '#core/reconcile/orders.ts';
+import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
 import { DRIVERS } from '#drivers/index.ts';
@@ -49,7 +49,7 @@ function started() {
     ['batch/Job', { state: 'read' as const, objects: [] }],
     [typeId({ ...BACKUP_JOB, kind: 'Backup' }), { state: 'read' as const, objects: [] }],
   ]);
-  const live = { ...NOTHING_LIVE, object: () => ({ state: 'found' as const, object: APPLICATION }) };
+  const live = { ...NO_LIVE_READS, object: () => ({ state: 'found' as const, object: APPLICATION }) };
   const input = { observed, kinds: [], settings: SETTINGS, drivers: DRIVERS };
   const { changeSet } = reconcile({
     ...input,

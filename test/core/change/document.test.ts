@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
-import { toDocument } from '#core/change/document.ts';
+import { toChangeSetDocument } from '#core/change/document.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { toJson } from '#render/text/json.ts';
@@ -15,7 +15,7 @@ function parsed(document: unknown): Json {
 
 test('the change set JSON has RFC 3339 times, object references and a status diff', () => {
   const given = [policy('nightly', {}, { lastScheduleTime: '2026-11-26T03:00:00Z' })];
-  const document = toDocument(tick(NOW, given).changeSet);
+  const document = toChangeSetDocument(tick(NOW, given).changeSet);
   expect(document).toMatchObject({
     formatVersion: 1,
     now: NOW,
@@ -81,13 +81,13 @@ test('the change set JSON has RFC 3339 times, object references and a status dif
 });
 
 test('the change set JSON has `next: null` for a schedule without a next slot', () => {
-  const document = toDocument(tick(NOW, [policy('bad', { schedule: '0 0 30 2 *' })]).changeSet);
+  const document = toChangeSetDocument(tick(NOW, [policy('bad', { schedule: '0 0 30 2 *' })]).changeSet);
   expect(document.schedules[0]?.verdict).toMatchObject({ code: 'invalid', next: null });
 });
 
 test('the JSON of an observed schedule names its controller and the forecast verdict', () => {
   const given = [cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
-  const document = toDocument(tick(NOW, given, { writers: {} }).changeSet);
+  const document = toChangeSetDocument(tick(NOW, given, { writers: {} }).changeSet);
   expect(document.schedules[0]).toMatchObject({
     verdict: {
       code: 'observed',
@@ -100,7 +100,7 @@ test('the JSON of an observed schedule names its controller and the forecast ver
 
 test('the JSON omits uid and resourceVersion for a manifest that has neither', () => {
   const { uid: _uid, resourceVersion: _version, ...metadata } = policy('new', {}).metadata;
-  const document = toDocument(tick(NOW, [{ ...policy('new', {}), metadata }]).changeSet);
+  const document = toChangeSetDocument(tick(NOW, [{ ...policy('new', {}), metadata }]).changeSet);
   expect(Object.keys(document.schedules[0] ?? {})).not.toContain('uid');
   expect(Object.keys(document.schedules[0] ?? {})).not.toContain('resourceVersion');
 });
@@ -117,7 +117,7 @@ test('the JSON masks secrets from the job template in the body of a created run'
   };
   const jobTemplate = { spec: { template: { spec: { restartPolicy: 'Never', containers: [container] } } } };
   const given = [cronJobNamed('dump', { jobTemplate }, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
-  const json = toJson(toDocument(tick(NOW, given).changeSet));
+  const json = toJson(toChangeSetDocument(tick(NOW, given).changeSet));
   for (const secret of ['hunter3', 's3cr3t', 'abc123']) expect(json).not.toContain(secret);
   expect(json).toContain('"--host"');
   expect(json).toContain('postgres:18');
@@ -140,14 +140,14 @@ test('the change set JSON does not depend on the order of objects or keys', () =
     jobOf('dump', '2026-11-28T03:00:00Z'),
     cronJobNamed('off', { suspend: true }),
   ];
-  const want = toJson(toDocument(tick(NOW, given).changeSet));
+  const want = toJson(toChangeSetDocument(tick(NOW, given).changeSet));
   fc.assert(
     fc.property(
       fc.shuffledSubarray([...given], { minLength: given.length }),
       fc.boolean(),
       (objects, reversed) => {
         const read = reversed ? reversedKeys(objects) : objects;
-        expect(toJson(toDocument(tick(NOW, read).changeSet))).toBe(want);
+        expect(toJson(toChangeSetDocument(tick(NOW, read).changeSet))).toBe(want);
       },
     ),
     { numRuns: 30 },

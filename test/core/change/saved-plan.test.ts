@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { planDifferences, planOutline, readPlan } from '#core/change/saved-plan.ts';
+import { parseSavedPlan, planDifferences, planOutline } from '#core/change/saved-plan.ts';
 import type { JsonObject } from '#core/object/object.ts';
 
 const CREATE: JsonObject = {
@@ -156,5 +156,5 @@ test.each<[string, unknown, string]>([
   ['a list as noPlan', [], 'noPlan'],
   ['null as noPlan', null, 'noPlan'],
 ])('readPlan classifies %s', (_what, value, state) => {
-  expect(readPlan(value).state).toBe(state);
+  expect(parseSavedPlan(value).state).toBe(state);
 });

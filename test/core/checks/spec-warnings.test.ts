@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { deadlineWarnings, lifetimeWarnings } from '#core/checks/spec-warnings.ts';
+import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 
 describe('warnings about values that are too short for one tick per minute', () => {
   test.each([
@@ -22,7 +22,7 @@ describe('warnings about values that are too short for one tick per minute', () 
     ['does not warn about a TTL of five minutes', 300, []],
     ['does not warn about a TTL that is not a number', '60', []],
   ])('%s', (_name, ttl, wanted) => {
-    const found = lifetimeWarnings(ttl, ['spec', 'ttlSecondsAfterFinished']);
+    const found = shortTtlWarnings(ttl, ['spec', 'ttlSecondsAfterFinished']);
     expect(found.map(({ what }) => what)).toEqual(wanted);
   });
 });

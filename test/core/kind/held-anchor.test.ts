@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { anchorToHold, withHeldAnchor, withoutHeldAnchor } from '#core/kind/held-anchor.ts';
+import {
+  fallbackAnnotations,
+  withAnnotatedAnchor,
+  withoutAnnotatedAnchor,
+} from '#core/kind/annotated-anchor.ts';
 import type { Json, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 
 const ANNOTATION = 'example.com/last';
@@ -47,24 +51,24 @@ describe('an anchor stored in an annotation', () => {
       { last: EARLIER },
     ],
   ])('%s', (_how, annotation, status, wanted) => {
-    expect(withHeldAnchor(RULES, object(annotation, status)).status).toEqual(wanted);
+    expect(withAnnotatedAnchor(RULES, object(annotation, status)).status).toEqual(wanted);
   });
 
   test('is ignored for kinds that do not declare such an annotation', () => {
     const given = object(LATER, { last: EARLIER });
-    expect(withHeldAnchor({}, given)).toBe(given);
-    expect(withoutHeldAnchor({}, given)).toBe(given);
-    expect(anchorToHold({}, { last: LATER }, given)).toBeUndefined();
+    expect(withAnnotatedAnchor({}, given)).toBe(given);
+    expect(withoutAnnotatedAnchor({}, given)).toBe(given);
+    expect(fallbackAnnotations({}, { last: LATER }, given)).toBeUndefined();
   });
 
   test('is removed from the merged status, unless a field manager owns the field or the value differs', () => {
-    const whole = withHeldAnchor(RULES, object(LATER, { phase: 'Fine' }));
-    expect(withoutHeldAnchor(RULES, whole).status).toEqual({ phase: 'Fine' });
+    const whole = withAnnotatedAnchor(RULES, object(LATER, { phase: 'Fine' }));
+    expect(withoutAnnotatedAnchor(RULES, whole).status).toEqual({ phase: 'Fine' });
     const record = { manager: 'other', fieldsV1: { 'f:status': { 'f:last': {} } } };
     const written = object(LATER, { last: LATER }, [record]);
-    expect(withoutHeldAnchor(RULES, written)).toBe(written);
+    expect(withoutAnnotatedAnchor(RULES, written)).toBe(written);
     const another = object(LATER, { last: EARLIER });
-    expect(withoutHeldAnchor(RULES, another)).toBe(another);
+    expect(withoutAnnotatedAnchor(RULES, another)).toBe(another);
   });
 
   test.each<[string, Json, KubeObject, string | undefined]>([
@@ -81,7 +85,7 @@ describe('an anchor stored in an annotation', () => {
     ['is not written if the status write had no anchor', {}, object(undefined, {}), undefined],
   ])('%s', (_how, wanted, written, text) => {
     const fields = wanted as Readonly<Record<string, Json>>;
-    const held = anchorToHold(RULES, fields, written);
+    const held = fallbackAnnotations(RULES, fields, written);
     expect(held).toEqual(text === undefined ? undefined : { [ANNOTATION]: text });
   });
 });

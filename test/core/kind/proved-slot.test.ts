@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { provedSlot } from '#core/kind/read-runs.ts';
+import { latestUnrecordedSlot } from '#core/kind/read-runs.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
@@ -56,6 +56,6 @@ describe('provedSlot: the slot that an existing run proves has fired', () => {
     ['ignores a run whose annotation names another slot', [run({ mark: formatInstant(ANCHOR) })], undefined],
     ['ignores a run whose name does not match its slot', [run({ name: 'nightly-1' })], undefined],
   ])('%s', (_what, runs, slot) => {
-    expect(provedSlot(SCHEDULE, runs)).toBe(slot);
+    expect(latestUnrecordedSlot(SCHEDULE, runs)).toBe(slot);
   });
 });

@@ -4,7 +4,7 @@ import { withCondition } from '#core/object/condition.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
 import { compareKeys, keyText } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
-import { readTimeValue, spellTime } from '#core/object/time-field.ts';
+import { formatTimeField, readTimeValue } from '#core/object/time-field.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 
 describe('fnv1a32', () => {
@@ -100,8 +100,8 @@ describe('withoutNulls', () => {
 describe('timestamps in objects', () => {
   it('keep their original format while the instant is unchanged', () => {
     const field = readTimeValue('2026-06-10T05:00:00.5+02:00');
-    expect(spellTime(parseInstant('2026-06-10T03:00:00Z'), field)).toBe('2026-06-10T05:00:00.5+02:00');
-    expect(spellTime(parseInstant('2026-06-10T03:00:01Z'), field)).toBe('2026-06-10T03:00:01Z');
+    expect(formatTimeField(parseInstant('2026-06-10T03:00:00Z'), field)).toBe('2026-06-10T05:00:00.5+02:00');
+    expect(formatTimeField(parseInstant('2026-06-10T03:00:01Z'), field)).toBe('2026-06-10T03:00:01Z');
   });
 
   it.each([

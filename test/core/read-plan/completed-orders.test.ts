@@ -6,7 +6,7 @@ import { typeId } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
-import type { Readers } from '#core/read-plan/reading.ts';
+import type { KindsAndDrivers } from '#core/read-plan/reading.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { JOB_DRIVER } from '#drivers/job/index.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
@@ -32,7 +32,7 @@ describe('the filter that excludes completed orders from the first list request'
   });
 
   const field: FieldValue = { path: ['status', 'phase'], value: 'Over' };
-  test.each<[who: string, readers: Partial<Readers>]>([
+  test.each<[who: string, readers: Partial<KindsAndDrivers>]>([
     ['another driver needs all of them', { drivers: [JOB_DRIVER, another({})] }],
     [
       'another driver defines completion differently',
@@ -44,7 +44,7 @@ describe('the filter that excludes completed orders from the first list request'
       {
         kinds: KINDS.map((kind) =>
           kind === FIRST ? { ...kind, referents: [{ resource: BACKUP_JOB, namespaceOf: () => '' }] } : kind,
-        ) as Readers['kinds'],
+        ) as KindsAndDrivers['kinds'],
       },
     ],
   ])('does not apply to BackupJobs if %s', (_who, readers) => {

@@ -4,7 +4,7 @@ import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import { observedOf } from '#test/system/properties/support/decided.ts';
-import { apartObjects } from '#test/system/properties/support/snapshot/apart.ts';
+import { unrelatedObjects } from '#test/system/properties/support/snapshot/apart.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 
 const NOW = instant(1_781_060_410);
@@ -12,7 +12,7 @@ const MINUTE = 1_781_060_400;
 
 /** Returns the runs that keepLatest: 1 prunes. `isOwn` selects the schedules of this shard. */
 function pruned(isOwn: (schedule: KubeObject) => boolean, recorded: number): readonly string[] {
-  const objects = apartObjects(NOW).map((object): KubeObject => {
+  const objects = unrelatedObjects(NOW).map((object): KubeObject => {
     if (object.metadata.name !== 'apart-named') return object;
     const at = (seconds: number) => ({ at: new Date(seconds * 1000).toISOString().replace('.000', '') });
     const status = {

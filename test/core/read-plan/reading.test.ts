@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import {
-  gapIn,
+  incompleteReason,
   isDeferred,
   type Listing,
   NOT_IN_THIS_TICK,
@@ -10,7 +10,7 @@ import {
 } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import { wantedLists, withoutLater, withWanted } from '#core/read-plan/reading.ts';
+import { secondStageLists, withListResult, withUnreadPlaceholders } from '#core/read-plan/reading.ts';
 import { JOB_DRIVER } from '#drivers/job/index.ts';
 import { backupPlan } from '#kinds/backup-plan/index.ts';
 import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
@@ -28,7 +28,7 @@ const UNREAD: Observed = new Map<string, Listing>([
 ]);
 
 function leftBy(listing: Listing): readonly string[] {
-  const observed = withWanted(UNREAD, { type: DEFRAG, namespaces: new Set(['blue']) }, listing);
+  const observed = withListResult(UNREAD, { type: DEFRAG, namespaces: new Set(['blue']) }, listing);
   const after = observed.get(typeId(DEFRAG)) ?? { state: 'absent' };
   return [...DEFERRED].filter((namespace) => isDeferred(after, namespace));
 }
@@ -73,7 +73,7 @@ function partial(open: readonly string[], plans: readonly string[], more: Partia
     ],
     [typeId(BACKUP_JOB), { state: 'read', objects: orders, scope, ...more } as Listing],
   ]);
-  return withoutLater(observed, READERS);
+  return withUnreadPlaceholders(observed, READERS);
 }
 
 interface Known {
@@ -89,7 +89,7 @@ function knownOf(observed: Observed): Known | string {
   if (listing.state !== 'read') return listing.state;
   return {
     names: listing.objects.map(({ object: { metadata } }) => `${metadata.namespace}/${metadata.name}`),
-    whole: NAMESPACES.filter((namespace) => gapIn(listing, namespace) === undefined),
+    whole: NAMESPACES.filter((namespace) => incompleteReason(listing, namespace) === undefined),
     deferred: NAMESPACES.filter((namespace) => isDeferred(listing, namespace)),
   };
 }
@@ -107,10 +107,10 @@ describe('a BackupJob list that excludes completed jobs', () => {
     const before = partial(['blue/b'], ['blue', 'green']);
     const needed = { namespaces: new Map([[backupPlan, new Set(['blue'])]]) };
     const isOfOrders = ({ type }: { readonly type: typeof BACKUP_JOB }) => type === BACKUP_JOB;
-    const wanted = wantedLists(before, READERS, needed).filter(isOfOrders);
+    const wanted = secondStageLists(before, READERS, needed).filter(isOfOrders);
     expect(wanted).toEqual([{ type: BACKUP_JOB, namespaces: new Set(['blue']), isOfOrders: true }]);
     const scope = { namespaces: new Set(['blue']), reason: 'x' };
-    const after = withWanted(
+    const after = withListResult(
       before,
       { type: BACKUP_JOB, namespaces: new Set(['blue']) },
       {
@@ -119,7 +119,7 @@ describe('a BackupJob list that excludes completed jobs', () => {
         scope,
       },
     );
-    expect(wantedLists(after, READERS, needed).filter(isOfOrders)).toEqual([]);
+    expect(secondStageLists(after, READERS, needed).filter(isOfOrders)).toEqual([]);
   });
 
   const scope = { namespaces: new Set(['blue']), reason: 'x' };
@@ -147,22 +147,22 @@ describe('a BackupJob list that excludes completed jobs', () => {
     ['becomes absent if the type is no longer served', { state: 'absent' }, 'absent'],
   ])('after a full list of one namespace, %s', (_what, listing, known) => {
     const before = partial(['blue/b', 'green/g', 'pink/p'], ['blue', 'green']);
-    expect(knownOf(withWanted(before, { type: BACKUP_JOB, namespaces: new Set(['blue']) }, listing))).toEqual(
-      known,
-    );
+    expect(
+      knownOf(withListResult(before, { type: BACKUP_JOB, namespaces: new Set(['blue']) }, listing)),
+    ).toEqual(known);
   });
 
   test('is complete after a full list of all namespaces', () => {
     const before = partial(['blue/b'], ['blue', 'green']);
     const all: Listing = { state: 'read', objects: [object('BackupJob', 'blue/a', 'Succeeded')] };
-    const after = withWanted(before, { type: BACKUP_JOB, namespaces: 'all' }, all);
+    const after = withListResult(before, { type: BACKUP_JOB, namespaces: 'all' }, all);
     expect(knownOf(after)).toEqual({ names: ['blue/a'], whole: NAMESPACES, deferred: [] });
   });
 
   test('keeps the read error of one namespace when another is listed in full', () => {
     const incomplete = new Map([['green', 'forbidden']]);
     const before = partial(['blue/b'], ['blue'], { incomplete });
-    const after = withWanted(
+    const after = withListResult(
       before,
       { type: BACKUP_JOB, namespaces: new Set(['blue']) },
       {
@@ -172,6 +172,6 @@ describe('a BackupJob list that excludes completed jobs', () => {
       },
     );
     const listing = after.get(typeId(BACKUP_JOB));
-    expect(listing?.state === 'read' && gapIn(listing, 'green')).toBe('forbidden');
+    expect(listing?.state === 'read' && incompleteReason(listing, 'green')).toBe('forbidden');
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 
 const START = 1_781_060_410;
@@ -9,7 +9,9 @@ const NAMESPACES = ['', 'default', 'team-a', 'kube-system', 'x'.repeat(63)];
 
 /** Returns the minutes in which the namespace is swept, given a tick every `every` minutes. */
 function sweeps(namespace: string, every: number): readonly number[] {
-  return MINUTES.filter((minute) => minute % every === 0 && isSwept(namespace, instant(START + minute * 60)));
+  return MINUTES.filter(
+    (minute) => minute % every === 0 && isSweepDue(namespace, instant(START + minute * 60)),
+  );
 }
 
 /** Returns the longest time between sweeps, in minutes. */
@@ -29,13 +31,13 @@ describe('the periodic full read (sweep) of namespaces', () => {
 
   test('selects a namespace at both the first and the last second of its minute', () => {
     const minute = Math.floor(START / 60) + (sweeps('team-a', 1)[0] ?? 0);
-    for (const second of [0, 59]) expect(isSwept('team-a', instant(minute * 60 + second))).toBe(true);
+    for (const second of [0, 59]) expect(isSweepDue('team-a', instant(minute * 60 + second))).toBe(true);
   });
 
   test('spreads 6,000 namespaces evenly over an hour', () => {
     const names = Array.from({ length: 6000 }, (_, index) => `team-${index}`);
     const hour = MINUTES.slice(0, 60).map((minute) => instant(START + minute * 60));
-    const sizes = hour.map((now) => names.filter((name) => isSwept(name, now)).length);
+    const sizes = hour.map((now) => names.filter((name) => isSweepDue(name, now)).length);
     expect(Math.max(...sizes)).toBeLessThan(200);
     expect(Math.min(...sizes)).toBeGreaterThan(40);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isOfShard, servesOrder, shardIndex } from '#core/reconcile/shard.ts';
+import { isOfShard, isOrderOfShard, shardIndex } from '#core/reconcile/shard.ts';
 
 function named(namespace: string, name: string) {
   return { metadata: { namespace, name } };
@@ -55,9 +55,9 @@ describe('shards', () => {
     for (let index = 0; index < 20; index += 1) {
       const { metadata } = named('team-a', `nightly-${index}`);
       const shard = { index: shardIndex(named('team-a', 'nightly'), 3), count: 3 };
-      expect(servesOrder({ metadata: { ...metadata, ownerReferences: [controller] } }, shard)).toBe(true);
+      expect(isOrderOfShard({ metadata: { ...metadata, ownerReferences: [controller] } }, shard)).toBe(true);
       const owner = { ...controller, controller: false };
-      expect(servesOrder({ metadata: { ...metadata, ownerReferences: [owner] } }, shard)).toBe(
+      expect(isOrderOfShard({ metadata: { ...metadata, ownerReferences: [owner] } }, shard)).toBe(
         isOfShard({ metadata }, shard),
       );
     }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { JOB } from '#api/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { type ListFault, type Listing, typeId } from '#core/model/observed.ts';
+import { type ListError, type Listing, typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { unreadLists } from '#core/reconcile/unread-lists.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
@@ -25,8 +25,8 @@ function reported(
   });
 }
 
-const CUT: ListFault = { reason: 'reset', server: 'the server x cannot be reached: reset', fix: 'look' };
-const DENIED: ListFault = { reason: 'they are closed', fix: 'open them', denied: true };
+const CUT: ListError = { reason: 'reset', server: 'the server x cannot be reached: reset', fix: 'look' };
+const DENIED: ListError = { reason: 'they are closed', fix: 'open them', denied: true };
 
 describe('diagnostics for lists that could not be read', () => {
   test('group the types by reason, in sorted order', () => {

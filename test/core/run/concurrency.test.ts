@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
   activeRuns,
+  type ConcurrencyDecision,
   type ConcurrencyPolicy,
-  decideGate,
-  type Gate,
-  gateManualRun,
+  decideConcurrency,
+  manualRunBlockers,
 } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
@@ -20,7 +20,7 @@ const byHand = runOf('by-hand', { manual: true });
 const unknown = runOf('odd', { phase: 'unknown', phaseText: 'Verifying' });
 const ofTheSlot = runOf('same-slot', { slot: SLOT });
 
-function shown(gate: Gate): string {
+function shown(gate: ConcurrencyDecision): string {
   const names = (runs: readonly Run[]): string => runs.map((run) => run.object.metadata.name).join();
   return gate.state === 'open'
     ? `open, ${names(gate.victims)} go`
@@ -55,7 +55,7 @@ describe('the concurrency policy for a due slot', () => {
     ],
   ])('%s', (_name, policy, runs, wanted) => {
     const rules = { terminatingRuns: 'hold', replaces: 'any' } as const;
-    expect(shown(decideGate({ policy, runs, others: [], slot: SLOT, ...rules }))).toBe(wanted);
+    expect(shown(decideConcurrency({ policy, runs, others: [], slot: SLOT, ...rules }))).toBe(wanted);
   });
 
   test('runs count as active unless they are finished or manual', () => {
@@ -73,13 +73,13 @@ describe('the concurrency policy for a manual run', () => {
     ['Forbid', 'ignored', 'running,by-hand,odd,other'],
     ['Replace', 'hold', 'running,leaving,by-hand,odd,other'],
   ])('with %s and terminatingRuns: %s, waits for the runs [%s]', (policy, terminatingRuns, wanted) => {
-    const held = gateManualRun({ policy, runs, others: [runOf('other')], terminatingRuns });
+    const held = manualRunBlockers({ policy, runs, others: [runOf('other')], terminatingRuns });
     expect(held.map(({ object }) => object.metadata.name).join()).toBe(wanted);
   });
 
   test('does not wait if all runs have finished', () => {
-    expect(gateManualRun({ policy: 'Forbid', runs: finished, others: [], terminatingRuns: 'hold' })).toEqual(
-      [],
-    );
+    expect(
+      manualRunBlockers({ policy: 'Forbid', runs: finished, others: [], terminatingRuns: 'hold' }),
+    ).toEqual([]);
   });
 });

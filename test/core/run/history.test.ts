@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type HistoryPool, outlivedRuns, surplusRuns } from '#core/run/history.ts';
+import { type HistoryPool, runsOverHistoryLimit, runsPastTtl } from '#core/run/history.ts';
 import type { Run } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
 import { runOf } from './run-of.ts';
@@ -40,7 +40,7 @@ describe('pruning finished runs beyond the history limit', () => {
     ['unknown phases do not count', [done('a', 10, { phase: 'unknown' }), done('b', 20)], []],
     ['manual runs count', [done('a', 10, { manual: true }), done('b', 20)], ['a']],
   ])('%s, in any input order', (_name, runs, wanted) => {
-    for (const order of orders(runs)) expect(names(surplusRuns(keepOne, order))).toEqual(wanted);
+    for (const order of orders(runs)) expect(names(runsOverHistoryLimit(keepOne, order))).toEqual(wanted);
   });
 
   test('applies separate limits to succeeded and failed runs', () => {
@@ -49,11 +49,11 @@ describe('pruning finished runs beyond the history limit', () => {
       { phases: ['failed'], limit: 1 },
     ];
     const failed = [done('x', 1, { phase: 'failed' }), done('y', 2, { phase: 'failed' })];
-    expect(names(surplusRuns(pools, [...failed, done('a', 9)]))).toEqual(['a', 'x']);
+    expect(names(runsOverHistoryLimit(pools, [...failed, done('a', 9)]))).toEqual(['a', 'x']);
   });
 
   test('deletes nothing without a history limit', () => {
-    expect(surplusRuns([], [done('a', 1), done('b', 2)])).toEqual([]);
+    expect(runsOverHistoryLimit([], [done('a', 1), done('b', 2)])).toEqual([]);
   });
 });
 
@@ -64,11 +64,11 @@ describe('deleting runs after their TTL', () => {
     ['deletes a run after it expires', 101, ['a']],
   ])('%s', (_name, now, wanted) => {
     const runs = [done('a', 1, { removeAt: instant(100) }), done('b', 1)];
-    expect(names(outlivedRuns(runs, instant(now)))).toEqual(wanted);
+    expect(names(runsPastTtl(runs, instant(now)))).toEqual(wanted);
   });
 
   test('a run under deletion is not deleted again', () => {
     const run = done('a', 1, { removeAt: instant(100), terminating: true });
-    expect(outlivedRuns([run], instant(200))).toEqual([]);
+    expect(runsPastTtl([run], instant(200))).toEqual([]);
   });
 });

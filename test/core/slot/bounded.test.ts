@@ -3,7 +3,7 @@ import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore } from '#cor
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { openZone, type Zone } from '#core/time/zone.ts';
-import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
 
 /** Counts the reads of cron fields and the UTC offset lookups during a search. */
 interface Steps {
@@ -77,12 +77,12 @@ describe('the slot search has a bounded cost', () => {
           everyQuestion(counted(compiled(expression, { zone, dst }), steps), now);
           expect({
             expression,
-            now: shown(now),
+            now: formatOrNull(now),
             fields: steps.fields < 20_000,
             offsets: steps.offsets < 3000,
           }).toEqual({
             expression,
-            now: shown(now),
+            now: formatOrNull(now),
             fields: true,
             offsets: true,
           });
@@ -117,10 +117,10 @@ describe('the slot search has a bounded cost', () => {
   it('finds no slot before year 1 or after year 9999', () => {
     expect(firstAfter(compiled('0 0 1 1 *'), at('9999-06-01T00:00Z'))).toBeUndefined();
     expect(latestAtOrBefore(compiled('0 0 1 6 *'), at('0001-03-01T00:00Z'))).toBeUndefined();
-    expect(shown(firstAfter(compiled('59 23 31 12 *'), at('9999-06-01T00:00Z')))).toBe(
+    expect(formatOrNull(firstAfter(compiled('59 23 31 12 *'), at('9999-06-01T00:00Z')))).toBe(
       '9999-12-31T23:59:00Z',
     );
-    expect(shown(latestAtOrBefore(compiled('0 0 1 1 *'), at('0001-03-01T00:00Z')))).toBe(
+    expect(formatOrNull(latestAtOrBefore(compiled('0 0 1 1 *'), at('0001-03-01T00:00Z')))).toBe(
       '0001-01-01T00:00:00Z',
     );
     expect(

@@ -3,7 +3,7 @@ import { DIALECTS } from '#core/slot/dialect.ts';
 import { firstAfter, neverFires } from '#core/slot/search.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { parseExtendedDays } from '#source/cron-parser-days.ts';
-import { at, compiled, problemOf, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull, problemOf } from '#test/core/slot/support/compiled.ts';
 import type { DialectName } from './support/compiled.ts';
 
 const UID = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
@@ -125,7 +125,7 @@ describe.each(dialects)('dialect %s', (dialect) => {
       every: AFTER,
       extend: parseExtendedDays,
     });
-    expect(result.ok ? shown(firstAfter(result.timing, AFTER)) : 'refused').toBe(answers[dialect]);
+    expect(result.ok ? formatOrNull(firstAfter(result.timing, AFTER)) : 'refused').toBe(answers[dialect]);
   });
 
   it.each(['0 0 30 2 *', ', * * * *', '0 0 31 2,4,6,9,11 *'])(
@@ -167,8 +167,8 @@ describe('dialect kubernetes', () => {
 
   it('counts @every from the anchor, which is not itself a slot', () => {
     const timing = compiled('@every 1h30m', { every: at('2026-05-01T00:10Z') });
-    expect(shown(firstAfter(timing, at('2020-01-01T00:00Z')))).toBe('2026-05-01T01:40:00Z');
-    expect(shown(firstAfter(timing, at('2026-05-01T01:40Z')))).toBe('2026-05-01T03:10:00Z');
+    expect(formatOrNull(firstAfter(timing, at('2020-01-01T00:00Z')))).toBe('2026-05-01T01:40:00Z');
+    expect(formatOrNull(firstAfter(timing, at('2026-05-01T01:40Z')))).toBe('2026-05-01T03:10:00Z');
   });
 });
 
@@ -184,6 +184,6 @@ describe('dialect kopiur', () => {
 
   it('finds a fifth Monday in February forty years ahead', () => {
     const timing = compiled('0 6 * 2 1#5', { dialect: 'kopiur', extend: parseExtendedDays });
-    expect(shown(firstAfter(timing, at('2072-03-01T00:00Z')))).toBe('2112-02-29T06:00:00Z');
+    expect(formatOrNull(firstAfter(timing, at('2072-03-01T00:00Z')))).toBe('2112-02-29T06:00:00Z');
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { dstNotes } from '#core/slot/notes.ts';
 import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
-import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
 
 describe('the safe DST rule', () => {
   it.each([
@@ -50,21 +50,21 @@ describe('the safe DST rule', () => {
   ])('gives the expected slots in %s for %s after %s', (zone, expression, after, wanted) => {
     const timing = compiled(expression, { dialect: 'kopiur', zone });
     const slots = enumerateSlots(timing, at(after), at('2026-12-31T00:00Z'), wanted.length);
-    expect(slots.map(shown)).toEqual(wanted.map((text) => `${text}:00Z`));
+    expect(slots.map(formatOrNull)).toEqual(wanted.map((text) => `${text}:00Z`));
   });
 
   it('moves a skipped local time only if the expression matches the day of the change', () => {
     const zone = 'Europe/Berlin';
     const sunday = compiled('30 2 * * 0', { dialect: 'kopiur', zone });
     const monday = compiled('30 2 * * 1', { dialect: 'kopiur', zone });
-    expect(shown(firstAfter(sunday, at('2026-03-28T12:00Z')))).toBe('2026-03-29T01:00:00Z');
-    expect(shown(firstAfter(monday, at('2026-03-28T12:00Z')))).toBe('2026-03-30T00:30:00Z');
+    expect(formatOrNull(firstAfter(sunday, at('2026-03-28T12:00Z')))).toBe('2026-03-29T01:00:00Z');
+    expect(formatOrNull(firstAfter(monday, at('2026-03-28T12:00Z')))).toBe('2026-03-30T00:30:00Z');
   });
 
   it('moves a slot on the day that Apia skipped to the first instant after it, once', () => {
     const timing = compiled('0 0 * * *', { dialect: 'kopiur', zone: 'Pacific/Apia' });
     const slots = enumerateSlots(timing, at('2011-12-28T12:00Z'), at('2012-01-01T12:00Z'), 10);
-    expect(slots.map(shown)).toEqual([
+    expect(slots.map(formatOrNull)).toEqual([
       '2011-12-29T10:00:00Z',
       '2011-12-30T10:00:00Z',
       '2011-12-31T10:00:00Z',
@@ -72,8 +72,8 @@ describe('the safe DST rule', () => {
     ]);
     expect(countBetween(timing, at('2011-12-28T12:00Z'), at('2012-01-01T12:00Z'))).toBe(4);
     const friday = compiled('0 12 30 12 *', { dialect: 'kopiur', zone: 'Pacific/Apia' });
-    expect(shown(firstAfter(friday, at('2011-12-01T00:00Z')))).toBe('2011-12-30T10:00:00Z');
-    expect(shown(latestAtOrBefore(friday, at('2012-06-01T00:00Z')))).toBe('2011-12-30T10:00:00Z');
+    expect(formatOrNull(firstAfter(friday, at('2011-12-01T00:00Z')))).toBe('2011-12-30T10:00:00Z');
+    expect(formatOrNull(latestAtOrBefore(friday, at('2012-06-01T00:00Z')))).toBe('2011-12-30T10:00:00Z');
   });
 });
 
@@ -103,7 +103,7 @@ describe('notes on clock changes', () => {
 
   it('report the moved and suppressed times under the safe rule', () => {
     const notes = dstNotes(compiled('30 2 * * *', { zone: 'Europe/Berlin', dst: 'safe' }), ...year);
-    expect(notes.map((note) => [note.effect, note.instants.map(shown)])).toEqual([
+    expect(notes.map((note) => [note.effect, note.instants.map(formatOrNull)])).toEqual([
       ['moved', ['2026-03-29T01:00:00Z']],
       ['suppressed', ['2026-10-25T00:30:00Z', '2026-10-25T01:30:00Z']],
     ]);

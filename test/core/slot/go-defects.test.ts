@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { enumerateSlots, firstAfter } from '#core/slot/search.ts';
-import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
 
 /** robfig/cron gets these clock changes wrong. Each case expects the correct slot. */
 
@@ -55,13 +55,13 @@ it.each([
     '2012-12-29T10:00:00Z',
   ],
 ])('%s: %s in %s after %s', (_, expression, zone, after, next) => {
-  expect(shown(firstAfter(compiled(expression, { zone }), at(after)))).toBe(next);
+  expect(formatOrNull(firstAfter(compiled(expression, { zone }), at(after)))).toBe(next);
 });
 
 it('a schedule in Pacific/Chatham fires in both occurrences of the repeated hour, in order', () => {
   const timing = compiled('*/20 3 * * *', { zone: 'Pacific/Chatham' });
   const slots = enumerateSlots(timing, at('2027-04-03T12:00Z'), at('2027-04-04T00:00Z'), 20);
-  expect(slots.map(shown)).toEqual([
+  expect(slots.map(formatOrNull)).toEqual([
     '2027-04-03T13:15:00Z',
     '2027-04-03T13:35:00Z',
     '2027-04-03T13:55:00Z',

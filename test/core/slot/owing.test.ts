@@ -3,7 +3,7 @@ import { decideSlot } from '#core/slot/decide-slot.ts';
 import { dueWindowOf, type Pin } from '#core/slot/due-window.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { at, compiled, shown } from './support/compiled.ts';
+import { at, compiled, formatOrNull } from './support/compiled.ts';
 
 const HOURLY = compiled('0 * * * *');
 const SEED = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
@@ -17,7 +17,12 @@ function pinned(text: string, alone = false): Pin {
 function owed(pin: Pin, now: string, timing = HOURLY): readonly unknown[] {
   const owing = dueWindowOf(timing, { anchor: instant(pin.at - 1), pin });
   const upTo = at(now);
-  return [shown(owing.first), shown(owing.latest(upTo)), owing.count(upTo, 1000), shown(owing.next(upTo))];
+  return [
+    formatOrNull(owing.first),
+    formatOrNull(owing.latest(upTo)),
+    owing.count(upTo, 1000),
+    formatOrNull(owing.next(upTo)),
+  ];
 }
 
 describe('due slots of a schedule with a pinned slot', () => {
@@ -64,7 +69,7 @@ describe('due slots of a schedule with a pinned slot', () => {
 
   it('start after the anchor if the anchor is later than the pin', () => {
     const owing = dueWindowOf(HOURLY, { anchor: at('2026-03-01T05:00Z'), pin: pinned('2026-03-01T04:00Z') });
-    expect([shown(owing.first), shown(owing.latest(at('2026-03-01T06:30Z')))]).toEqual([
+    expect([formatOrNull(owing.first), formatOrNull(owing.latest(at('2026-03-01T06:30Z')))]).toEqual([
       '2026-03-01T06:00:00Z',
       '2026-03-01T06:00:00Z',
     ]);
@@ -74,8 +79,8 @@ describe('due slots of a schedule with a pinned slot', () => {
 describe('basesAfter', () => {
   it('skips an earlier base slot even if jitter moves it past the bound', () => {
     const bounded = { ...NIGHTLY, basesAfter: at('2026-03-01T02:10Z') };
-    expect(shown(firstAfter(NIGHTLY, at('2026-03-01T02:10Z')))).toBe('2026-03-01T02:17:54Z');
-    expect(shown(firstAfter(bounded, at('2026-03-01T02:10Z')))).toBe('2026-03-02T02:04:55Z');
+    expect(formatOrNull(firstAfter(NIGHTLY, at('2026-03-01T02:10Z')))).toBe('2026-03-01T02:17:54Z');
+    expect(formatOrNull(firstAfter(bounded, at('2026-03-01T02:10Z')))).toBe('2026-03-02T02:04:55Z');
   });
 });
 
@@ -85,7 +90,7 @@ function decided(pin: string, now: string, deadlineSeconds: number | undefined):
   const debt = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
   const slots = decideSlot(HOURLY, debt, at(now), { ...RULE, deadlineSeconds });
   if (slots.state !== 'due' && slots.state !== 'expired') return slots;
-  const text = (value: Instant | undefined): string => shown(value)?.slice(11, 16) ?? 'never';
+  const text = (value: Instant | undefined): string => formatOrNull(value)?.slice(11, 16) ?? 'never';
   const { expired } = slots;
   const gone =
     expired === undefined
@@ -158,7 +163,9 @@ describe('a pin in the future', () => {
     const debt = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
     const slots = decideSlot(HOURLY, debt, at('2026-03-01T03:30Z'), { ...RULE, deadlineSeconds: undefined });
     expect(
-      slots.state === 'none' ? [shown(slots.next), shown(slots.overlooked) ?? undefined] : slots,
+      slots.state === 'none'
+        ? [formatOrNull(slots.next), formatOrNull(slots.overlooked) ?? undefined]
+        : slots,
     ).toEqual([pin.replace('Z', ':00Z'), overlooked]);
   });
 

@@ -5,7 +5,7 @@ import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore, neverFires 
 import { compileTiming } from '#core/slot/timing.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { parseExtendedDays } from '#source/cron-parser-days.ts';
-import { at, compiled, problemOf, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull, problemOf } from '#test/core/slot/support/compiled.ts';
 import type { DialectName } from './support/compiled.ts';
 
 /** Regression cases from public bug reports about other cron schedulers. */
@@ -30,7 +30,7 @@ describe('02:00 in Berlin on the last Sunday of October', () => {
   it('has two slots, as in Kubernetes, and a note that names both', () => {
     const timing = compiled('0 2 * * *', { zone: 'Europe/Berlin' });
     const slots = enumerateSlots(timing, ...window, 10);
-    expect(slots.map(shown)).toEqual([
+    expect(slots.map(formatOrNull)).toEqual([
       '2026-10-25T00:00:00Z',
       '2026-10-25T01:00:00Z',
       '2026-10-26T01:00:00Z',
@@ -42,7 +42,7 @@ describe('02:00 in Berlin on the last Sunday of October', () => {
 
   it('has one slot under the safe rule', () => {
     const timing = compiled('0 2 * * *', { zone: 'Europe/Berlin', dst: 'safe' });
-    expect(enumerateSlots(timing, ...window, 10).map(shown)).toEqual([
+    expect(enumerateSlots(timing, ...window, 10).map(formatOrNull)).toEqual([
       '2026-10-25T00:00:00Z',
       '2026-10-26T01:00:00Z',
     ]);
@@ -86,7 +86,7 @@ describe('leap days and month ends', () => {
     const found: (string | null)[] = [];
     let slot = firstAfter(timing, at(after));
     while (slot !== undefined && found.length < wanted.length) {
-      found.push(shown(slot));
+      found.push(formatOrNull(slot));
       slot = firstAfter(timing, slot);
     }
     expect(found).toEqual(wanted);
@@ -111,7 +111,7 @@ describe('Sunday in the weekday field', () => {
     ['0 0 * * 1', 'kubernetes', '2026-05-04T00:00:00Z'],
     ['0 0 * * sun', 'kubernetes', '2026-05-03T00:00:00Z'],
   ] as const)('%s in dialect %s next fires at %s', (expression, dialect, next) => {
-    expect(shown(firstAfter(compiled(expression, { dialect }), at('2026-05-01T00:00Z')))).toBe(next);
+    expect(formatOrNull(firstAfter(compiled(expression, { dialect }), at('2026-05-01T00:00Z')))).toBe(next);
   });
 });
 
@@ -125,13 +125,13 @@ describe('syntax limits of the cron dialects', () => {
 
   it('a CronJob accepts question marks and repeated spaces', () => {
     const after = at('2026-05-01T00:00Z');
-    expect(shown(firstAfter(compiled('?/5 ? * * ?'), after))).toBe('2026-05-01T00:05:00Z');
+    expect(formatOrNull(firstAfter(compiled('?/5 ? * * ?'), after))).toBe('2026-05-01T00:05:00Z');
     expect(compiled('0  2  *  *  *').fields).toEqual(compiled('0 2 * * *').fields);
   });
 
   it('a SnapshotSchedule accepts L and rejects a seconds field', () => {
     const input = { dialect: 'kopiur', extend: parseExtendedDays } as const;
-    expect(shown(firstAfter(compiled('0 6 L * *', input), at('2026-05-01T00:00Z')))).toBe(
+    expect(formatOrNull(firstAfter(compiled('0 6 L * *', input), at('2026-05-01T00:00Z')))).toBe(
       '2026-05-31T06:00:00Z',
     );
     expect(problemOf('0 0 6 * * *', input).what).toBe('expected exactly 5 fields, found 6');

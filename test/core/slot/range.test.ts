@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
-import { rangeOf } from '#core/slot/range.ts';
+import { possibleSlotRange } from '#core/slot/range.ts';
 import { enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { TimingInput } from '#core/slot/timing.ts';
 import { instant } from '#core/time/instant.ts';
-import { at, compiled, shown } from './support/compiled.ts';
+import { at, compiled, formatOrNull } from './support/compiled.ts';
 
-function ranged(expression: string, jitterSeconds = 0): ReturnType<typeof rangeOf> {
+function ranged(expression: string, jitterSeconds = 0): ReturnType<typeof possibleSlotRange> {
   const input: TimingInput = {
     expression,
     jitterSeconds,
@@ -15,7 +15,7 @@ function ranged(expression: string, jitterSeconds = 0): ReturnType<typeof rangeO
     zone: 'UTC',
     seed: 'made up',
   };
-  return rangeOf(input, compiled(expression, { ...input, dialect: 'kopiur' }));
+  return possibleSlotRange(input, compiled(expression, { ...input, dialect: 'kopiur' }));
 }
 
 describe('the range of possible slots when H and jitter depend on an unknown uid', () => {
@@ -28,11 +28,11 @@ describe('the range of possible slots when H and jitter depend on an unknown uid
     const range = ranged(expression, jitter);
     if (range === undefined) throw new Error('no range');
     const now = at('2026-06-10T03:00Z');
-    expect([shown(firstAfter(range.first, now)), shown(firstAfter(range.last, now)), range.reach]).toEqual([
-      first,
-      last,
-      reach,
-    ]);
+    expect([
+      formatOrNull(firstAfter(range.first, now)),
+      formatOrNull(firstAfter(range.last, now)),
+      range.reach,
+    ]).toEqual([first, last, reach]);
   });
 
   it('is undefined without H or jitter', () => {

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { slotCases } from '#test/core/slot/support/case-files.ts';
-import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
 
 const rows = slotCases();
 
 it.each(rows)('$expr in $zone after $after: the next slot is $next ($note)', (row) => {
   const timing = compiled(row.expr, { zone: row.zone, every: at(row.after) });
-  expect(shown(firstAfter(timing, at(row.after)))).toBe(row.next);
+  expect(formatOrNull(firstAfter(timing, at(row.after)))).toBe(row.next);
 });
 
 it.each(rows.filter((row) => row.prev !== undefined))(
   '$expr in $zone at $after: the latest slot is $prev ($note)',
   (row) => {
     const timing = compiled(row.expr, { zone: row.zone });
-    expect(shown(latestAtOrBefore(timing, at(row.after)))).toBe(row.prev);
+    expect(formatOrNull(latestAtOrBefore(timing, at(row.after)))).toBe(row.prev);
   },
 );
 
@@ -23,8 +23,8 @@ it.each(rows.filter((row) => row.robfig !== undefined))(
   (row) => {
     const timing = compiled(row.expr, { zone: row.zone });
     const ours = {
-      next: shown(firstAfter(timing, at(row.after))),
-      prev: shown(latestAtOrBefore(timing, at(row.after))),
+      next: formatOrNull(firstAfter(timing, at(row.after))),
+      prev: formatOrNull(latestAtOrBefore(timing, at(row.after))),
     };
     expect(ours).not.toEqual(row.robfig);
   },

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { jitterOffset, substituteH } from '#core/slot/jitter.ts';
 import { baseSlotOf, enumerateSlots, firstAfter } from '#core/slot/search.ts';
-import { jitterOffset, substituteH } from '#core/slot/spread.ts';
 import { instant } from '#core/time/instant.ts';
-import { at, compiled, shown } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
 
 const A = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
 const F = 'f2b9c1d4-8e7a-4c63-a5d0-1b2c3d4e5f60';
@@ -182,7 +182,7 @@ describe('H in a cron expression', () => {
     (expression, zone, window, after, base, offset, slot) => {
       const timing = compiled(expression, { dialect: 'kopiur', zone, seed: A, jitterSeconds: window });
       const slots = enumerateSlots(timing, at(after), instant(at(base) + window), 100);
-      expect(slots.map((found) => shown(found))).toContain(slot);
+      expect(slots.map((found) => formatOrNull(found))).toContain(slot);
       expect(baseSlotOf(timing, at(slot))).toEqual({ base: at(base), offsetSeconds: offset });
     },
   );

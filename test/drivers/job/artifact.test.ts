@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { backupJob, batchJob, created, jobEnd, made, PINNED, workOn } from './support/given.ts';
+import {
+  backupJob,
+  batchJob,
+  createdObject,
+  jobCreatedStatus,
+  jobEnd,
+  PINNED,
+  planOrder,
+} from './support/given.ts';
 
 const URI = 's3://silver/nightly-1';
 const JOB = batchJob(jobEnd('Complete'), { pinned: JSON.stringify({ ...PINNED, artifact: { uri: URI } }) });
@@ -21,8 +29,11 @@ function pod(
 }
 
 function artifactFrom(pods: readonly KubeObject[]): unknown {
-  const work = workOn({ objects: [backupJob(created()), JOB], pods: { state: 'read', objects: pods } });
-  const { status } = made(work, 'Backup') as { status?: { artifact?: unknown } };
+  const work = planOrder({
+    objects: [backupJob(jobCreatedStatus()), JOB],
+    pods: { state: 'read', objects: pods },
+  });
+  const { status } = createdObject(work, 'Backup') as { status?: { artifact?: unknown } };
   return status?.artifact;
 }
 
@@ -60,18 +71,18 @@ describe('the artifact in a Backup, read from the termination message of its pod
   });
 
   it('is set in the created Backup and in the status write that follows', () => {
-    const work = workOn({
-      objects: [backupJob(created()), JOB],
+    const work = planOrder({
+      objects: [backupJob(jobCreatedStatus()), JOB],
       pods: { state: 'read', objects: [pod(WHOLE)] },
     });
     const status = { phase: 'Ready', artifact: { uri: URI, sizeBytes: 4096, checksum: 'sha256:ab' } };
-    expect(made(work, 'Backup').status).toEqual(status);
+    expect(createdObject(work, 'Backup').status).toEqual(status);
     expect(work.steps[1]).toMatchObject({ verb: 'apply', change: { fields: status } });
   });
 
   it('is not recorded, and nothing is written, while pods are unreadable', () => {
     const pods = { state: 'unreadable', reason: 'timeout' } as const;
-    const work = workOn({ objects: [backupJob(created()), JOB], pods });
+    const work = planOrder({ objects: [backupJob(jobCreatedStatus()), JOB], pods });
     expect([work.state, work.detail, work.steps]).toEqual(['unreadable', 'pods: timeout', []]);
   });
 });

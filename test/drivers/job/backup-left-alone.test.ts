@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { backupClass, backupJob, workOn } from './support/given.ts';
-import { GONE, READY, testStates } from './support/states.ts';
+import { backupClass, backupJob, planOrder } from './support/given.ts';
+import { READY, TERMINATING, testStates } from './support/states.ts';
 
 const FOREIGN = { strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } };
 const MANAGER = {
@@ -48,7 +48,7 @@ describe('a BackupJob gets no writes or events', () => {
     ],
     [
       'if it is being deleted',
-      { objects: [backupJob({}, { metadata: GONE }), ...READY] },
+      { objects: [backupJob({}, { metadata: TERMINATING }), ...READY] },
       'deleting',
       [],
       [],
@@ -91,6 +91,6 @@ describe('a BackupJob name that is too long', () => {
     [60, 'shorten the name by 4'],
   ])('with %d characters gets NameTooLong and the number to shorten it by', (length, fix) => {
     const order = backupJob({}, { metadata: { name: 'n'.repeat(length) } });
-    expect(workOn({ objects: [order, ...READY] }).findings).toMatchObject([{ code: 'NameTooLong', fix }]);
+    expect(planOrder({ objects: [order, ...READY] }).findings).toMatchObject([{ code: 'NameTooLong', fix }]);
   });
 });

@@ -1,6 +1,14 @@
 import { describe } from 'vitest';
-import { backup, backupClass, backupJob, batchJob, created, GROUP, jobEnd } from './support/given.ts';
-import { FAILED, GONE, READY, testStates } from './support/states.ts';
+import {
+  backup,
+  backupClass,
+  backupJob,
+  batchJob,
+  GROUP,
+  jobCreatedStatus,
+  jobEnd,
+} from './support/given.ts';
+import { FAILED, READY, TERMINATING, testStates } from './support/states.ts';
 
 const FOREIGN = { strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } };
 const DONE = ['create Backup nightly-1', 'status Backup Ready', 'status BackupJob Succeeded BackupCompleted'];
@@ -14,10 +22,21 @@ describe('a BackupJob after its Job was created', () => {
       ['status BackupJob Running JobCreated'],
       ['Normal BackupStarted'],
     ],
-    ['gets no writes while the Job runs', { objects: [backupJob(created()), batchJob()] }, 'running', [], []],
+    [
+      'gets no writes while the Job runs',
+      { objects: [backupJob(jobCreatedStatus()), batchJob()] },
+      'running',
+      [],
+      [],
+    ],
     [
       'reports JobSuspended while the Job is suspended',
-      { objects: [backupJob(created()), batchJob({ conditions: [{ type: 'Suspended', status: 'True' }] })] },
+      {
+        objects: [
+          backupJob(jobCreatedStatus()),
+          batchJob({ conditions: [{ type: 'Suspended', status: 'True' }] }),
+        ],
+      },
       'running',
       ['status BackupJob Running JobSuspended'],
       [],
@@ -26,7 +45,7 @@ describe('a BackupJob after its Job was created', () => {
       'keeps running while the Job has only FailureTarget',
       {
         objects: [
-          backupJob(created()),
+          backupJob(jobCreatedStatus()),
           batchJob({ conditions: [{ type: 'FailureTarget', status: 'True' }] }),
         ],
       },
@@ -36,35 +55,40 @@ describe('a BackupJob after its Job was created', () => {
     ],
     [
       'keeps running if the Job status is malformed',
-      { objects: [backupJob(created()), batchJob({ conditions: [{ type: 'Complete', status: true }] })] },
+      {
+        objects: [
+          backupJob(jobCreatedStatus()),
+          batchJob({ conditions: [{ type: 'Complete', status: true }] }),
+        ],
+      },
       'running',
       [],
       [],
     ],
     [
       'fails if the Job was deleted',
-      { objects: [backupJob(created()), ...READY] },
+      { objects: [backupJob(jobCreatedStatus()), ...READY] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],
     ],
     [
       'creates a Backup and succeeds when the Job completes',
-      { objects: [backupJob(created()), batchJob(jobEnd('Complete'))] },
+      { objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'))] },
       'succeeded',
       DONE,
       ['Normal BackupCompleted'],
     ],
     [
       'succeeds after a crash that left a Ready Backup',
-      { objects: [backupJob(created()), batchJob(jobEnd('Complete')), backup()] },
+      { objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete')), backup()] },
       'succeeded',
       ['status BackupJob Succeeded BackupCompleted'],
       ['Normal BackupCompleted'],
     ],
     [
       'succeeds after a crash that left a Backup without a status',
-      { objects: [backupJob(created()), batchJob(jobEnd('Complete')), backup({})] },
+      { objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete')), backup({})] },
       'succeeded',
       DONE,
       ['Normal BackupCompleted'],
@@ -73,7 +97,7 @@ describe('a BackupJob after its Job was created', () => {
       'fails if the Backup name is taken by another owner',
       {
         objects: [
-          backupJob(created()),
+          backupJob(jobCreatedStatus()),
           batchJob(jobEnd('Complete')),
           backup({}, { metadata: { annotations: { 'minutehand.dev/owner-uid': 'uid-of-another' } } }),
         ],
@@ -86,9 +110,9 @@ describe('a BackupJob after its Job was created', () => {
       'waits while an older Backup of the same name is being deleted',
       {
         objects: [
-          backupJob(created()),
+          backupJob(jobCreatedStatus()),
           batchJob(jobEnd('Complete')),
-          backup({}, { metadata: { ...GONE, annotations: {} } }),
+          backup({}, { metadata: { ...TERMINATING, annotations: {} } }),
         ],
       },
       'waiting',
@@ -97,28 +121,31 @@ describe('a BackupJob after its Job was created', () => {
     ],
     [
       'is unreadable if Backups cannot be listed',
-      { objects: [backupJob(created()), batchJob(jobEnd('Complete'))], unreadable: [`${GROUP}/Backup`] },
+      {
+        objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'))],
+        unreadable: [`${GROUP}/Backup`],
+      },
       'unreadable',
       [],
       [],
     ],
     [
       'fails if the Job failed',
-      { objects: [backupJob(created()), batchJob(jobEnd('Failed'))] },
+      { objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Failed'))] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],
     ],
     [
       'keeps running if its class switches to another driver',
-      { objects: [backupJob(created()), batchJob(), backupClass(FOREIGN)] },
+      { objects: [backupJob(jobCreatedStatus()), batchJob(), backupClass(FOREIGN)] },
       'running',
       [],
       [],
     ],
     [
       'fails if the pinned-strategy annotation of the Job is corrupt',
-      { objects: [backupJob(created()), ...READY, batchJob({}, { pinned: '{' })] },
+      { objects: [backupJob(jobCreatedStatus()), ...READY, batchJob({}, { pinned: '{' })] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],

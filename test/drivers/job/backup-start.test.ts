@@ -1,6 +1,14 @@
 import { describe } from 'vitest';
-import { backupClass, backupJob, batchJob, created, GROUP, OUR_GROUP, strategy } from './support/given.ts';
-import { FAILED, GONE, NOT_OURS, READY, RUNNING, START, testStates } from './support/states.ts';
+import {
+  backupClass,
+  backupJob,
+  batchJob,
+  DRIVER_GROUP,
+  GROUP,
+  jobCreatedStatus,
+  strategy,
+} from './support/given.ts';
+import { FAILED, OTHER_OWNER, READY, RUNNING, START, TERMINATING, testStates } from './support/states.ts';
 
 const CLASS_MISSING = ['status BackupJob Pending BackupClassNotFound'];
 
@@ -82,7 +90,7 @@ describe('a BackupJob without a Job', () => {
       {
         objects: [
           backupJob(),
-          backupClass({ strategyRef: { apiGroup: OUR_GROUP, kind: 'Other', name: 'x' } }),
+          backupClass({ strategyRef: { apiGroup: DRIVER_GROUP, kind: 'Other', name: 'x' } }),
         ],
       },
       'failed',
@@ -112,7 +120,7 @@ describe('a BackupJob without a Job', () => {
     ],
     [
       'is unreadable if strategies cannot be listed',
-      { objects: [backupJob(RUNNING), backupClass()], unreadable: [`${OUR_GROUP}/JobBackupStrategy`] },
+      { objects: [backupJob(RUNNING), backupClass()], unreadable: [`${DRIVER_GROUP}/JobBackupStrategy`] },
       'unreadable',
       [],
       [],
@@ -147,7 +155,7 @@ describe('a BackupJob without a Job', () => {
     ],
     [
       'fails if the Job name is taken by another owner',
-      { objects: [backupJob(), ...READY, batchJob({}, NOT_OURS)] },
+      { objects: [backupJob(), ...READY, batchJob({}, OTHER_OWNER)] },
       'failed',
       FAILED,
       ['Warning BackupFailed'],
@@ -155,7 +163,7 @@ describe('a BackupJob without a Job', () => {
     [
       'waits while another owner’s Job of the same name is being deleted',
       {
-        objects: [backupJob(), ...READY, batchJob({}, { metadata: { ...GONE, ownerReferences: [] } })],
+        objects: [backupJob(), ...READY, batchJob({}, { metadata: { ...TERMINATING, ownerReferences: [] } })],
       },
       'waiting',
       ['status BackupJob Running NameConflict'],
@@ -171,7 +179,7 @@ describe('a BackupJob without a Job', () => {
     [
       'does not fail on a class mismatch while Jobs cannot be listed',
       {
-        objects: [backupJob(created()), backupClass({ application: { kind: 'X' } })],
+        objects: [backupJob(jobCreatedStatus()), backupClass({ application: { kind: 'X' } })],
         unreadable: ['batch/Job'],
       },
       'unreadable',

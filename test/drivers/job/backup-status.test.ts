@@ -3,19 +3,19 @@ import {
   backupClass,
   backupJob,
   batchJob,
-  created,
+  DRIVER_GROUP,
+  jobCreatedStatus,
   jobEnd,
   LONG_AGO,
   lastStatus,
-  OUR_GROUP,
+  planOrder,
   strategy,
-  workOn,
 } from './support/given.ts';
-import { NOT_OURS, READY, RUNNING } from './support/states.ts';
+import { OTHER_OWNER, READY, RUNNING } from './support/states.ts';
 
 describe('the status of a BackupJob', () => {
   it('has the start time and the Job name after the start', () => {
-    expect(lastStatus(workOn({ objects: [backupJob(), ...READY] }))).toEqual({
+    expect(lastStatus(planOrder({ objects: [backupJob(), ...READY] }))).toEqual({
       phase: 'Running',
       startedAt: '2026-11-29T03:00:30Z',
       conditions: [
@@ -31,14 +31,14 @@ describe('the status of a BackupJob', () => {
   });
 
   it('is not written again while the same wait continues', () => {
-    const status = lastStatus(workOn({ objects: [backupJob(), backupClass()] }));
-    const again = workOn({ objects: [backupJob(status), backupClass()], now: '2026-11-29T03:10:00Z' });
+    const status = lastStatus(planOrder({ objects: [backupJob(), backupClass()] }));
+    const again = planOrder({ objects: [backupJob(status), backupClass()], now: '2026-11-29T03:10:00Z' });
     expect([again.state, again.steps, again.events]).toEqual(['waiting', [], []]);
   });
 
   it('has the reason, message and failure time of a failed Job', () => {
     const failed = jobEnd('Failed', { reason: 'BackoffLimitExceeded', message: 'too many retries' });
-    const work = workOn({ objects: [backupJob(created()), batchJob(failed)] });
+    const work = planOrder({ objects: [backupJob(jobCreatedStatus()), batchJob(failed)] });
     expect(lastStatus(work)).toEqual({
       phase: 'Failed',
       startedAt: '2026-11-29T03:00:05Z',
@@ -58,14 +58,14 @@ describe('the status of a BackupJob', () => {
   });
 
   it('has no startedAt if it failed before starting', () => {
-    const work = workOn({ objects: [backupJob(), backupClass({ application: { kind: 'Postgres' } })] });
+    const work = planOrder({ objects: [backupJob(), backupClass({ application: { kind: 'Postgres' } })] });
     const message = 'BackupClass silver has no strategy for Redis of apps.cozystack.io';
     expect(lastStatus(work)).toMatchObject({ phase: 'Failed', completedAt: '2026-11-29T03:00:30Z', message });
     expect(lastStatus(work)).not.toHaveProperty('startedAt');
   });
 
   it('has a backupRef and the completion time of the Job after a success', () => {
-    const work = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete'))] });
+    const work = planOrder({ objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'))] });
     expect(lastStatus(work)).toMatchObject({
       phase: 'Succeeded',
       backupRef: { name: 'nightly-1' },
@@ -76,7 +76,7 @@ describe('the status of a BackupJob', () => {
 
   it('keeps the conditions of other controllers', () => {
     const other = { type: 'Seen', status: 'True', reason: 'Seen', message: '', lastTransitionTime: LONG_AGO };
-    const work = workOn({ objects: [backupJob({ conditions: [other] })] });
+    const work = planOrder({ objects: [backupJob({ conditions: [other] })] });
     expect(lastStatus(work).conditions).toMatchObject([other, { type: 'Ready' }]);
   });
 
@@ -91,10 +91,10 @@ describe('the status of a BackupJob', () => {
       {
         objects: [
           backupJob(),
-          backupClass({ strategyRef: { apiGroup: OUR_GROUP, kind: 'Other', name: 'x' } }),
+          backupClass({ strategyRef: { apiGroup: DRIVER_GROUP, kind: 'Other', name: 'x' } }),
         ],
       },
-      `strategy Other x of ${OUR_GROUP} is not supported; supported kinds: JobBackupStrategy`,
+      `strategy Other x of ${DRIVER_GROUP} is not supported; supported kinds: JobBackupStrategy`,
     ],
     [
       'names what was missing after a timeout',
@@ -103,21 +103,21 @@ describe('the status of a BackupJob', () => {
     ],
     [
       'says that a deleted Job is not recreated',
-      { objects: [backupJob(created()), ...READY] },
+      { objects: [backupJob(jobCreatedStatus()), ...READY] },
       'Job nightly-1-backup was deleted before its result was recorded and will not be recreated',
     ],
     [
       'reports a taken Job name as NameConflict',
-      { objects: [backupJob(), ...READY, batchJob({}, NOT_OURS)] },
+      { objects: [backupJob(), ...READY, batchJob({}, OTHER_OWNER)] },
       'NameConflict: Job nightly-1-backup already exists and has a different owner',
     ],
   ])('has a message that %s', (_name, given, message) => {
-    expect(lastStatus(workOn(given)).message).toBe(message);
+    expect(lastStatus(planOrder(given)).message).toBe(message);
   });
 
   it('is still waiting after exactly 30 minutes', () => {
     const objects = [backupJob({ ...RUNNING, startedAt: '2026-11-29T02:30:30Z' }), backupClass()];
-    expect(workOn({ objects }).state).toBe('waiting');
+    expect(planOrder({ objects }).state).toBe('waiting');
   });
 });
 
@@ -125,7 +125,7 @@ describe('the warning about a BackupJob with startedAt in the future', () => {
   const future = backupJob({ phase: 'Running', startedAt: '2026-11-29T04:00:00Z' });
 
   it('is reported while the BackupJob waits for its strategy', () => {
-    const work = workOn({ objects: [future, backupClass()] });
+    const work = planOrder({ objects: [future, backupClass()] });
     expect(work.state).toBe('waiting');
     expect(work.findings).toEqual([
       {
@@ -147,6 +147,6 @@ describe('the warning about a BackupJob with startedAt in the future', () => {
     ['starts in this tick', [backupJob(), backupClass()]],
     ['is not waiting for anything', [future, ...READY]],
   ])('is not reported for a BackupJob that %s', (_name, objects) => {
-    expect(workOn({ objects }).findings).toEqual([]);
+    expect(planOrder({ objects }).findings).toEqual([]);
   });
 });

@@ -4,18 +4,18 @@ import {
   backupClass,
   backupJob,
   batchJob,
-  created,
+  DRIVER_GROUP,
+  extraReadsOf,
+  jobCreatedStatus,
   jobEnd,
-  OUR_GROUP,
+  planOrder,
   strategy,
-  wantsOf,
-  workOn,
 } from './support/given.ts';
-import { GONE, NOT_OURS, READY } from './support/states.ts';
+import { OTHER_OWNER, READY, TERMINATING } from './support/states.ts';
 
 describe('a BackupJob whose create is rejected or finds an existing object', () => {
-  const start = workOn({ objects: [backupJob(), ...READY] }).steps[1];
-  const done = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete'))] }).steps[0];
+  const start = planOrder({ objects: [backupJob(), ...READY] }).steps[1];
+  const done = planOrder({ objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'))] }).steps[0];
 
   it('fails and keeps startedAt if its Job is rejected as invalid', () => {
     expect(start?.verb === 'create' && start.refused('no image', 'invalid')).toMatchObject({
@@ -36,18 +36,18 @@ describe('a BackupJob whose create is rejected or finds an existing object', () 
     ['accepts its own existing Job', batchJob(), true],
     [
       'does not accept its own Job while that is being deleted',
-      batchJob({}, { metadata: { ...GONE } }),
+      batchJob({}, { metadata: { ...TERMINATING } }),
       false,
     ],
-    ['does not accept the Job of another owner', batchJob({}, NOT_OURS), false],
+    ['does not accept the Job of another owner', batchJob({}, OTHER_OWNER), false],
   ])('%s', (_name, existing, isWanted) => {
     expect(start?.verb === 'create' && start.isWanted(existing)).toBe(isWanted);
   });
 
   it('fails on the Job of another owner, but waits if that Job is being deleted', () => {
     if (start?.verb !== 'create') throw new Error('no Job is made');
-    const leaving = batchJob({}, { ...NOT_OURS, metadata: { ...GONE } });
-    expect(start.taken(batchJob({}, NOT_OURS))?.status).toMatchObject({ phase: 'Failed' });
+    const leaving = batchJob({}, { ...OTHER_OWNER, metadata: { ...TERMINATING } });
+    expect(start.taken(batchJob({}, OTHER_OWNER))?.status).toMatchObject({ phase: 'Failed' });
     expect(start.taken(leaving)).toBe(undefined);
   });
 
@@ -55,7 +55,7 @@ describe('a BackupJob whose create is rejected or finds an existing object', () 
     ['accepts its own existing Backup', backup(), true],
     [
       'does not accept its own Backup while that is being deleted',
-      backup({}, { metadata: { ...GONE } }),
+      backup({}, { metadata: { ...TERMINATING } }),
       false,
     ],
     ['does not accept the Backup of another owner', backup({}, { metadata: { annotations: {} } }), false],
@@ -69,7 +69,7 @@ describe('the extra reads for a BackupJob', () => {
   const withArtifact = {
     pinned: JSON.stringify({
       parameters: {},
-      strategyRef: { apiGroup: OUR_GROUP, kind: 'JobBackupStrategy', name: 'dump' },
+      strategyRef: { apiGroup: DRIVER_GROUP, kind: 'JobBackupStrategy', name: 'dump' },
       artifact: { uri: 's3://b/x' },
     }),
   };
@@ -77,23 +77,23 @@ describe('the extra reads for a BackupJob', () => {
     ['the application before the start', [backupJob(), ...READY], [redis], 0],
     ['nothing while the class is missing', [backupJob(), strategy()], [], 0],
     ['nothing while the strategy is missing', [backupJob(), backupClass()], [], 0],
-    ['nothing while the Job runs', [backupJob(created()), batchJob({}, withArtifact)], [], 0],
+    ['nothing while the Job runs', [backupJob(jobCreatedStatus()), batchJob({}, withArtifact)], [], 0],
     [
       'the pods of a completed Job',
-      [backupJob(created()), batchJob(jobEnd('Complete'), withArtifact)],
+      [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'), withArtifact)],
       [],
       1,
     ],
-    ['no pods without an artifact', [backupJob(created()), batchJob(jobEnd('Complete'))], [], 0],
+    ['no pods without an artifact', [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'))], [], 0],
     [
       'no pods once the Backup exists',
-      [backupJob(created()), batchJob(jobEnd('Complete'), withArtifact), backup()],
+      [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete'), withArtifact), backup()],
       [],
       0,
     ],
     ['nothing once it has finished', [backupJob({ phase: 'Failed' }), ...READY], [], 0],
   ])('include %s', (_name, objects, applications, pods) => {
-    const wanted = wantsOf({ objects });
+    const wanted = extraReadsOf({ objects });
     expect([wanted.objects, wanted.labelled.length]).toEqual([applications, pods]);
   });
 });

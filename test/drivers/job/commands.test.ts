@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { nameOf, Site } from './support/site.ts';
+import { BackupCluster, nameOf } from './support/site.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'minutehand-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -39,7 +39,7 @@ test('the error for a Backup without proof of completion names the annotation th
 });
 
 test('plan, diff and simulate show what a retention change deletes', async () => {
-  const site = await new Site().days(3);
+  const site = await new BackupCluster().days(3);
   const dump = (name: string) =>
     write(
       name,
@@ -100,7 +100,7 @@ test.each(['restoreTemplate', 'deleteTemplate', 'verifyTemplate', 'checkTemplate
 );
 
 test('the verify command requests a restore test in a state directory, unless it is a dry run', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   write('site.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: site.store.objects() }));
   const flags = '-f site.json --state verified --now 2026-01-02T01:00:00Z';
   for (const [mode, works] of [

@@ -4,17 +4,17 @@ import {
   backupClass,
   backupJob,
   batchJob,
-  created,
+  createdObject,
+  DRIVER_GROUP,
+  jobCreatedStatus,
   jobEnd,
-  made,
-  OUR_GROUP,
   PINNED,
+  planOrder,
   strategy,
-  workOn,
 } from './support/given.ts';
 
 function jobFrom(more: JsonObject = {}, order: KubeObject = backupJob()): KubeObject {
-  return made(workOn({ objects: [order, backupClass(), strategy(more)] }), 'Job');
+  return createdObject(planOrder({ objects: [order, backupClass(), strategy(more)] }), 'Job');
 }
 
 describe('the Job of a BackupJob', () => {
@@ -25,7 +25,7 @@ describe('the Job of a BackupJob', () => {
       metadata: {
         name: 'nightly-1-backup',
         namespace: 'shop',
-        labels: { [`${OUR_GROUP}/mode`]: 'backup', [`${OUR_GROUP}/backupjob`]: 'nightly-1' },
+        labels: { [`${DRIVER_GROUP}/mode`]: 'backup', [`${DRIVER_GROUP}/backupjob`]: 'nightly-1' },
         annotations: {
           'minutehand.dev/owner-uid': 'uid-order',
           'minutehand.dev/pinned-strategy':
@@ -48,8 +48,8 @@ describe('the Job of a BackupJob', () => {
           metadata: {
             labels: {
               tier: 'backup',
-              [`${OUR_GROUP}/mode`]: 'backup',
-              [`${OUR_GROUP}/backupjob`]: 'nightly-1',
+              [`${DRIVER_GROUP}/mode`]: 'backup',
+              [`${DRIVER_GROUP}/backupjob`]: 'nightly-1',
             },
           },
           spec: {
@@ -74,7 +74,7 @@ describe('the Job of a BackupJob', () => {
 
   it('keeps the restart policy of the template, but overrides the driver labels', () => {
     const template = {
-      metadata: { labels: { [`${OUR_GROUP}/mode`]: 'mine' }, annotations: { a: '{{ BackupJob.Name }}' } },
+      metadata: { labels: { [`${DRIVER_GROUP}/mode`]: 'mine' }, annotations: { a: '{{ BackupJob.Name }}' } },
       spec: {
         restartPolicy: 'OnFailure',
         containers: [{ name: 'c', image: 'i', env: [{ name: '{{ Mode }}' }] }],
@@ -82,7 +82,7 @@ describe('the Job of a BackupJob', () => {
     };
     expect(jobFrom({ template }).spec).toMatchObject({
       template: {
-        metadata: { labels: { [`${OUR_GROUP}/mode`]: 'backup' }, annotations: { a: 'nightly-1' } },
+        metadata: { labels: { [`${DRIVER_GROUP}/mode`]: 'backup' }, annotations: { a: 'nightly-1' } },
         spec: { restartPolicy: 'OnFailure', containers: [{ env: [{ name: 'backup' }] }] },
       },
     });
@@ -115,7 +115,7 @@ describe('the Job of a BackupJob', () => {
       { template: { spec: { containers: [{}, { env: [{ value: '{{ Nope }}' }] }] } } },
     ],
   ])('is not created if a template fails, and the error names %s', (field, more) => {
-    const work = workOn({ objects: [backupJob(), backupClass(), strategy(more)] });
+    const work = planOrder({ objects: [backupJob(), backupClass(), strategy(more)] });
     expect([work.state, work.detail]).toEqual([
       'failed',
       `JobBackupStrategy dump: ${field}: undefined variable: Nope, line:1, col:4`,
@@ -126,7 +126,7 @@ describe('the Job of a BackupJob', () => {
     const value =
       '{% for i in (1..600) %}xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx{% endfor %}';
     const template = { spec: { containers: [{ args: [value, value, value, value, value] }] } };
-    expect(workOn({ objects: [backupJob(), backupClass(), strategy({ template })] }).detail).toBe(
+    expect(planOrder({ objects: [backupJob(), backupClass(), strategy({ template })] }).detail).toBe(
       'JobBackupStrategy dump: spec.template.spec.containers[0].args[4]: more than 262144 characters in one value',
     );
   });
@@ -135,20 +135,22 @@ describe('the Job of a BackupJob', () => {
     const much = '{% for i in (1..1500) %}{% if Mode == "x" %}{% endif %}{% endfor %}';
     const template = { spec: { containers: [{ args: [much] }] } };
     const start = (containers: Json): string | undefined =>
-      workOn({ objects: [backupJob(), backupClass(), strategy({ template: { spec: { containers } } })] })
+      planOrder({ objects: [backupJob(), backupClass(), strategy({ template: { spec: { containers } } })] })
         .detail;
-    expect(workOn({ objects: [backupJob(), backupClass(), strategy({ template })] }).state).toBe('started');
+    expect(planOrder({ objects: [backupJob(), backupClass(), strategy({ template })] }).state).toBe(
+      'started',
+    );
     expect(start([{ args: Array.from({ length: 9 }, () => much) }])).toMatch(
       /containers\[0\]\.args\[[1-8]\]: the templates take more than 10000 steps/,
     );
     const artifact = { uri: Array.from({ length: 9 }, () => much).join('') };
-    const work = workOn({ objects: [backupJob(), backupClass(), strategy({ template, artifact })] });
+    const work = planOrder({ objects: [backupJob(), backupClass(), strategy({ template, artifact })] });
     expect(work.detail).toContain('spec.artifact.uri: the templates take more than 10000 steps');
   });
 
   it('is not created if the strategy has more than 500 templates', () => {
     const template = { spec: { containers: [{ args: Array.from({ length: 501 }, () => '{{ Mode }}') }] } };
-    expect(workOn({ objects: [backupJob(), backupClass(), strategy({ template })] }).detail).toContain(
+    expect(planOrder({ objects: [backupJob(), backupClass(), strategy({ template })] }).detail).toContain(
       'args[500]: more than 500 templates in one value',
     );
   });
@@ -157,8 +159,10 @@ describe('the Job of a BackupJob', () => {
 describe('the Backup of a completed Job', () => {
   it('records the parameters that the Job used and its completion time', () => {
     const changed = backupClass({ parameters: { bucket: 'gold' } });
-    const work = workOn({ objects: [backupJob(created()), batchJob(jobEnd('Complete')), changed] });
-    expect(made(work, 'Backup')).toEqual({
+    const work = planOrder({
+      objects: [backupJob(jobCreatedStatus()), batchJob(jobEnd('Complete')), changed],
+    });
+    expect(createdObject(work, 'Backup')).toEqual({
       apiVersion: 'backups.cozystack.io/v1alpha1',
       kind: 'Backup',
       metadata: {
@@ -168,7 +172,7 @@ describe('the Backup of a completed Job', () => {
           'backups.cozystack.io/plan': 'nightly',
           'backups.cozystack.io/application-kind': 'Redis',
           'backups.cozystack.io/application-name': 'sessions',
-          [`${OUR_GROUP}/backupjob`]: 'nightly-1',
+          [`${DRIVER_GROUP}/backupjob`]: 'nightly-1',
         },
         annotations: { 'minutehand.dev/owner-uid': 'uid-order', 'minutehand.dev/artifact': '{}' },
       },
@@ -177,7 +181,7 @@ describe('the Backup of a completed Job', () => {
         planRef: { name: 'nightly' },
         strategyRef: PINNED.strategyRef,
         takenAt: '2026-11-29T03:00:20Z',
-        driverMetadata: { [`${OUR_GROUP}/parameter/bucket`]: 'silver' },
+        driverMetadata: { [`${DRIVER_GROUP}/parameter/bucket`]: 'silver' },
       },
       status: { phase: 'Ready' },
     });
@@ -185,7 +189,7 @@ describe('the Backup of a completed Job', () => {
 
   it('uses the current time if the Job has no completion time', () => {
     const done = { conditions: [{ type: 'Complete', status: 'True' }] };
-    const work = workOn({ objects: [backupJob(created()), batchJob(done)] });
-    expect(made(work, 'Backup').spec).toMatchObject({ takenAt: '2026-11-29T03:00:30Z' });
+    const work = planOrder({ objects: [backupJob(jobCreatedStatus()), batchJob(done)] });
+    expect(createdObject(work, 'Backup').spec).toMatchObject({ takenAt: '2026-11-29T03:00:30Z' });
   });
 });

@@ -5,13 +5,15 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { read } from '#test/system/properties/support/tick.ts';
-import { nameOf, Site, statusField } from './support/site.ts';
+import { BackupCluster, nameOf, statusField } from './support/site.ts';
 
-const codesOf = async (site: Site) => (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);
-const sizesOf = (site: Site) => site.all('Backup').map((one) => statusField(one, 'artifact', 'sizeBytes'));
+const codesOf = async (site: BackupCluster) =>
+  (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);
+const sizesOf = (site: BackupCluster) =>
+  site.all('Backup').map((one) => statusField(one, 'artifact', 'sizeBytes'));
 
-async function withSizes(sizes: (number | null)[]): Promise<Site> {
-  const site = await new Site().days(sizes.length);
+async function withSizes(sizes: (number | null)[]): Promise<BackupCluster> {
+  const site = await new BackupCluster().days(sizes.length);
   for (const [index, backup] of site.all('Backup').entries())
     site.store.edit(keyOf(backup), (old) => ({
       ...old,
@@ -48,40 +50,41 @@ test('the accept-size annotation from a BackupShrank warning lets retention dele
 });
 
 test('the newest verified Backup outlives untested ones', async () => {
-  const site = await new Site({ retention: 'latest=1', verify: '@monthly' }).days(4);
+  const site = await new BackupCluster({ retention: 'latest=1', verify: '@monthly' }).days(4);
   expect(site.dates()).toEqual(['01-02', '01-05']);
 });
 
 test('Backups that fail their tests do not rotate the good ones out', async () => {
-  const site = await new Site({ retention: 'latest=3', verify: 'each' }).days(2);
+  const site = await new BackupCluster({ retention: 'latest=3', verify: 'each' }).days(2);
   expect((await site.days(5, 'verify')).dates()).toEqual(['01-02', '01-03', '01-06', '01-07', '01-08']);
 });
 
 test('retention ignores an imported Backup', async () => {
-  const site = await new Site({ retention: 'latest=1' }).days(1);
+  const site = await new BackupCluster({ retention: 'latest=1' }).days(1);
   site.annotate(site.first('Backup'), { imported: formatInstant(site.now) });
   expect((await site.days(2)).dates()).toEqual(['01-02', '01-04']);
 });
 
 test('an unknown annotation on the Plan stops the retry of a failed deletion', async () => {
-  const site = await new Site({ retention: 'latest=1' }).days(2, 'delete');
+  const site = await new BackupCluster({ retention: 'latest=1' }).days(2, 'delete');
   site.annotate(site.first('Plan'), { retain: 'daily=30' });
   expect((await site.days(1)).bucket.size).toBe(3);
 });
 
 test('a tick warns once about the Backups of a deleted Plan', async () => {
-  const site = await new Site().days(3);
+  const site = await new BackupCluster().days(3);
   site.store.remove(keyOf(site.first('Plan')));
   expect(await codesOf(site)).toEqual(['PlanGone']);
 });
 
-const onPlan = (values: Record<string, string>) => (site: Site) => site.annotate(site.first('Plan'), values);
-const onOldest = (values: Record<string, string>) => (site: Site) =>
+const onPlan = (values: Record<string, string>) => (site: BackupCluster) =>
+  site.annotate(site.first('Plan'), values);
+const onOldest = (values: Record<string, string>) => (site: BackupCluster) =>
   site.annotate(site.first('Backup'), values);
 const AT = '2026-01-02T01:00:00Z';
 
 // Check the change set against different input, which imitates a broken retention rule.
-test.each<[string, (site: Site) => unknown]>([
+test.each<[string, (site: BackupCluster) => unknown]>([
   ['the newest Backup', (site) => site.store.remove(keyOf(site.all('Backup').at(-1) as KubeObject))],
   [
     'the newest verified',
@@ -94,7 +97,7 @@ test.each<[string, (site: Site) => unknown]>([
   ['without an active retention', onPlan({ retention: 'keep-all' })],
   ['existing Plan', (site) => site.store.remove(keyOf(site.first('Plan')))],
 ])('the self-check blocks all deletions if one is unsafe (problem: "%s")', async (what, change) => {
-  const site = await new Site().days(4);
+  const site = await new BackupCluster().days(4);
   onPlan({ retention: 'latest=1' })(site);
   const decided = await read(site.store, site.now, site.settings, 'whole');
   const { changeSet } = decided.reconciliation;

@@ -6,17 +6,17 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { nameOf } from './support/site.ts';
-import { modeOf, StorageSite, variablesOf } from './support/storage-site.ts';
+import { modeOf, StorageCluster, variablesOf } from './support/storage-site.ts';
 
 /** Each Backup's number, with its phase or loss. */
-const statesOf = (site: StorageSite) =>
+const statesOf = (site: StorageCluster) =>
   site
     .backups()
     .map(restorePointOf)
     .map(({ key, phase, observation }) => `${key.name.split('-')[1]} ${observation?.state ?? phase}`);
-const checks = (site: StorageSite) => site.ran.filter((mode) => mode === 'check').length;
-const reasonOf = async (site: StorageSite) => (await site.health())?.reason;
-const retain = (site: StorageSite, retention: string) => site.annotate(site.first('Plan'), { retention });
+const checks = (site: StorageCluster) => site.ran.filter((mode) => mode === 'check').length;
+const reasonOf = async (site: StorageCluster) => (await site.health())?.reason;
+const retain = (site: StorageCluster, retention: string) => site.annotate(site.first('Plan'), { retention });
 
 test('a failed restore that found no artifact stops the deletion of the older Backup in the same tick', async () => {
   const file = join(import.meta.dirname, '../../fixtures/job-driver/retention-keeps-lost-backup.yaml');
@@ -25,7 +25,7 @@ test('a failed restore that found no artifact stops the deletion of the older Ba
   expect(backups).toMatchObject([{ name: 'orders-lost', reason: 'BackupLost' }]);
 });
 
-test.each<[string, string, (site: StorageSite) => unknown]>([
+test.each<[string, string, (site: StorageCluster) => unknown]>([
   ['a daily check', 'Missing', (site) => site.hours(21)],
   ['a restore', 'Missing', (site) => site.restore('undo', nameOf(site.backups()[1]))],
   [
@@ -37,7 +37,7 @@ test.each<[string, string, (site: StorageSite) => unknown]>([
 ])(
   'after %s finds the newest artifact %s, the Plan is failing and keeps the older Backup',
   async (_, state, find) => {
-    const site = await new StorageSite().backUp(2);
+    const site = await new StorageCluster().backUp(2);
     await site.damage(site.backups()[1], state === 'Missing' ? 'missing' : 'truncated');
     await find(site);
     await site.work();
@@ -50,7 +50,7 @@ test.each<[string, string, (site: StorageSite) => unknown]>([
 );
 
 test('get backups and run restorejob show a lost Backup', async () => {
-  const site = await new StorageSite().backUp();
+  const site = await new StorageCluster().backUp();
   await site.damage(site.first('Backup'), 'missing');
   await site.hours(21);
   const items = site.store.objects().filter(({ kind }) => kind !== 'Pod' && kind !== 'Job');
@@ -68,7 +68,7 @@ test('get backups and run restorejob show a lost Backup', async () => {
 });
 
 test('a lost older Backup does not fail the Plan, and restoring the artifact clears the loss', async () => {
-  const site = await new StorageSite().backUp(2);
+  const site = await new StorageCluster().backUp(2);
   await site.damage(site.backups()[0], 'missing');
   await site.hours(21);
   expect([statesOf(site), await reasonOf(site)]).toEqual([['1 Missing', '2 Ready'], 'NoOutcome']);
@@ -77,7 +77,7 @@ test('a lost older Backup does not fail the Plan, and restoring the artifact cle
 });
 
 test('a delete Job keeps a Backup if the artifact that replaces it in its period is missing', async () => {
-  const site = await new StorageSite().backUp(2);
+  const site = await new StorageCluster().backUp(2);
   await site.hours(24);
   await site.backUp();
   await site.damage(site.backups()[1], 'missing');
@@ -87,7 +87,7 @@ test('a delete Job keeps a Backup if the artifact that replaces it in its period
 });
 
 test('unreachable storage marks nothing as lost, is retried hourly, and fails the Plan after a day', async () => {
-  const site = await new StorageSite().backUp();
+  const site = await new StorageCluster().backUp();
   site.isReachable = false;
   expect(await reasonOf(await site.hours(22))).toBe('NoOutcome');
   expect(await (await site.hours(2)).health()).toMatchObject({
@@ -100,7 +100,7 @@ test('unreachable storage marks nothing as lost, is retried hourly, and fails th
 });
 
 test('a changed passphrase causes a warning about older Backups until it is changed back', async () => {
-  const site = await new StorageSite().backUp(2);
+  const site = await new StorageCluster().backUp(2);
   site.passphrase = 'second';
   await site.backUp();
   expect((await (await site.hours(21)).health())?.warnings).toEqual([
@@ -111,14 +111,14 @@ test('a changed passphrase causes a warning about older Backups until it is chan
 });
 
 test('a Plan with a backup every two hours has one or two checks a day', async () => {
-  const site = new StorageSite({ retention: 'latest=1,daily=3' });
+  const site = new StorageCluster({ retention: 'latest=1,daily=3' });
   for (let hour = 0; hour < 72; hour += 2) await (await site.backUp()).hours(2);
   expect(checks(site)).toBeGreaterThanOrEqual(2);
   expect(checks(site)).toBeLessThanOrEqual(5);
 });
 
 test('450 Backups with two sets of parameters are each checked once, in Jobs of at most 200', async () => {
-  const site = await new StorageSite().backUp();
+  const site = await new StorageCluster().backUp();
   const model = site.first('Backup');
   site.store.remove(keyOf(model));
   for (let index = 0; index < 450; index++) {
@@ -147,7 +147,7 @@ test('450 Backups with two sets of parameters are each checked once, in Jobs of 
 });
 
 test('a storage check whose pod is gone records no result and is repeated', async () => {
-  const site = await new StorageSite().backUp();
+  const site = await new StorageCluster().backUp();
   await site.damage(site.first('Backup'), 'missing');
   site.now = instant(site.now + 25 * 3600);
   expect(await reasonOf(site)).toBe('NoOutcome');
@@ -160,7 +160,7 @@ test('a storage check whose pod is gone records no result and is repeated', asyn
 });
 
 test('Backups with a warning do not displace the newest one without', async () => {
-  const site = await new StorageSite().backUp(4);
+  const site = await new StorageCluster().backUp(4);
   for (const backup of site.backups().slice(2))
     site.annotate(backup, { warnings: 'The standby is not receiving.' });
   retain(site, 'latest=1');
@@ -172,7 +172,7 @@ test.each([
   ['latest=1', ['content']],
   ['latest=2', ['listing', 'listing']],
 ])('under %s, a delete Job checks its replacements by %j', async (retention, depths) => {
-  const site = await new StorageSite().backUp(3);
+  const site = await new StorageCluster().backUp(3);
   retain(site, retention);
   await site.tick();
   const { ARTIFACTS } = variablesOf(site.all('Job').find((job) => modeOf(job) === 'delete'));
@@ -180,7 +180,7 @@ test.each([
 });
 
 test("a backup's passphrase warning ends when a check finds the passphrase again", async () => {
-  const site = await new StorageSite().backUp(2);
+  const site = await new StorageCluster().backUp(2);
   const { uri } = restorePointOf(site.backups()[0]);
   site.annotate(site.backups()[1], {
     warnings: `The passphrase does not decrypt ${uri}. Add it as PASSPHRASE_OLD.`,

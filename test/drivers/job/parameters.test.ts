@@ -6,23 +6,24 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { backupClass, restoreJob } from './support/given.ts';
 import { statusField } from './support/site.ts';
-import { containersOf, modeOf, StorageSite, variablesOf } from './support/storage-site.ts';
+import { containersOf, modeOf, StorageCluster, variablesOf } from './support/storage-site.ts';
 
 const BACKUP = 'nightly-1-manual';
-const lastJob = (site: StorageSite, mode: string) => site.all('Job').findLast((job) => modeOf(job) === mode);
+const lastJob = (site: StorageCluster, mode: string) =>
+  site.all('Job').findLast((job) => modeOf(job) === mode);
 const imageOf = (job) => job && containersOf(job).at(-1).image;
 const keySecretOf = (job) => variablesOf(job).KEY_SECRET;
 
 /** Returns a cluster with a Backup taken with `recorded` parameters, whose class now has `today`. */
 async function siteWith(recorded: object, today: object) {
-  const site = new StorageSite();
+  const site = new StorageCluster();
   site.setParameters({ claim: 'backups', ...recorded });
   await site.backUp();
   site.setParameters({ claim: 'backups', ...today });
   return site;
 }
 
-async function restore(site: StorageSite, parameters?: object) {
+async function restore(site: StorageCluster, parameters?: object) {
   site.put(
     restoreJob({}, { spec: { backupRef: { name: BACKUP }, ...(parameters && { options: { parameters } }) } }),
   );

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { BACKUP } from '#api/backups/resources.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { Site } from './support/site.ts';
+import { BackupCluster } from './support/site.ts';
 
-async function reasonAfter(site: Site, hours = 0) {
+async function reasonAfter(site: BackupCluster, hours = 0) {
   site.now = instant(site.now + hours * 3600);
   return (await site.health())?.reason;
 }
 
-test.each<[string, string, (site: Site) => unknown]>([
+test.each<[string, string, (site: BackupCluster) => unknown]>([
   ['deleted', 'NoBackup', (site) => site.store.remove(keyOf(site.first('Backup')))],
   [
     'unreadable',
@@ -17,7 +17,7 @@ test.each<[string, string, (site: Site) => unknown]>([
     (site) => site.store.setListing(BACKUP, { state: 'unreadable', reason: '403' }),
   ],
 ])('a Plan whose Backups are %s has the reason %s', async (_name, reason, act) => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   expect(await reasonAfter(site)).toBe('Succeeded');
   act(site);
   expect(await reasonAfter(site)).toBe(reason);
@@ -28,12 +28,12 @@ test.each([
   ['has no delete template', 'RetentionBlocked', { deleteTemplate: null }, undefined],
   ['has a failing delete Job', 'RetentionBlocked', {}, 'delete'],
 ])('a Plan whose retention %s has the reason %s', async (_name, reason, strategy, failing) => {
-  const site = await new Site({ retention: 'latest=1' }, strategy).days(2, failing);
+  const site = await new BackupCluster({ retention: 'latest=1' }, strategy).days(2, failing);
   expect([await reasonAfter(site), await reasonAfter(site, 3)]).toEqual(['Succeeded', reason]);
 });
 
 test('the Warning event of a blocked deletion is reported at once', async () => {
-  const site = new Site({ retention: 'latest=1' }, { deleteTemplate: null });
+  const site = new BackupCluster({ retention: 'latest=1' }, { deleteTemplate: null });
   site.settings = { ...site.settings, events: 'on' };
   expect(await (await site.days(2)).health()).toMatchObject({
     reason: 'RetentionBlocked',
@@ -42,7 +42,7 @@ test('the Warning event of a blocked deletion is reported at once', async () => 
 });
 
 test('a failed restore is a failure for a day, and then a warning until a restore succeeds', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.restore('first');
   const status = { phase: 'Failed', completedAt: formatInstant(site.now), message: 'wrong password' };
   site.store.edit(keyOf(site.first('RestoreJob')), (old) => ({ ...old, status }));
@@ -54,7 +54,7 @@ test('a failed restore is a failure for a day, and then a warning until a restor
 });
 
 test('the slots of a suspended Plan raise no alarm after it is resumed', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.annotate(site.first('Plan'), { suspend: 'true' });
   await site.days(4);
   site.annotate(site.first('Plan'), { suspend: 'false' });

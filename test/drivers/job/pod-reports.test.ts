@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureOf, linesOf, wasInterrupted } from '#drivers/job/pod-reports.ts';
+import { failureOf, reportedLines, wasInterrupted } from '#drivers/job/pod-reports.ts';
 
 const job = (failed: number, reason = 'BackoffLimitExceeded') => ({
   apiVersion: 'batch/v1',
@@ -41,6 +41,6 @@ test('the failure message masks and shortens a log, and ignores the pods of anot
 
 test('collects the warnings of a succeeded pod', () => {
   expect(
-    linesOf('warning', pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0)),
+    reportedLines('warning', pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0)),
   ).toBe('One. Two.');
 });

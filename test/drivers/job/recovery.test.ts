@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { backupClass } from './support/given.ts';
-import { nameOf, Site, statusField } from './support/site.ts';
+import { BackupCluster, nameOf, statusField } from './support/site.ts';
 
-const phases = (site: Site, kind: string) => site.all(kind).map((one) => statusField(one, 'phase'));
-const reason = (site: Site) => statusField(site.first('RestoreJob'), 'conditions', 0, 'reason');
+const phases = (site: BackupCluster, kind: string) => site.all(kind).map((one) => statusField(one, 'phase'));
+const reason = (site: BackupCluster) => statusField(site.first('RestoreJob'), 'conditions', 0, 'reason');
 
 /** Removes the annotations that version 0.1.0 did not write. */
-function asReleased(site: Site, more: Record<string, string> = {}): void {
+function asReleased(site: BackupCluster, more: Record<string, string> = {}): void {
   for (const object of site.store.objects()) {
     const old = Object.entries(object.metadata.annotations ?? {}).filter(
       ([key]) => !/\/(record|artifact|restore\.)/.test(key),
@@ -19,8 +19,8 @@ function asReleased(site: Site, more: Record<string, string> = {}): void {
   }
 }
 
-async function restoredOnce(annotations = {}): Promise<Site> {
-  const site = await new Site(annotations).days(1);
+async function restoredOnce(annotations = {}): Promise<BackupCluster> {
+  const site = await new BackupCluster(annotations).days(1);
   site.restore('undo');
   await site.settle();
   return site;
@@ -43,7 +43,7 @@ describe.each([true, false])('importing objects into a new cluster (with status:
   });
 
   test('holds an interrupted restore, and the Plan, until its uid is confirmed', async () => {
-    const site = await new Site().days(1);
+    const site = await new BackupCluster().days(1);
     site.restore('undo');
     const confirm = () =>
       site.annotate(site.first('RestoreJob'), {
@@ -73,7 +73,7 @@ test('a pruned RestoreJob that is recreated does not run again, and backups cont
 });
 
 test('starts two restores of one Backup in one tick', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.restore('a');
   site.restore('b');
   await site.tick();
@@ -103,7 +103,7 @@ test('a RestoreJob that kubectl applied from a 0.1.0 export waits with RestoreIn
 });
 
 test('runs a renamed copy of a finished BackupJob', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   const { metadata, status: _status, ...rest } = site.first('BackupJob');
   site.put({
     ...rest,
@@ -113,7 +113,7 @@ test('runs a renamed copy of a finished BackupJob', async () => {
   expect(site.bucket).toContain('copy');
 });
 
-function denyAnnotations(site: Site, ...kinds: string[]): Site {
+function denyAnnotations(site: BackupCluster, ...kinds: string[]): BackupCluster {
   const { annotate } = site.store;
   site.store = {
     ...site.store,
@@ -126,7 +126,7 @@ function denyAnnotations(site: Site, ...kinds: string[]): Site {
 }
 
 test('backs up and restores only once if admission denies annotating BackupJobs and RestoreJobs', async () => {
-  const site = await denyAnnotations(new Site(), 'BackupJob', 'RestoreJob').days(1);
+  const site = await denyAnnotations(new BackupCluster(), 'BackupJob', 'RestoreJob').days(1);
   site.restore('undo');
   expect((await site.tick())?.report.diagnostics).toMatchObject([
     { code: 'WriteFailed', severity: 'warning' },
@@ -140,7 +140,7 @@ test('backs up and restores only once if admission denies annotating BackupJobs 
 });
 
 test('a restore does not start if it cannot be recorded on the Backup', async () => {
-  const site = denyAnnotations(await new Site().days(1), 'Backup');
+  const site = denyAnnotations(await new BackupCluster().days(1), 'Backup');
   site.restore('undo');
   await site.tick();
   site.runJobs();
@@ -148,7 +148,7 @@ test('a restore does not start if it cannot be recorded on the Backup', async ()
 });
 
 test("warns when a backup starts on a cluster with Cozystack's strategies", async () => {
-  const site = new Site();
+  const site = new BackupCluster();
   const strategyRef = { apiGroup: 'strategy.backups.cozystack.io', kind: 'CNPG', name: 'cnpg' };
   site.put({ ...backupClass({ strategyRef }), metadata: { name: 'cozy-default' } });
   site.nextDay();
@@ -163,7 +163,7 @@ test.each([
 ])(
   'a RestoreJob that is older than its Backup from %s waits for confirmation',
   async (_name, annotations) => {
-    const site = await new Site().days(2);
+    const site = await new BackupCluster().days(2);
     const backup = site.first('Backup');
     site.store.remove(keyOf(backup));
     site.restore('from-git', nameOf(backup));

@@ -6,19 +6,19 @@ import { JOB_DRIVER } from '#drivers/job/index.ts';
 import {
   backup,
   batchJob,
-  created,
-  type Given,
+  createdObject,
+  DRIVER_GROUP,
+  type DriverCase,
+  extraReadsOf,
   GROUP,
   inputOf,
+  jobCreatedStatus,
   jobEnd,
   lastStatus,
   linesOf,
-  made,
-  OUR_GROUP,
+  planOrder,
   restoreJob,
   strategy,
-  wantsOf,
-  workOn,
 } from './support/given.ts';
 
 const READY = [backup(), strategy()];
@@ -45,7 +45,7 @@ function args(job: KubeObject): unknown {
 }
 
 describe('a RestoreJob', () => {
-  test.each<[name: string, given: Given, state: OrderState, steps: readonly string[]]>([
+  test.each<[name: string, given: DriverCase, state: OrderState, steps: readonly string[]]>([
     ['starts if the Backup is ready', { objects: [restoreJob(), ...READY] }, 'started', START],
     ['is pending if the Backup is missing', { objects: [restoreJob()] }, 'pending', NOT_READY],
     [
@@ -96,7 +96,7 @@ describe('a RestoreJob', () => {
       {
         objects: [
           restoreJob(),
-          backup(undefined, { spec: { strategyRef: { apiGroup: OUR_GROUP, kind: 'X', name: 'x' } } }),
+          backup(undefined, { spec: { strategyRef: { apiGroup: DRIVER_GROUP, kind: 'X', name: 'x' } } }),
         ],
       },
       'failed',
@@ -128,25 +128,25 @@ describe('a RestoreJob', () => {
     ],
     [
       'gets no writes while its Job runs',
-      { objects: [restoreJob(created('back-restore')), ownJob()] },
+      { objects: [restoreJob(jobCreatedStatus('back-restore')), ownJob()] },
       'running',
       [],
     ],
     [
       'fails if its Job was deleted',
-      { objects: [restoreJob(created('back-restore')), ...READY] },
+      { objects: [restoreJob(jobCreatedStatus('back-restore')), ...READY] },
       'failed',
       FAILED,
     ],
     [
       'succeeds when its Job completes, even if the Backup is gone',
-      { objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Complete'))] },
+      { objects: [restoreJob(jobCreatedStatus('back-restore')), ownJob(jobEnd('Complete'))] },
       'succeeded',
       ['status RestoreJob Succeeded RestoreCompleted'],
     ],
     [
       'fails if its Job failed',
-      { objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Failed'))] },
+      { objects: [restoreJob(jobCreatedStatus('back-restore')), ownJob(jobEnd('Failed'))] },
       'failed',
       FAILED,
     ],
@@ -197,19 +197,21 @@ describe('a RestoreJob', () => {
       [],
     ],
   ])('%s', (_name, given, state, steps) => {
-    const work = workOn(given);
+    const work = planOrder(given);
     expect([work.state, linesOf(work)]).toEqual([state, steps]);
   });
 });
 
 describe('the inputs and result of a restore', () => {
   it('parameters come from the driverMetadata of the Backup', () => {
-    const work = workOn({ objects: [restoreJob(), ...READY] });
-    expect(args(made(work, 'Job'))).toEqual(['--host=sessions', '--bucket=silver']);
+    const work = planOrder({ objects: [restoreJob(), ...READY] });
+    expect(args(createdObject(work, 'Job'))).toEqual(['--host=sessions', '--bucket=silver']);
   });
 
   it('a succeeded RestoreJob has completedAt, but no backupRef', () => {
-    const work = workOn({ objects: [restoreJob(created('back-restore')), ownJob(jobEnd('Complete'))] });
+    const work = planOrder({
+      objects: [restoreJob(jobCreatedStatus('back-restore')), ownJob(jobEnd('Complete'))],
+    });
     expect(lastStatus(work)).not.toHaveProperty('backupRef');
     expect(lastStatus(work)).toMatchObject({ completedAt: '2026-11-29T03:00:20Z' });
   });
@@ -217,8 +219,8 @@ describe('the inputs and result of a restore', () => {
   it('restoreTemplate takes precedence over template', () => {
     const text = '{{ Backup.Name }} {{ Backup.ApplicationRef.Kind }} {{ RestoreJob.Name }} {{ Mode }}';
     const restoreTemplate = { spec: { containers: [{ name: 'r', image: 'i', args: [text] }] } };
-    const work = workOn({ objects: [restoreJob(), backup(), strategy({ restoreTemplate })] });
-    expect(args(made(work, 'Job'))).toEqual(['nightly-1 Redis back restore']);
+    const work = planOrder({ objects: [restoreJob(), backup(), strategy({ restoreTemplate })] });
+    expect(args(createdObject(work, 'Job'))).toEqual(['nightly-1 Redis back restore']);
   });
 
   it.each([
@@ -239,7 +241,7 @@ describe('the inputs and result of a restore', () => {
     ],
   ])('the target is %s', (_name, target, group, kind, name) => {
     const spec = { backupRef: { name: 'nightly-1' }, ...(target ? { targetApplicationRef: target } : {}) };
-    const { objects } = wantsOf({ objects: [restoreJob({}, { spec }), ...READY] });
+    const { objects } = extraReadsOf({ objects: [restoreJob({}, { spec }), ...READY] });
     expect(objects).toEqual([{ group, kind, namespace: 'shop', name }]);
   });
 
@@ -248,7 +250,7 @@ describe('the inputs and result of a restore', () => {
       spec: { applicationRef: { apiGroup: 'x.org', kind: 'Cache', name: 'a' } },
     });
     const spec = { backupRef: { name: 'nightly-1' }, targetApplicationRef: { kind: 'Cache', name: 'b' } };
-    const { objects } = wantsOf({ objects: [restoreJob({}, { spec }), taken, strategy()] });
+    const { objects } = extraReadsOf({ objects: [restoreJob({}, { spec }), taken, strategy()] });
     expect(objects).toEqual([{ group: 'x.org', kind: 'Cache', namespace: 'shop', name: 'b' }]);
   });
 });
@@ -286,7 +288,7 @@ describe('the warning about a RestoreJob created in the future', () => {
   const creationTimestamp = '2026-11-29T04:00:00Z';
 
   it('is reported while the Backup is missing', () => {
-    const work = workOn({ objects: [restoreJob({}, { metadata: { creationTimestamp } })] });
+    const work = planOrder({ objects: [restoreJob({}, { metadata: { creationTimestamp } })] });
     expect(work.state).toBe('pending');
     expect(work.findings).toMatchObject([
       { code: 'AnchorInFuture', severity: 'warning', path: ['metadata', 'creationTimestamp'] },
@@ -295,6 +297,6 @@ describe('the warning about a RestoreJob created in the future', () => {
 
   it('is not reported once the Backup exists', () => {
     const objects = [restoreJob({}, { metadata: { creationTimestamp } }), ...READY];
-    expect(workOn({ objects }).findings).toEqual([]);
+    expect(planOrder({ objects }).findings).toEqual([]);
   });
 });

@@ -5,17 +5,18 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { expositionText } from '#render/metrics/exposition.ts';
 import { tickMetrics } from '#render/metrics/tick-metrics.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
-import { nameOf, Site } from './support/site.ts';
+import { BackupCluster, nameOf } from './support/site.ts';
 
-const results = (site: Site) =>
+const results = (site: BackupCluster) =>
   site
     .all('Backup')
     .map((one) => verificationOf(one).verification?.result[0] ?? '-')
     .join('');
-const testJobs = (site: Site) => site.all('Job').filter((job) => nameOf(job).endsWith('-verify'));
-const request = (site: Site) =>
+const testJobs = (site: BackupCluster) => site.all('Job').filter((job) => nameOf(job).endsWith('-verify'));
+const request = (site: BackupCluster) =>
   site.annotate(site.first('Backup'), { 'verify-request': formatInstant(site.now) });
-const wait = (site: Site, hours: number) => Object.assign(site, { now: instant(site.now + hours * 3600) });
+const wait = (site: BackupCluster, hours: number) =>
+  Object.assign(site, { now: instant(site.now + hours * 3600) });
 
 test.each<[Record<string, string>, string, string]>([
   [{}, '-----', 'Succeeded'],
@@ -29,20 +30,20 @@ test.each<[Record<string, string>, string, string]>([
 ])(
   'the Plan annotations %j give five daily Backups the test results %s (P: passed)',
   async (annotations, expected, reason) => {
-    const site = await new Site(annotations).days(5);
+    const site = await new BackupCluster(annotations).days(5);
     expect([results(site), (await site.health())?.reason]).toEqual([expected, reason]);
     expect(site.verified).toHaveLength(expected.replaceAll('-', '').length);
   },
 );
 
 test('a verify cron schedule tests the same Backup again, once per slot', async () => {
-  const site = await new Site({ verify: '0 */6 * * *' }).days(1);
+  const site = await new BackupCluster({ verify: '0 */6 * * *' }).days(1);
   await wait(site, 13).settle();
   expect(site.verified).toHaveLength(2);
 });
 
 test('a Plan is failing until a test of its newest Backup passes', async () => {
-  const site = await new Site({ verify: 'each' }).days(2, 'verify');
+  const site = await new BackupCluster({ verify: 'each' }).days(2, 'verify');
   request(site);
   await site.settle();
   expect([results(site), (await site.health())?.state]).toEqual(['PF', 'failing']);
@@ -50,7 +51,7 @@ test('a Plan is failing until a test of its newest Backup passes', async () => {
 });
 
 test('a failed manual test of an older Backup makes the Plan unhealthy', async () => {
-  const site = await new Site({ verify: 'each' }).days(2);
+  const site = await new BackupCluster({ verify: 'each' }).days(2);
   request(site);
   await site.settle('verify');
   expect([results(site), (await site.health())?.reason]).toEqual(['FP', 'VerificationFailed']);
@@ -58,9 +59,9 @@ test('a failed manual test of an older Backup makes the Plan unhealthy', async (
 
 test.each([
   ['never starts', async () => {}],
-  ['never ends', (site: Site) => site.tick()],
+  ['never ends', (site: BackupCluster) => site.tick()],
 ])('a restore test that %s is NotVerified at first, then VerificationOverdue', async (_name, act) => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.annotate(site.first('Plan'), { verify: 'each' });
   await act(site);
   expect((await site.health())?.reason).toBe('NotVerified');
@@ -68,7 +69,7 @@ test.each([
 });
 
 test('a passed restore test does not satisfy a later verify slot', async () => {
-  const site = await new Site({ verify: '0 6 * * *' }).days(1);
+  const site = await new BackupCluster({ verify: '0 6 * * *' }).days(1);
   expect((await wait(site, 7).health())?.reason).toBe('Succeeded');
   expect((await wait(site, 2).health())?.reason).toBe('VerificationOverdue');
 });
@@ -80,7 +81,7 @@ test.each([
     'undefined variable: Application',
   ],
 ])('the unusable verifyTemplate %j fails the restore test', async (verifyTemplate, cause) => {
-  const site = await new Site({ verify: 'each' }, { verifyTemplate }).days(1);
+  const site = await new BackupCluster({ verify: 'each' }, { verifyTemplate }).days(1);
   expect(await site.health()).toMatchObject({
     reason: 'VerificationFailed',
     message: expect.stringContaining(cause),
@@ -88,7 +89,7 @@ test.each([
 });
 
 test('a restore test runs again if its Job is deleted before the result is read', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   request(site);
   await site.tick();
   site.runJobs();
@@ -98,7 +99,7 @@ test('a restore test runs again if its Job is deleted before the result is read'
 });
 
 test('in a large cluster, a manual restore test starts at once and scheduled ones within two hours', async () => {
-  const site = await new Site().days(2);
+  const site = await new BackupCluster().days(2);
   site.store = largeStore(site.store);
   site.reading = 'needed';
   request(site);
@@ -114,7 +115,7 @@ test.each([
   [undefined, ['passed 1', 'timestamp_seconds 1767312240', 'restore_duration_seconds 0']],
   ['verify', ['passed 0', 'timestamp_seconds 1767312240']],
 ])('the metrics show the result of a restore test (failing mode: %s)', async (failing, expected) => {
-  const site = await new Site({ verify: 'each' }).days(1, failing);
+  const site = await new BackupCluster({ verify: 'each' }).days(1, failing);
   const text = expositionText(tickMetrics({ exitCode: 0, durations: {}, health: [await site.health()] }, 0));
   expect(text.replace(/\{.*\}/g, '').match(/(?<=^minutehand_health_verification_).*/gm)).toEqual(expected);
 });

@@ -2,20 +2,21 @@ import { expect, test } from 'vitest';
 import { BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { nameOf, Site, statusField } from './support/site.ts';
+import { BackupCluster, nameOf, statusField } from './support/site.ts';
 
 const ALL = ['01-02', '01-03', '01-04'];
-const codesOf = async (site: Site) => (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);
+const codesOf = async (site: BackupCluster) =>
+  (await site.tick())?.changeSet.diagnostics.map(({ code }) => code);
 
 /** Three Backups, of which two have just expired. */
-async function expiring(strategy: JsonObject = {}): Promise<Site> {
-  const site = await new Site({}, strategy).days(3);
+async function expiring(strategy: JsonObject = {}): Promise<BackupCluster> {
+  const site = await new BackupCluster({}, strategy).days(3);
   site.annotate(site.first('Plan'), { retention: 'latest=1' });
   return site;
 }
 
 test('retention deletes nothing by default', async () => {
-  const site = await new Site().days(3);
+  const site = await new BackupCluster().days(3);
   expect(['Backup', 'BackupJob', 'Job'].map((kind) => site.all(kind).length)).toEqual([3, 3, 3]);
 });
 
@@ -26,7 +27,7 @@ test.each([
 ])(
   'the Plan annotations %j give the expected Backups with a default retention of latest=1',
   async (annotations, dates) => {
-    const site = new Site(annotations);
+    const site = new BackupCluster(annotations);
     site.settings = { ...site.settings, kindDefaults: { 'backup-plan': { retention: 'latest=1' } } };
     expect((await site.days(3)).dates()).toEqual(dates);
     expect(site.orphans()).toEqual([]);
@@ -41,19 +42,23 @@ test.each<Record<string, string>>([
   { 'keep-daily': '30' },
   { 'failed-history-limit': 'few' },
 ])('the invalid Plan annotation %j is an error that deletes nothing and stops no backup', async (bad) => {
-  const site = await new Site({ retention: 'latest=1', 'successful-history-limit': '1', ...bad }).days(3);
+  const site = await new BackupCluster({
+    retention: 'latest=1',
+    'successful-history-limit': '1',
+    ...bad,
+  }).days(3);
   expect(site.dates()).toEqual(ALL);
   expect(site.all('BackupJob')).toHaveLength(3);
   expect(await codesOf(site)).toEqual(['InvalidField']);
 });
 
-const editSpec = (fields: JsonObject) => (site: Site) =>
+const editSpec = (fields: JsonObject) => (site: BackupCluster) =>
   site.store.edit(keyOf(site.first('Backup')), (old) => ({
     ...old,
     spec: { ...(old.spec as JsonObject), ...fields },
   }));
 
-test.each<[string, (site: Site) => void]>([
+test.each<[string, (site: BackupCluster) => void]>([
   ['is pinned', (site) => site.annotate(site.first('Backup'), { pinned: 'true' })],
   ['has a shortened pin', (site) => site.annotate(site.first('Backup'), { pin: 'true' })],
   ['has a misspelled pin', (site) => site.annotate(site.first('Backup'), { Pnined: 'true' })],
@@ -75,7 +80,7 @@ test.each<[string, (site: Site) => void]>([
   expect(site.dates()).toEqual(['01-02', '01-04']);
 });
 
-test.each<[string, (site: Site) => unknown]>([
+test.each<[string, (site: BackupCluster) => unknown]>([
   ['the Plan is suspended', (site) => site.annotate(site.first('Plan'), { suspend: 'true' })],
   ['the Plan is gone', (site) => site.store.remove(keyOf(site.first('Plan')))],
   [
@@ -129,7 +134,7 @@ test('after a failed deletion, the Backup remains, cannot be restored, and is de
 });
 
 test('retention spreads a backlog of deletions over several ticks', async () => {
-  const site = await new Site().days(15);
+  const site = await new BackupCluster().days(15);
   site.annotate(site.first('Plan'), { retention: 'latest=1' });
   await site.tick();
   await site.tick();

@@ -5,15 +5,15 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { live, tickJobs } from './support/on-store.ts';
-import { worldOf } from './support/world.ts';
+import { advanceMinute, tickJobs } from './support/on-store.ts';
+import { newJobModel } from './support/world.ts';
 
 const START = Date.parse('2026-10-28T08:00:00Z') / 1000;
 const NOW = instant(START);
 const LATER = instant(START + 60);
 
 function storeOf(spec: JsonObject): MemoryStore {
-  return memoryStore({ objects: [worldOf(spec).job], now: NOW, writesAtOnce: 16 });
+  return memoryStore({ objects: [newJobModel(spec).job], now: NOW, writesAtOnce: 16 });
 }
 
 function ofKind(store: MemoryStore, kind: string): readonly KubeObject[] {
@@ -102,7 +102,7 @@ function touching(store: MemoryStore, change: (pod: KubeObject) => KubeObject): 
 test('the finalizer is removed from a pod whose labels changed during the tick', async () => {
   const store = storeOf({});
   await tickJobs(store, NOW);
-  live(store, ['succeeds'], 'nothing', LATER);
+  advanceMinute(store, ['succeeds'], 'nothing', LATER);
   const label = (pod: KubeObject): KubeObject => ({
     ...pod,
     metadata: { ...pod.metadata, labels: { ...pod.metadata.labels, touched: 'yes' } },
@@ -116,7 +116,7 @@ test('the finalizer is removed from a pod whose labels changed during the tick',
 test('a pod that succeeds while the Job is being suspended is still counted', async () => {
   const store = storeOf({});
   await tickJobs(store, NOW);
-  live(store, ['runs'], 'suspend', LATER);
+  advanceMinute(store, ['runs'], 'suspend', LATER);
   const end = (pod: KubeObject): KubeObject => ({ ...pod, status: { phase: 'Succeeded' } });
   const report = await tickJobs(touching(store, end), LATER);
   expect(report.diagnostics.map(({ code }) => code)).toEqual(['ChangedMeanwhile']);
@@ -128,7 +128,7 @@ test('a pod that succeeds while the Job is being suspended is still counted', as
 test('a finished Job is deleted after its TTL, unless it changed during the tick', async () => {
   const store = storeOf({ ttlSecondsAfterFinished: 60 });
   await tickJobs(store, NOW);
-  live(store, ['succeeds'], 'nothing', LATER);
+  advanceMinute(store, ['succeeds'], 'nothing', LATER);
   await tickJobs(store, LATER);
   const over = instant(START + 120);
   const edited: Store = {

@@ -5,15 +5,15 @@ import type { JsonObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
-import { doDeed, movePods, scenario } from './support/scenario.ts';
+import { advancePods, applyUserAction, scenario } from './support/scenario.ts';
 import {
   applyAll,
   evaluate,
+  evaluateUntilIdle,
+  type JobModel,
+  newJobModel,
   phaseOf,
   type Release,
-  settle,
-  type World,
-  worldOf,
   writesOf,
 } from './support/world.ts';
 
@@ -23,7 +23,7 @@ function minute(at: number): Instant {
   return (START + at * 60) as Instant;
 }
 
-function statusOf({ job }: World): JsonObject {
+function statusOf({ job }: JobModel): JsonObject {
   return isObject(job.status) ? job.status : {};
 }
 
@@ -44,7 +44,7 @@ function isMet({ status }: Release): boolean {
 }
 
 /** Returns finished pods that lost their finalizer without being counted, although no rule exempts them. */
-function forgotten(spec: JsonObject, { released }: World): readonly string[] {
+function forgotten(spec: JsonObject, { released }: JobModel): readonly string[] {
   return released
     .filter((one) => one.listed === 'nowhere')
     .filter(({ pod }) => ['Succeeded', 'Failed'].includes(phaseOf(pod)))
@@ -63,16 +63,16 @@ const killed = fc.record({
 test('every pod is counted exactly once, wherever a tick crashes', () => {
   fc.assert(
     fc.property(killed, ({ scenario: { spec, minutes }, kills }) => {
-      let world = worldOf(spec);
+      let world = newJobModel(spec);
       for (const [at, { fates, deed }] of minutes.entries()) {
         const now = minute(at);
         // Skip resizing: a shrunk Job no longer counts the pods of its removed indexes.
         const isResize = deed === 'shrink' || deed === 'grow';
-        world = doDeed(movePods(world, fates, now), isResize ? 'nothing' : deed, now);
+        world = applyUserAction(advancePods(world, fates, now), isResize ? 'nothing' : deed, now);
         const writes = writesOf(evaluate(world, now));
         world = applyAll(world, writes.slice(0, kills[at] ?? writes.length), now);
       }
-      const rest = settle(world, minute(minutes.length));
+      const rest = evaluateUntilIdle(world, minute(minutes.length));
       const status = statusOf(rest);
       expect(rest.problems).toEqual([]);
       expect(forgotten(spec, rest)).toEqual([]);

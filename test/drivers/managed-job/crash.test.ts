@@ -3,8 +3,15 @@ import { expect, test } from 'vitest';
 import type { Instant } from '#core/time/instant.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
-import { doDeed, movePods, scenario } from './support/scenario.ts';
-import { applyAll, evaluate, settle, type World, worldOf, writesOf } from './support/world.ts';
+import { advancePods, applyUserAction, scenario } from './support/scenario.ts';
+import {
+  applyAll,
+  evaluate,
+  evaluateUntilIdle,
+  type JobModel,
+  newJobModel,
+  writesOf,
+} from './support/world.ts';
 
 const START = parseInstant('2026-10-28T08:00:00Z') ?? (0 as Instant);
 
@@ -13,7 +20,7 @@ function minute(at: number): Instant {
 }
 
 /** Returns the final state: the Job status and annotations, and every pod. */
-function remains({ job, pods, problems, jobDeleted }: World): unknown {
+function remains({ job, pods, problems, jobDeleted }: JobModel): unknown {
   const sorted = [...pods].sort(([a], [b]) => (a < b ? -1 : 1));
   return {
     status: job.status,
@@ -27,16 +34,16 @@ function remains({ job, pods, problems, jobDeleted }: World): unknown {
 test('a Job reaches the same final state after a crash at any write', () => {
   fc.assert(
     fc.property(scenario, ({ spec, minutes }) => {
-      let world = worldOf(spec);
+      let world = newJobModel(spec);
       for (const [at, { fates, deed }] of minutes.entries()) {
         const now = minute(at);
-        world = doDeed(movePods(world, fates, now), deed, now);
+        world = applyUserAction(advancePods(world, fates, now), deed, now);
         const writes = writesOf(evaluate(world, now));
-        const rest = settle(world, now);
+        const rest = evaluateUntilIdle(world, now);
         expect(rest.problems).toEqual([]);
         for (let done = 1; done < writes.length; done++) {
           const killed = applyAll(world, writes.slice(0, done), now);
-          expect(remains(settle(killed, now)), `killed after ${done} of ${writes.length}`).toEqual(
+          expect(remains(evaluateUntilIdle(killed, now)), `killed after ${done} of ${writes.length}`).toEqual(
             remains(rest),
           );
         }

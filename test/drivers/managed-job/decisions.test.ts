@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { evaluateJob } from '#drivers/managed-job/evaluate.ts';
-import type { Evaluation } from '#drivers/managed-job/evaluation.ts';
+import type { JobEvaluation } from '#drivers/managed-job/evaluation.ts';
 import type { PodRow } from './case-row.ts';
-import { at, evaluateGiven, failed, givenJob, names, running, succeeded, writes } from './run-row.ts';
+import { at, evaluateCase, failed, givenJob, names, running, succeeded, writes } from './run-row.ts';
 
 const INDEXED = { completionMode: 'Indexed' };
 const SUSPENDED = { type: 'Suspended', status: 'True', reason: 'JobSuspended', message: 'Job suspended' };
 
-function conditions({ status }: Evaluation): readonly Json[] {
+function conditions({ status }: JobEvaluation): readonly Json[] {
   return Array.isArray(status.conditions) ? status.conditions : [];
 }
 
-function types(evaluation: Evaluation): readonly string[] {
+function types(evaluation: JobEvaluation): readonly string[] {
   return conditions(evaluation).map((one) => (isObject(one) ? `${one.type}` : ''));
 }
 
@@ -42,19 +42,19 @@ describe('Jobs that are skipped or invalid', () => {
       { conditions: [{ type: 'Complete', status: true }] },
       { startTime: 7 },
     ]) {
-      const evaluation = evaluateGiven({ spec: {}, status, pods: [succeeded('a')] });
+      const evaluation = evaluateCase({ spec: {}, status, pods: [succeeded('a')] });
       expect(evaluation.state).toBe('invalid');
       expect(evaluation.findings.map(({ what }) => what)).toEqual([expect.stringMatching(/^status\./)]);
       expect(evaluation.steps).toEqual([]);
     }
-    expect(evaluateGiven({ spec: { parallelism: 'two' } }).findings.map(({ what }) => what)).toEqual([
+    expect(evaluateCase({ spec: { parallelism: 'two' } }).findings.map(({ what }) => what)).toEqual([
       'spec.parallelism: Invalid value: "two": spec.parallelism must be an integer, not a string',
     ]);
-    expect(evaluateGiven({ spec: { ...INDEXED, parallelism: 2 } }).state).toBe('invalid');
+    expect(evaluateCase({ spec: { ...INDEXED, parallelism: 2 } }).state).toBe('invalid');
   });
 
   test('an unknown completion mode causes a warning event and no writes', () => {
-    const evaluation = evaluateGiven({ spec: { completionMode: 'Shuffled' }, pods: [succeeded('a')] });
+    const evaluation = evaluateCase({ spec: { completionMode: 'Shuffled' }, pods: [succeeded('a')] });
     expect(evaluation.events.map(({ type, reason }) => `${type} ${reason}`)).toEqual([
       'Warning UnknownCompletionMode',
     ]);
@@ -65,7 +65,7 @@ describe('Jobs that are skipped or invalid', () => {
 describe('Job suspension and start time', () => {
   test('a resumed Job gets a new startTime, even if the old one is still set', () => {
     const spec = { activeDeadlineSeconds: 60 };
-    const evaluation = evaluateGiven({ spec, status: { conditions: [SUSPENDED] } });
+    const evaluation = evaluateCase({ spec, status: { conditions: [SUSPENDED] } });
     expect(evaluation.status.startTime).toBe('2026-10-28T08:00:00Z');
     expect(types(evaluation)).toEqual(['Suspended']);
     expect(evaluation.creates).toHaveLength(1);
@@ -74,21 +74,21 @@ describe('Job suspension and start time', () => {
 
   test('a Job with the condition Suspended=False keeps its startTime', () => {
     const conditions = [{ ...SUSPENDED, status: 'False', reason: 'JobResumed', message: 'by hand' }];
-    const evaluation = evaluateGiven({ spec: {}, status: { conditions } });
+    const evaluation = evaluateCase({ spec: {}, status: { conditions } });
     expect(evaluation.status.startTime).toBe('2026-10-28T07:30:00Z');
     expect(evaluation.events.map(({ reason }) => reason)).toEqual(['SuccessfulCreate']);
   });
 
   test('a Job that completes while suspended gets a startTime', () => {
     const status = { startTime: null, conditions: [SUSPENDED] };
-    const evaluation = evaluateGiven({ spec: { suspend: true, completions: 0 }, status });
+    const evaluation = evaluateCase({ spec: { suspend: true, completions: 0 }, status });
     expect(types(evaluation)).toEqual(['Suspended', 'SuccessCriteriaMet', 'Complete']);
     expect(evaluation.status.startTime).toBe('2026-10-28T08:00:00Z');
   });
 
   test('completionTime is never before a startTime in the future', () => {
     const status = { startTime: '2026-10-28T08:00:30Z' };
-    const evaluation = evaluateGiven({ spec: {}, status, pods: [succeeded('a')] });
+    const evaluation = evaluateCase({ spec: {}, status, pods: [succeeded('a')] });
     expect(evaluation.status.completionTime).toBe('2026-10-28T08:00:30Z');
   });
 });
@@ -96,7 +96,7 @@ describe('Job suspension and start time', () => {
 describe('a Job that is being deleted', () => {
   test('removes the finalizer from active pods without counting them as failed', () => {
     const spec = { completions: 3, parallelism: 3 };
-    const evaluation = evaluateGiven({ spec, deleting: true, pods: [running('a'), succeeded('b')] });
+    const evaluation = evaluateCase({ spec, deleting: true, pods: [running('a'), succeeded('b')] });
     expect(writes(evaluation)).toEqual(['status', 'release a', 'release b', 'status']);
     expect(evaluation.status).toMatchObject({ active: 1, succeeded: 1, uncountedTerminatedPods: {} });
     expect(evaluation.status.failed).toBeUndefined();
@@ -104,7 +104,7 @@ describe('a Job that is being deleted', () => {
 
   test('deletes no pod when it fails, removes all finalizers, and stays unfinished while a pod is active', () => {
     const spec = { completions: 3, parallelism: 3, backoffLimit: 0 };
-    const evaluation = evaluateGiven({ spec, deleting: true, pods: [failed('a'), running('b')] });
+    const evaluation = evaluateCase({ spec, deleting: true, pods: [failed('a'), running('b')] });
     expect(writes(evaluation)).toEqual(['status', 'release a', 'release b', 'status']);
     expect(types(evaluation)).toEqual(['FailureTarget']);
     expect(evaluation.status).toMatchObject({ active: 1, failed: 2 });
@@ -114,7 +114,7 @@ describe('a Job that is being deleted', () => {
 describe('the number of pods of a Job', () => {
   test('a work queue leaves the rest running after its first success', () => {
     const pods = [succeeded('a'), running('b'), running('c')];
-    const evaluation = evaluateGiven({ spec: { parallelism: 3 }, pods });
+    const evaluation = evaluateCase({ spec: { parallelism: 3 }, pods });
     expect(evaluation.deletes).toEqual([]);
     expect(evaluation.creates).toEqual([]);
     expect(evaluation.state).toBe('active');
@@ -122,7 +122,7 @@ describe('the number of pods of a Job', () => {
 
   test('of two pods with the same index, the ready one is kept', () => {
     const pods = [running('a', { index: 0 }), running('b', { index: 0, ready: true })];
-    const evaluation = evaluateGiven({ spec: { ...INDEXED, completions: 2, parallelism: 2 }, pods });
+    const evaluation = evaluateCase({ spec: { ...INDEXED, completions: 2, parallelism: 2 }, pods });
     expect(names(evaluation.deletes)).toEqual(['a']);
     expect(evaluation.creates).toEqual([]);
   });
@@ -131,10 +131,10 @@ describe('the number of pods of a Job', () => {
     const given = {
       spec: { completions: 1 },
       pods: [running('a', { ready: true }), running('b', { restarts: 3 })],
-      pod: (pod: Parameters<NonNullable<Parameters<typeof evaluateGiven>[0]['pod']>>[0]) =>
+      pod: (pod: Parameters<NonNullable<Parameters<typeof evaluateCase>[0]['pod']>>[0]) =>
         pod.metadata.name === 'b' ? { ...pod, spec: { nodeName: 'one' } } : pod,
     };
-    expect(names(evaluateGiven(given).deletes)).toEqual(['a']);
+    expect(names(evaluateCase(given).deletes)).toEqual(['a']);
   });
 });
 
@@ -143,13 +143,13 @@ describe('failed indexes', () => {
 
   test('exactly maxFailedIndexes failed indexes do not end the Job', () => {
     const pods = [failed('a', { index: 0 }), running('b', { index: 1 }), running('c', { index: 2 })];
-    const evaluation = evaluateGiven({ spec: { ...spec, maxFailedIndexes: 1 }, pods });
+    const evaluation = evaluateCase({ spec: { ...spec, maxFailedIndexes: 1 }, pods });
     expect(evaluation.state).toBe('active');
     expect(evaluation.status.failedIndexes).toBe('0');
   });
 
   test('an index is never both completed and failed: the first result stays', () => {
-    const late = evaluateGiven({
+    const late = evaluateCase({
       spec,
       status: { failedIndexes: '0' },
       pods: [succeeded('a', { index: 0 })],
@@ -157,7 +157,7 @@ describe('failed indexes', () => {
     expect(late.status.failedIndexes).toBe('0');
     expect(late.status.completedIndexes).toBeUndefined();
     const both = [succeeded('a', { index: 1 }), failed('b', { index: 1 })];
-    expect(evaluateGiven({ spec, pods: both }).status).toMatchObject({
+    expect(evaluateCase({ spec, pods: both }).status).toMatchObject({
       completedIndexes: '1',
       failedIndexes: '',
       failed: 1,
@@ -166,8 +166,8 @@ describe('failed indexes', () => {
 });
 
 describe('podFailurePolicy', () => {
-  function verdictOf(rules: Json, pods: readonly PodRow[]): Evaluation['verdict'] {
-    return evaluateGiven({ spec: { podFailurePolicy: { rules } }, pods }).verdict;
+  function verdictOf(rules: Json, pods: readonly PodRow[]): JobEvaluation['verdict'] {
+    return evaluateCase({ spec: { podFailurePolicy: { rules } }, pods }).verdict;
   }
 
   test('the failure message names the container, the exit code and the rule', () => {
@@ -196,7 +196,7 @@ describe('podFailurePolicy', () => {
 
   test('also matches the exit codes of init containers', () => {
     const rules = [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }];
-    const { verdict } = evaluateGiven({
+    const { verdict } = evaluateCase({
       spec: { podFailurePolicy: { rules } },
       pods: [failed('a')],
       pod: (pod) => ({
@@ -213,7 +213,7 @@ describe('podFailurePolicy', () => {
 
 test('sidecar restarts count towards backoffLimit with OnFailure', () => {
   const template = { spec: { restartPolicy: 'OnFailure' } };
-  const evaluation = evaluateGiven({
+  const evaluation = evaluateCase({
     spec: { backoffLimit: 2, template },
     pods: [running('a', { restarts: 1 })],
     pod: (pod) => ({
@@ -229,7 +229,7 @@ test('sidecar restarts count towards backoffLimit with OnFailure', () => {
 });
 
 test('a Job that finishes in this pass is requeued for the end of its TTL', () => {
-  const evaluation = evaluateGiven({ spec: { ttlSecondsAfterFinished: 3600 }, pods: [succeeded('a')] });
+  const evaluation = evaluateCase({ spec: { ttlSecondsAfterFinished: 3600 }, pods: [succeeded('a')] });
   expect(evaluation.state).toBe('finished');
   expect(evaluation.requeue).toEqual({ seconds: 3600, reason: 'ttl' });
 });
@@ -237,6 +237,6 @@ test('a Job that finishes in this pass is requeued for the end of its TTL', () =
 test('the event for a deleted surplus pod names the pod', () => {
   const spec = { completions: 1 };
   const pods = [running('a'), running('b', { created: '2026-10-28T07:40:00Z' })];
-  const notes = evaluateGiven({ spec, pods }).events.map(({ reason, note }) => `${reason}: ${note}`);
+  const notes = evaluateCase({ spec, pods }).events.map(({ reason, note }) => `${reason}: ${note}`);
   expect(notes).toEqual(['SuccessfulDelete: Deleted pod: b']);
 });

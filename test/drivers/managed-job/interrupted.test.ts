@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evaluateGiven, failed, running, succeeded, writes } from './run-row.ts';
+import { evaluateCase, failed, running, succeeded, writes } from './run-row.ts';
 
 const INDEXED = { completionMode: 'Indexed' };
 const IGNORE = { rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] }] };
@@ -17,14 +17,14 @@ describe('recovery from a tick that crashed between two writes', () => {
       uncountedTerminatedPods: { failed: ['uid-b', 'uid-gone'], succeeded: ['uid-a'] },
     };
     const pods = [succeeded('a', { counted: true }), failed('b', { counted: true })];
-    const evaluation = evaluateGiven({ spec: { completions: 5 }, status, pods });
+    const evaluation = evaluateCase({ spec: { completions: 5 }, status, pods });
     expect(evaluation.status).toMatchObject({ succeeded: 1, failed: 3, uncountedTerminatedPods: {} });
     expect(evaluation.releases).toEqual([]);
   });
 
   test('a pod in uncountedTerminatedPods with a finalizer is counted only once', () => {
     const status = { uncountedTerminatedPods: { failed: ['uid-b'], succeeded: ['uid-a'] } };
-    const evaluation = evaluateGiven({
+    const evaluation = evaluateCase({
       spec: { completions: 5 },
       status,
       pods: [succeeded('a'), failed('b')],
@@ -39,7 +39,7 @@ describe('recovery from a tick that crashed between two writes', () => {
       uncountedTerminatedPods: { failed: ['uid-c'] },
       conditions: [condition('FailureTarget', 'DeadlineExceeded')],
     };
-    const evaluation = evaluateGiven({ spec, status, pods: [succeeded('c', { index: 1 })] });
+    const evaluation = evaluateCase({ spec, status, pods: [succeeded('c', { index: 1 })] });
     expect(evaluation.status).toMatchObject({ failed: 1 });
     expect(evaluation.status.completedIndexes).toBeUndefined();
   });
@@ -51,7 +51,7 @@ describe('recovery from a tick that crashed between two writes', () => {
       uncountedTerminatedPods: { failed: ['uid-c'] },
       conditions: [condition('FailureTarget', 'DeadlineExceeded')],
     };
-    const evaluation = evaluateGiven({ spec, status, pods: [running('c', { index: 1, ...GOING })] });
+    const evaluation = evaluateCase({ spec, status, pods: [running('c', { index: 1, ...GOING })] });
     expect(evaluation.status).toMatchObject({ failed: 1, failedIndexes: '' });
   });
 
@@ -72,7 +72,7 @@ describe('recovery from a tick that crashed between two writes', () => {
       failedIndexes: '',
       conditions: [condition('SuccessCriteriaMet', 'SuccessPolicy')],
     };
-    const evaluation = evaluateGiven({ spec, status, pods: [pod] });
+    const evaluation = evaluateCase({ spec, status, pods: [pod] });
     expect(evaluation.status.failed).toBeUndefined();
     expect(evaluation.status.failedIndexes).toBe('');
     expect(evaluation.releases).toHaveLength(1);
@@ -81,14 +81,14 @@ describe('recovery from a tick that crashed between two writes', () => {
   test('an ignored failure counts towards the back-off only once', () => {
     const spec = { completions: 2, podFailurePolicy: IGNORE };
     const pods = [failed('a', { ...DISRUPTED, finishedAt: '2026-10-28T07:59:58Z' })];
-    const first = evaluateGiven({ spec, pods });
+    const first = evaluateCase({ spec, pods });
     const [listed] = first.steps.filter((step) => step.verb === 'status');
     expect(JSON.parse(listed?.backoff ?? '')).toEqual({
       failures: 1,
       lastFailureTime: '2026-10-28T07:59:58Z',
       ignored: ['uid-a'],
     });
-    const again = evaluateGiven({ spec, pods, backoff: listed?.backoff ?? '' });
+    const again = evaluateCase({ spec, pods, backoff: listed?.backoff ?? '' });
     expect(again.backoff).toBe(first.backoff);
     expect(JSON.parse(again.backoff ?? '')).toEqual({ failures: 1, lastFailureTime: '2026-10-28T07:59:58Z' });
     expect(again.requeue).toEqual({ seconds: 8, reason: 'backoff' });
@@ -97,7 +97,7 @@ describe('recovery from a tick that crashed between two writes', () => {
   test('an already recorded index success does not reset the back-off of a later failure', () => {
     const backoff = JSON.stringify({ failures: 1, lastFailureTime: '2026-10-28T07:59:55Z' });
     const spec = { ...INDEXED, completions: 3, parallelism: 3 };
-    const evaluation = evaluateGiven({
+    const evaluation = evaluateCase({
       spec,
       backoff,
       status: { succeeded: 1, completedIndexes: '0' },
@@ -111,15 +111,15 @@ describe('recovery from a tick that crashed between two writes', () => {
     const backoff = JSON.stringify({ failures: 1, lastFailureTime: '2026-10-28T07:59:55Z' });
     const spec = { completions: 2, activeDeadlineSeconds: 60, podFailurePolicy: IGNORE };
     const pods = [failed('a', DISRUPTED), running('b', GOING)];
-    expect(evaluateGiven({ spec, pods, backoff }).backoff).toBe(backoff);
-    const ended = evaluateGiven({ spec, pods: [failed('a', DISRUPTED)], backoff });
+    expect(evaluateCase({ spec, pods, backoff }).backoff).toBe(backoff);
+    const ended = evaluateCase({ spec, pods: [failed('a', DISRUPTED)], backoff });
     expect(ended.state).toBe('finished');
     expect(ended.backoff).toBeUndefined();
   });
 
   test('leftover finalizers are removed from the pods of a finished Job, with no other write', () => {
     const conditions = [condition('SuccessCriteriaMet', ''), condition('Complete', '')];
-    const evaluation = evaluateGiven({
+    const evaluation = evaluateCase({
       spec: { completions: 1 },
       status: { succeeded: 1, conditions },
       pods: [running('a'), succeeded('b', { counted: true })],

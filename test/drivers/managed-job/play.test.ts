@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
-import { PLAY } from '#drivers/managed-job/play.ts';
+import { POD_SIMULATOR } from '#drivers/managed-job/pod-simulator.ts';
 import { at } from '#test/support/given-tick.ts';
 
 const FROM = at('2026-06-10T08:00:00Z');
@@ -10,7 +10,7 @@ const FAILED = { exitCode: 7 };
 function podOf(spec: JsonObject): KubeObject {
   const metadata = { name: 'p', namespace: 'work', uid: 'uid-p', creationTimestamp: '2026-06-10T08:00:00Z' };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'main' }], ...spec } };
-  return PLAY.begun(pod, FROM);
+  return POD_SIMULATOR.begun(pod, FROM);
 }
 
 function firstStatus({ status }: KubeObject): unknown {
@@ -18,7 +18,7 @@ function firstStatus({ status }: KubeObject): unknown {
 }
 
 describe('a simulated container that fails with OnFailure', () => {
-  const failed = PLAY.failed(podOf({ restartPolicy: 'OnFailure' }), instant(FROM + 50), FAILED);
+  const failed = POD_SIMULATOR.failed(podOf({ restartPolicy: 'OnFailure' }), instant(FROM + 50), FAILED);
 
   test('waits in CrashLoopBackOff and is not yet counted as restarted', () => {
     expect(failed && firstStatus(failed)).toEqual({
@@ -28,7 +28,7 @@ describe('a simulated container that fails with OnFailure', () => {
       state: { waiting: { reason: 'CrashLoopBackOff' } },
       lastState: { terminated: { exitCode: 7, finishedAt: '2026-06-10T08:00:50Z' } },
     });
-    expect(failed && PLAY.read(failed)).toMatchObject({
+    expect(failed && POD_SIMULATOR.read(failed)).toMatchObject({
       phase: 'running',
       restarts: 0,
       restartsAt: FROM + 60,
@@ -36,23 +36,23 @@ describe('a simulated container that fails with OnFailure', () => {
   });
 
   test('is counted as restarted once it runs again', () => {
-    const again = failed && PLAY.restarted(failed, instant(FROM + 60));
+    const again = failed && POD_SIMULATOR.restarted(failed, instant(FROM + 60));
     expect(again && firstStatus(again)).toEqual({
       name: 'main',
       ready: true,
       restartCount: 1,
       state: { running: { startedAt: '2026-06-10T08:01:00Z' } },
     });
-    expect(again && PLAY.read(again)).toMatchObject({ restarts: 1, runsSince: FROM + 60 });
+    expect(again && POD_SIMULATOR.read(again)).toMatchObject({ restarts: 1, runsSince: FROM + 60 });
   });
 
   test('restarts with a doubling delay of at most five minutes', () => {
     let pod = podOf({ restartPolicy: 'OnFailure' });
     const delays = Array.from({ length: 8 }, (_, turn) => {
       const now = instant(FROM + turn * 1000);
-      const waiting = PLAY.failed(pod, now, FAILED) ?? pod;
-      const { restartsAt = now } = PLAY.read(waiting);
-      pod = PLAY.restarted(waiting, restartsAt);
+      const waiting = POD_SIMULATOR.failed(pod, now, FAILED) ?? pod;
+      const { restartsAt = now } = POD_SIMULATOR.read(waiting);
+      pod = POD_SIMULATOR.restarted(waiting, restartsAt);
       return restartsAt - now;
     });
     expect(delays).toEqual([10, 20, 40, 80, 160, 300, 300, 300]);
@@ -64,13 +64,13 @@ test.each([
   ['after a success', { restartPolicy: 'OnFailure' }, { exitCode: 0 }],
   ['after a disruption', { restartPolicy: 'OnFailure' }, { exitCode: 143, disrupted: true }],
 ] as const)('a simulated container is not restarted %s', (_, spec, end) => {
-  expect(PLAY.failed(podOf(spec), FROM, end)).toBeUndefined();
+  expect(POD_SIMULATOR.failed(podOf(spec), FROM, end)).toBeUndefined();
 });
 
 test('a simulated disruption is distinguished from a failure with the same exit code', () => {
   const ended = (disrupted: boolean) =>
-    PLAY.read(
-      PLAY.ended(podOf({ restartPolicy: 'Never' }), FROM, {
+    POD_SIMULATOR.read(
+      POD_SIMULATOR.ended(podOf({ restartPolicy: 'Never' }), FROM, {
         exitCode: 143,
         ...(disrupted ? { disrupted: true } : {}),
       }),
@@ -88,5 +88,5 @@ test.each([
   ['an invalid spec', { completionMode: 'Indexed', completions: '3' }, Number.POSITIVE_INFINITY],
 ] as const)('the simulation computes the number of possible indexes for %s', (_, spec, wanted) => {
   const metadata = { name: 'j', namespace: 'work', uid: 'uid-j' };
-  expect(PLAY.places({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec })).toBe(wanted);
+  expect(POD_SIMULATOR.places({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec })).toBe(wanted);
 });

@@ -4,11 +4,11 @@ import type { OrderPlan } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { NOTHING_LIVE } from '#core/reconcile/orders.ts';
+import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { evaluateGiven, succeeded, writes } from './run-row.ts';
-import { worldOf } from './support/world.ts';
+import { evaluateCase, succeeded, writes } from './run-row.ts';
+import { newJobModel } from './support/world.ts';
 
 const INDEXED = { completionMode: 'Indexed', completions: 4 };
 const CODES = { operator: 'In', values: [42] };
@@ -35,22 +35,22 @@ function worksOf(jobs: readonly KubeObject[], mode: 'manage' | 'observe' = 'mana
       retention: {},
     },
     now: instant(Date.parse('2026-10-28T08:00:00Z') / 1000),
-    live: { ...NOTHING_LIVE, labelled: () => ({ state: 'read', objects: [] }) },
+    live: { ...NO_LIVE_READS, labelled: () => ({ state: 'read', objects: [] }) },
   });
 }
 
 const REFUSED: readonly (readonly [what: string, job: KubeObject, code: string, field: string])[] = [
-  ['a negative back-off limit', worldOf({ backoffLimit: -1 }).job, 'InvalidField', 'spec.backoffLimit'],
-  ['a number in quotes', worldOf({ parallelism: '2' }).job, 'InvalidField', 'spec.parallelism'],
+  ['a negative back-off limit', newJobModel({ backoffLimit: -1 }).job, 'InvalidField', 'spec.backoffLimit'],
+  ['a number in quotes', newJobModel({ parallelism: '2' }).job, 'InvalidField', 'spec.parallelism'],
   [
     'a success policy without Indexed',
-    worldOf({ successPolicy: { rules: [{ succeededIndexes: '0' }] } }).job,
+    newJobModel({ successPolicy: { rules: [{ succeededIndexes: '0' }] } }).job,
     'InvalidField',
     'spec.successPolicy',
   ],
   [
     'a failure policy with OnFailure',
-    worldOf({
+    newJobModel({
       podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: CODES }] },
       ...template({ restartPolicy: 'OnFailure' }),
     }).job,
@@ -59,25 +59,25 @@ const REFUSED: readonly (readonly [what: string, job: KubeObject, code: string, 
   ],
   [
     'a limit per index without Indexed',
-    worldOf({ backoffLimitPerIndex: 1 }).job,
+    newJobModel({ backoffLimitPerIndex: 1 }).job,
     'InvalidField',
     'spec.backoffLimitPerIndex',
   ],
   [
     'the restart policy Always',
-    worldOf(template({ restartPolicy: 'Always' })).job,
+    newJobModel(template({ restartPolicy: 'Always' })).job,
     'InvalidField',
     'spec.template.spec.restartPolicy',
   ],
   [
     'too much parallelism',
-    worldOf({ ...INDEXED, parallelism: 200_000 }).job,
+    newJobModel({ ...INDEXED, parallelism: 200_000 }).job,
     'InvalidField',
     'spec.parallelism',
   ],
   [
     'exit code 0 with In',
-    worldOf({
+    newJobModel({
       podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [0] } }] },
     }).job,
     'InvalidField',
@@ -85,26 +85,31 @@ const REFUSED: readonly (readonly [what: string, job: KubeObject, code: string, 
   ],
   [
     'a template without containers',
-    worldOf(template({ containers: [] })).job,
+    newJobModel(template({ containers: [] })).job,
     'InvalidField',
     'spec.template.spec.containers',
   ],
-  ['a name with an underscore', named(worldOf({}).job, { name: 'a_b' }), 'InvalidMetadata', 'metadata.name'],
+  [
+    'a name with an underscore',
+    named(newJobModel({}).job, { name: 'a_b' }),
+    'InvalidMetadata',
+    'metadata.name',
+  ],
   [
     'a name too long for a label',
-    named(worldOf({}).job, { name: 'x'.repeat(64) }),
+    named(newJobModel({}).job, { name: 'x'.repeat(64) }),
     'InvalidField',
     'metadata.name',
   ],
   [
     'a name that is not a valid hostname',
-    named(worldOf(INDEXED).job, { name: 'with.dots' }),
+    named(newJobModel(INDEXED).job, { name: 'with.dots' }),
     'InvalidField',
     'metadata.name',
   ],
   [
     'an invalid label',
-    named(worldOf({}).job, { labels: { tier: 'a b' } }),
+    named(newJobModel({}).job, { labels: { tier: 'a b' } }),
     'InvalidMetadata',
     'metadata.labels.tier',
   ],
@@ -133,8 +138,8 @@ describe('an invalid managed Job', () => {
   });
 
   test('does not keep other Jobs from starting', () => {
-    const bad = named(worldOf({ backoffLimit: -1 }).job, { uid: 'uid-bad', name: 'bad' });
-    const states = worksOf([bad, worldOf({}).job]).map(({ source, state, steps }) => [
+    const bad = named(newJobModel({ backoffLimit: -1 }).job, { uid: 'uid-bad', name: 'bad' });
+    const states = worksOf([bad, newJobModel({}).job]).map(({ source, state, steps }) => [
       source.object.metadata.name,
       state,
       steps.map(({ verb }) => verb),
@@ -147,7 +152,7 @@ describe('an invalid managed Job', () => {
 
   test('is not reported once it has finished', () => {
     const conditions = [{ type: 'Complete', status: 'True', lastTransitionTime: '2026-10-28T07:59:00Z' }];
-    const job = { ...worldOf({ backoffLimitPerIndex: 1 }).job, status: { conditions } };
+    const job = { ...newJobModel({ backoffLimitPerIndex: 1 }).job, status: { conditions } };
     expect(worksOf([job])[0]).toMatchObject({ state: 'finished', outcome: 'succeeded', findings: [] });
     expect(worksOf([job], 'observe')[0]).toMatchObject({ state: 'finished', findings: [] });
   });
@@ -157,12 +162,12 @@ describe('an invalid managed Job', () => {
       spec: { backoffLimitPerIndex: 1, completions: 3, parallelism: 2 },
       pods: [succeeded('a')],
     };
-    expect(writes(evaluateGiven(given))).toEqual([]);
-    expect(writes(evaluateGiven({ ...given, deleting: true }))).toEqual(['status', 'release a', 'status']);
+    expect(writes(evaluateCase(given))).toEqual([]);
+    expect(writes(evaluateCase({ ...given, deleting: true }))).toEqual(['status', 'release a', 'status']);
   });
 
   test('with an unknown completion mode gets an event and an error', () => {
-    const [work] = worksOf([worldOf({ completionMode: 'Shuffled' }).job]);
+    const [work] = worksOf([newJobModel({ completionMode: 'Shuffled' }).job]);
     expect(work).toMatchObject({ state: 'invalid', reason: 'UnknownCompletionMode', steps: [] });
     expect(work?.events.map(({ reason }) => reason)).toEqual(['UnknownCompletionMode']);
     expect(work?.findings.map(({ what, severity }) => `${severity} ${what}`)).toEqual([
@@ -172,7 +177,7 @@ describe('an invalid managed Job', () => {
 
   test('with a malformed status gets errors that name the fields', () => {
     const status = { uncountedTerminatedPods: { failed: 'all' }, conditions: [7] };
-    const [work] = worksOf([{ ...worldOf({}).job, status }]);
+    const [work] = worksOf([{ ...newJobModel({}).job, status }]);
     expect(work?.findings.map(({ path, what }) => ({ path, what }))).toEqual([
       {
         path: ['status', 'uncountedTerminatedPods', 'failed'],
@@ -192,6 +197,6 @@ describe('a Job from a newer API version', () => {
       template({ containers: [{ name: 'main', image: 'busybox:1.37', warmth: 'Hot' }] }),
     ],
   ])('starts although %s is unknown', (_what, spec) => {
-    expect(worksOf([worldOf(spec).job])[0]).toMatchObject({ state: 'started', findings: [] });
+    expect(worksOf([newJobModel(spec).job])[0]).toMatchObject({ state: 'started', findings: [] });
   });
 });

@@ -2,7 +2,7 @@ import { MANAGED_BY } from '#api/managed-by.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { evaluateJob } from '#drivers/managed-job/evaluate.ts';
-import type { Evaluation } from '#drivers/managed-job/evaluation.ts';
+import type { JobEvaluation } from '#drivers/managed-job/evaluation.ts';
 import { jobOf, podsOf } from './case-objects.ts';
 import type { CaseRow, PodRow } from './case-row.ts';
 import { type ByVerb, byVerb } from './support/by-verb.ts';
@@ -21,7 +21,7 @@ export function evaluateRow(row: CaseRow, managedBy?: string): ByVerb {
 }
 
 /** The input for a pass at 08:00 over a managed Job that started at 07:30. */
-export interface Given {
+export interface JobCase {
   readonly spec: JsonObject;
   readonly pods?: readonly PodRow[];
   /** Merged into a status that has a startTime. */
@@ -35,7 +35,7 @@ export interface Given {
 const NOW = '2026-10-28T08:00:00Z';
 const STARTED = '2026-10-28T07:30:00Z';
 
-export function givenJob({ spec, status = {}, backoff, deleting }: Given): KubeObject {
+export function givenJob({ spec, status = {}, backoff, deleting }: JobCase): KubeObject {
   const row: CaseRow = {
     id: '',
     about: '',
@@ -52,7 +52,7 @@ export function givenJob({ spec, status = {}, backoff, deleting }: Given): KubeO
   return { ...job, metadata: { ...job.metadata, annotations }, status: { startTime: STARTED, ...status } };
 }
 
-export function evaluateGiven(given: Given, takenNames?: ReadonlySet<string>): ByVerb {
+export function evaluateCase(given: JobCase, takenNames?: ReadonlySet<string>): ByVerb {
   const { spec, pods = [], pod = (one: KubeObject) => one } = given;
   const row: CaseRow = {
     id: '',
@@ -75,7 +75,7 @@ export function evaluateGiven(given: Given, takenNames?: ReadonlySet<string>): B
 }
 
 /** Formats the writes as `create 2`, `delete c`, `release c` or `status`. */
-export function writes({ steps }: Evaluation): readonly string[] {
+export function writes({ steps }: JobEvaluation): readonly string[] {
   return steps.map((step) => {
     if (step.verb === 'create') return `create ${step.pods.length}`;
     return 'pod' in step ? `${step.verb} ${step.pod.metadata.name}` : step.verb;

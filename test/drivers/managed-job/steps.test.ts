@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { PodRow } from './case-row.ts';
-import { evaluateGiven, failed, running, succeeded, writes } from './run-row.ts';
+import { evaluateCase, failed, running, succeeded, writes } from './run-row.ts';
 
 const INDEXED = { completionMode: 'Indexed' };
 
@@ -12,7 +12,7 @@ describe('the order of writes for a Job', () => {
   test('a failure is recorded before pods are deleted, and pods are counted after their finalizers are removed', () => {
     const pods = [succeeded('a', { index: 0 }), failed('b', { index: 1 }), running('c', { index: 2 })];
     const spec = { ...INDEXED, completions: 3, parallelism: 3, backoffLimit: 0 };
-    const evaluation = evaluateGiven({ spec, pods });
+    const evaluation = evaluateCase({ spec, pods });
     expect(writes(evaluation)).toEqual([
       'status',
       'delete c',
@@ -34,24 +34,24 @@ describe('the order of writes for a Job', () => {
 
   test('a surplus pod loses the finalizer before it is deleted', () => {
     const pods = [running('a'), running('b', { created: '2026-10-28T07:40:00Z' })];
-    const evaluation = evaluateGiven({ spec: { completions: 1 }, pods });
+    const evaluation = evaluateCase({ spec: { completions: 1 }, pods });
     expect(writes(evaluation)).toEqual(['release b', 'delete b', 'status']);
   });
 
   test('a surplus pod that already lost its finalizer is the one that is deleted', () => {
     const pods = [running('a', { counted: true }), running('b', { created: '2026-10-28T07:40:00Z' })];
-    const evaluation = evaluateGiven({ spec: { completions: 1 }, pods });
+    const evaluation = evaluateCase({ spec: { completions: 1 }, pods });
     expect(writes(evaluation)).toEqual(['delete a', 'status']);
   });
 
   test('a Job finishes in one status write if no finalizer has to be removed', () => {
-    const evaluation = evaluateGiven({ spec: { completions: 0 } });
+    const evaluation = evaluateCase({ spec: { completions: 0 } });
     expect(writes(evaluation)).toEqual(['status']);
     expect(evaluation.state).toBe('finished');
   });
 
   test('pods are created in doubling batches, then the status is written', () => {
-    expect(writes(evaluateGiven({ spec: { parallelism: 10 } }))).toEqual([
+    expect(writes(evaluateCase({ spec: { parallelism: 10 } }))).toEqual([
       'create 1',
       'create 2',
       'create 4',
@@ -62,26 +62,26 @@ describe('the order of writes for a Job', () => {
 
   test('nothing is written when nothing changed', () => {
     const status = { active: 1, ready: 0, terminating: 0, uncountedTerminatedPods: {} };
-    expect(writes(evaluateGiven({ spec: {}, status, pods: [running('a')] }))).toEqual([]);
+    expect(writes(evaluateCase({ spec: {}, status, pods: [running('a')] }))).toEqual([]);
   });
 });
 
 describe('the limit of 500 pods per pass', () => {
   test('applies to creates', () => {
-    expect(evaluateGiven({ spec: { parallelism: 700 } }).creates).toHaveLength(500);
+    expect(evaluateCase({ spec: { parallelism: 700 } }).creates).toHaveLength(500);
   });
 
   test('applies to deletes of surplus and suspended pods', () => {
     const pods = many(600, running);
-    expect(evaluateGiven({ spec: { completions: 10, parallelism: 10 }, pods }).deletes).toHaveLength(500);
-    const suspended = evaluateGiven({ spec: { parallelism: 600, suspend: true }, pods });
+    expect(evaluateCase({ spec: { completions: 10, parallelism: 10 }, pods }).deletes).toHaveLength(500);
+    const suspended = evaluateCase({ spec: { parallelism: 600, suspend: true }, pods });
     expect(suspended.deletes).toHaveLength(500);
     expect(suspended.status).toMatchObject({ active: 100, terminating: 500 });
   });
 
   test('applies to counting pods, and the Job does not finish until all are counted', () => {
     const spec = { completions: 600, parallelism: 600 };
-    const evaluation = evaluateGiven({ spec, pods: many(600, succeeded) });
+    const evaluation = evaluateCase({ spec, pods: many(600, succeeded) });
     expect(evaluation.releases).toHaveLength(500);
     expect(evaluation.status).toMatchObject({ succeeded: 500 });
     expect(evaluation.state).toBe('ending');

@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
 import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
-import type { Referred } from '#core/model/referents.ts';
+import type { ReferentList } from '#core/model/referents.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { NOTHING_LIVE } from '#core/reconcile/orders.ts';
+import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { evaluateGiven } from './run-row.ts';
-import { worldOf } from './support/world.ts';
+import { evaluateCase } from './run-row.ts';
+import { newJobModel } from './support/world.ts';
 
 const NOW = instant(Date.parse('2026-10-28T08:00:00Z') / 1000);
 
 interface Given {
   readonly jobs: readonly KubeObject[];
-  readonly pods?: Referred;
+  readonly pods?: ReferentList;
   readonly mode?: 'manage' | 'observe';
   /** Jobs that the selector excludes. */
   readonly others?: readonly KubeObject[];
@@ -39,7 +39,7 @@ function inputOf({
       retention: {},
     },
     now: NOW,
-    live: { ...NOTHING_LIVE, labelled: () => pods },
+    live: { ...NO_LIVE_READS, labelled: () => pods },
   };
 }
 
@@ -47,13 +47,13 @@ function worksOf(given: Given): readonly OrderPlan[] {
   return MANAGED_JOBS.works(inputOf(given));
 }
 
-function job(spec: Parameters<typeof worldOf>[0], more: Partial<KubeObject> = {}): KubeObject {
-  return { ...worldOf(spec).job, ...more };
+function job(spec: Parameters<typeof newJobModel>[0], more: Partial<KubeObject> = {}): KubeObject {
+  return { ...newJobModel(spec).job, ...more };
 }
 
 /** Returns the pods that the driver creates, with server-set metadata. */
-function made(spec: Parameters<typeof worldOf>[0], creationTimestamp: string): readonly KubeObject[] {
-  return evaluateGiven({ spec }).creates.map((pod, at) => ({
+function made(spec: Parameters<typeof newJobModel>[0], creationTimestamp: string): readonly KubeObject[] {
+  return evaluateCase({ spec }).creates.map((pod, at) => ({
     ...pod,
     metadata: { ...pod.metadata, uid: `uid-${at}`, resourceVersion: '1', creationTimestamp },
   }));
@@ -124,7 +124,7 @@ describe('a failing Job records the last container error before it deletes a res
 });
 
 describe('pods whose Job is gone', () => {
-  const pods: Referred = { state: 'read', objects: made({ parallelism: 2 }, OLD) };
+  const pods: ReferentList = { state: 'read', objects: made({ parallelism: 2 }, OLD) };
 
   test('lose their finalizer, and nothing else happens to them', () => {
     const works = worksOf({ jobs: [], pods });
@@ -199,7 +199,7 @@ describe('explain for a managed Job', () => {
     const given = { activeDeadlineSeconds: 60 };
     const status = { startTime: '2026-10-28T07:00:00Z', active: 1, ready: 0, terminating: 0 };
     const [pod] = made({}, OLD);
-    const pods: Referred = { state: 'read', objects: pod === undefined ? [] : [pod] };
+    const pods: ReferentList = { state: 'read', objects: pod === undefined ? [] : [pod] };
     const facts = factsOf({ jobs: [job(given, { status })], pods });
     expect(facts).toMatchObject({
       'decided by':

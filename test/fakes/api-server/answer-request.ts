@@ -9,9 +9,14 @@ import type { Access, ServedKind } from '#test/fakes/api-server/options.ts';
 import { patchObject } from '#test/fakes/api-server/patch.ts';
 import { listObjects, readObject } from '#test/fakes/api-server/read.ts';
 import { accessOf, forbiddenText, type Route, routeOf, servedAt } from '#test/fakes/api-server/route.ts';
-import { type Call, hasStatusSubresource, isBuiltIn, type Scene } from '#test/fakes/api-server/scene.ts';
+import {
+  hasStatusSubresource,
+  isBuiltIn,
+  type ParsedRequest,
+  type ServerState,
+} from '#test/fakes/api-server/scene.ts';
 import { replaceObject } from '#test/fakes/api-server/update.ts';
-import type { World } from '#test/fakes/memory-world.ts';
+import type { StoredObjects } from '#test/fakes/memory-world.ts';
 
 export interface Incoming {
   readonly method: string;
@@ -53,9 +58,9 @@ function isDry({ verb }: Access, { query, body }: Incoming): boolean {
 }
 
 /** A copy of the state, so that a dry run's writes are discarded. */
-function dryScene(scene: Scene): Scene {
+function dryScene(scene: ServerState): ServerState {
   const { world } = scene;
-  const copy: World = { now: world.now, entries: new Map(world.entries), version: world.version };
+  const copy: StoredObjects = { now: world.now, entries: new Map(world.entries), version: world.version };
   return { ...scene, world: copy };
 }
 
@@ -67,12 +72,12 @@ function withoutVersion(answer: Answer): Answer {
   return { ...answer, body: { ...body, metadata } };
 }
 
-function carryOutDry(scene: Scene, call: Call): Answer {
+function carryOutDry(scene: ServerState, call: ParsedRequest): Answer {
   const answer = carryOut(dryScene(scene), call);
   return call.access.verb === 'create' ? withoutVersion(answer) : answer;
 }
 
-function carryOut(scene: Scene, call: Call): Answer {
+function carryOut(scene: ServerState, call: ParsedRequest): Answer {
   switch (call.access.verb) {
     case 'get':
       return readObject(scene, call);
@@ -106,7 +111,7 @@ function misplaced(
 }
 
 /** Handles one request, from authentication to response. */
-export function answerRequest(scene: Scene, request: Incoming): Answer {
+export function handleRequest(scene: ServerState, request: Incoming): Answer {
   const { method, path, query, contentType, body, userAgent } = request;
   const { options } = scene;
   if (options.isKnown?.(request.authorization) === false) return UNAUTHORIZED;
@@ -125,7 +130,7 @@ export function answerRequest(scene: Scene, request: Incoming): Answer {
   const elsewhere = misplaced(kind, route, access);
   if (elsewhere !== undefined) return elsewhere;
   const manager = query.get('fieldManager') ?? userAgent.split('/')[0] ?? '';
-  const call: Call = {
+  const call: ParsedRequest = {
     access,
     kind,
     query,

@@ -11,7 +11,7 @@ export interface Answer {
 }
 
 /** Thrown to end a request with the given response. */
-export class Refused extends Error {
+export class RequestRejected extends Error {
   readonly answer: Answer;
   constructor(answer: Answer) {
     super(String(answer.code));
@@ -84,7 +84,7 @@ export function conflict(type: ResourceType, name: string, why: string): Answer 
 }
 
 /** Some API server errors name the kind instead of the resource. */
-export function named(type: ResourceType): ResourceType {
+export function withKindAsResource(type: ResourceType): ResourceType {
   return { ...type, plural: type.kind };
 }
 
@@ -101,8 +101,8 @@ export function invalid(type: ResourceType, name: string, field: string, problem
   return failure({
     code: 422,
     reason: 'Invalid',
-    message: `${resourceName(named(type))} "${name}" is invalid: ${field}: ${problem}`,
-    details: detailsOf(named(type), name, [{ reason, message: problem, field }]),
+    message: `${resourceName(withKindAsResource(type))} "${name}" is invalid: ${field}: ${problem}`,
+    details: detailsOf(withKindAsResource(type), name, [{ reason, message: problem, field }]),
   });
 }
 
@@ -122,6 +122,6 @@ export function forbidden(
 }
 
 /** A 501 for a feature that the fake lacks, so that it never silently differs from a real server. */
-export function beyondTheFake(what: string): Answer {
+export function notImplemented(what: string): Answer {
   return failure({ code: 501, reason: 'NotImplemented', message: `this fake does not know ${what}` });
 }

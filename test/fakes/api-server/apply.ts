@@ -7,16 +7,16 @@ import { applyOwnedStatus } from '#store/directory/owned-status.ts';
 import {
   type Answer,
   badRequest,
-  beyondTheFake,
   conflict,
   failure,
   invalid,
   MODIFIED,
   notFound,
-  Refused,
+  notImplemented,
+  RequestRejected,
 } from '#test/fakes/api-server/answer.ts';
 import { duplicateKey, objectOf } from '#test/fakes/api-server/body.ts';
-import { madeOf } from '#test/fakes/api-server/create.ts';
+import { objectToStore } from '#test/fakes/api-server/create.ts';
 import {
   bareEntries,
   dropFields,
@@ -27,11 +27,11 @@ import {
 } from '#test/fakes/api-server/managed-fields.ts';
 import {
   admit,
-  type Call,
   findObject,
   isBuiltIn,
   keyOfCall,
-  type Scene,
+  type ParsedRequest,
+  type ServerState,
 } from '#test/fakes/api-server/scene.ts';
 import { unknownFields } from '#test/fakes/api-server/schema.ts';
 import { save } from '#test/fakes/memory-world.ts';
@@ -110,31 +110,31 @@ function conflictAnswer(live: KubeObject, conflicts: readonly FieldConflict[]): 
 }
 
 /** The API server reports an undeclared field as an internal error without a reason. */
-function checkSchema({ kind }: Call, body: KubeObject): void {
+function checkSchema({ kind }: ParsedRequest, body: KubeObject): void {
   const [unknown] = unknownFields(kind, body);
   if (unknown === undefined) return;
   const { type } = kind;
   const { namespace = '', name } = body.metadata;
   const what = `(${namespace}/${name}; ${apiVersionOf(type)}, Kind=${type.kind})`;
   const message = `failed to create typed patch object ${what}: .${unknown}: field not declared in schema`;
-  throw new Refused(failure({ code: 500, message }));
+  throw new RequestRejected(failure({ code: 500, message }));
 }
 
-function checkApply({ query, body }: Call): void {
+function checkApply({ query, body }: ParsedRequest): void {
   if ((query.get('fieldManager') ?? '') === '') {
     const message =
       'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch';
-    throw new Refused(failure({ code: 422, reason: 'Invalid', message }));
+    throw new RequestRejected(failure({ code: 422, reason: 'Invalid', message }));
   }
   const twice = query.get('fieldValidation') === 'Strict' ? duplicateKey(body) : undefined;
   if (twice !== undefined) {
     const message = `error strict decoding YAML: error converting YAML to JSON: ${twice}`;
-    throw new Refused(badRequest(message));
+    throw new RequestRejected(badRequest(message));
   }
 }
 
 /** Applies a manager's complete set of fields to `/status`. */
-function applyStatus(scene: Scene, call: Call, body: KubeObject): Answer {
+function applyStatus(scene: ServerState, call: ParsedRequest, body: KubeObject): Answer {
   const { type } = call.kind;
   const stored = findObject(scene, call);
   const { name, uid, resourceVersion } = stored.metadata;
@@ -144,13 +144,14 @@ function applyStatus(scene: Scene, call: Call, body: KubeObject): Answer {
   const annotations = isBuiltIn(type) ? (body.metadata.annotations ?? {}) : {};
   const { object, conflicts, changed } = applyFields(live, { fields, annotations }, call.manager);
   if (conflicts.length > 0 && call.query.get('force') !== 'true')
-    throw new Refused(conflictAnswer(live, conflicts));
+    throw new RequestRejected(conflictAnswer(live, conflicts));
   // Field conflicts take precedence, because the server merges before it checks the version.
   const { resourceVersion: version = '', uid: sentUid = '' } = body.metadata;
-  if (version !== '' && version !== resourceVersion) throw new Refused(conflict(type, name, MODIFIED));
+  if (version !== '' && version !== resourceVersion)
+    throw new RequestRejected(conflict(type, name, MODIFIED));
   if (sentUid !== '' && sentUid !== uid && isBuiltIn(type)) {
     const problem = `Invalid value: "${sentUid}": field is immutable`;
-    throw new Refused(invalid(type, name, 'metadata.uid', problem));
+    throw new RequestRejected(invalid(type, name, 'metadata.uid', problem));
   }
   if (!changed) return { code: 200, body: stored };
   const stamped = stampEntries(entriesOf(stored), object, scene.world.now);
@@ -159,36 +160,40 @@ function applyStatus(scene: Scene, call: Call, body: KubeObject): Answer {
 }
 
 /** Applies to the main resource. The status is ignored, and an existing object is never changed. */
-function applyMain(scene: Scene, call: Call, { status: _status, ...body }: KubeObject): Answer {
+function applyMain(
+  scene: ServerState,
+  call: ParsedRequest,
+  { status: _status, ...body }: KubeObject,
+): Answer {
   const { type } = call.kind;
   const live = scene.world.entries.get(keyId(keyOfCall(call)))?.object;
   const { name, uid = '', resourceVersion = '' } = body.metadata;
   if (live === undefined) {
     if (uid !== '') {
       const why = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
-      throw new Refused(conflict(type, name, why));
+      throw new RequestRejected(conflict(type, name, why));
     }
-    const object = madeOf(scene, call, body, 'Apply');
+    const object = objectToStore(scene, call, body, 'Apply');
     admit(scene, call, object);
     return { code: 201, body: save(scene.world, object) };
   }
   if (resourceVersion !== '' && resourceVersion !== live.metadata.resourceVersion)
-    throw new Refused(conflict(type, name, MODIFIED));
+    throw new RequestRejected(conflict(type, name, MODIFIED));
   const { labels, annotations, finalizers, ownerReferences } = body.metadata;
   const wanted = [labels, annotations, finalizers, ownerReferences, body.spec];
   if (wanted.some((part) => part !== undefined))
-    throw new Refused(beyondTheFake('an apply of anything but the status of an object that exists'));
+    throw new RequestRejected(notImplemented('an apply of anything but the status of an object that exists'));
   return { code: 200, body: live };
 }
 
-export function applyObject(scene: Scene, call: Call): Answer {
+export function applyObject(scene: ServerState, call: ParsedRequest): Answer {
   checkApply(call);
   const body = objectOf(call);
   if (body.metadata.managedFields !== undefined)
-    throw new Refused(badRequest('metadata.managedFields must be nil'));
+    throw new RequestRejected(badRequest('metadata.managedFields must be nil'));
   if (!call.onStatus) return applyMain(scene, call, body);
   if (!scene.world.entries.has(keyId(keyOfCall(call))))
-    throw new Refused(notFound(call.kind.type, call.access.name));
+    throw new RequestRejected(notFound(call.kind.type, call.access.name));
   checkSchema(call, body);
   return applyStatus(scene, call, body);
 }

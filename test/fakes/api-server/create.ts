@@ -7,7 +7,7 @@ import {
   detailsOf,
   failure,
   invalid,
-  Refused,
+  RequestRejected,
   resourceName,
 } from '#test/fakes/api-server/answer.ts';
 import { checkFields, objectOf } from '#test/fakes/api-server/body.ts';
@@ -15,15 +15,24 @@ import { eventProblem, timeProblem } from '#test/fakes/api-server/event-rules.ts
 import { recordUpdate, stampEntries } from '#test/fakes/api-server/managed-fields.ts';
 import { nameProblem } from '#test/fakes/api-server/name-rules.ts';
 import { terminatingNamespace } from '#test/fakes/api-server/refusals.ts';
-import { admit, type Call, hasStatusSubresource, type Scene } from '#test/fakes/api-server/scene.ts';
+import {
+  admit,
+  hasStatusSubresource,
+  type ParsedRequest,
+  type ServerState,
+} from '#test/fakes/api-server/scene.ts';
 import { newObject, save } from '#test/fakes/memory-world.ts';
 
 function refuse(answer: Answer): never {
-  throw new Refused(answer);
+  throw new RequestRejected(answer);
 }
 
 /** Rejects a create in a namespace that is missing or terminating. */
-function checkNamespace({ options }: Scene, { kind: { type }, access }: Call, name: string): void {
+function checkNamespace(
+  { options }: ServerState,
+  { kind: { type }, access }: ParsedRequest,
+  name: string,
+): void {
   const { namespace } = access;
   if (namespace === '') return;
   if (options.namespaces?.includes(namespace) === false) {
@@ -39,7 +48,7 @@ function checkNamespace({ options }: Scene, { kind: { type }, access }: Call, na
   if (options.terminating?.includes(namespace) === true) refuse(terminatingNamespace(type, name, namespace));
 }
 
-function checkObject({ kind: { type } }: Call, object: KubeObject): void {
+function checkObject({ kind: { type } }: ParsedRequest, object: KubeObject): void {
   const { name } = object.metadata;
   const problem = nameProblem(type, name);
   if (problem !== undefined) refuse(invalid(type, name, 'metadata.name', problem));
@@ -49,9 +58,9 @@ function checkObject({ kind: { type } }: Call, object: KubeObject): void {
 }
 
 /** The object that the server stores for a newly created body. */
-export function madeOf(
-  scene: Scene,
-  call: Call,
+export function objectToStore(
+  scene: ServerState,
+  call: ParsedRequest,
   body: KubeObject,
   operation: 'Update' | 'Apply' = 'Update',
 ): KubeObject {
@@ -69,7 +78,7 @@ export function madeOf(
 }
 
 /** Handles POST. It never overwrites an existing object. */
-export function createObject(scene: Scene, call: Call): Answer {
+export function createObject(scene: ServerState, call: ParsedRequest): Answer {
   const { type } = call.kind;
   const body = objectOf(call);
   if ((body.metadata.resourceVersion ?? '') !== '') {
@@ -80,7 +89,7 @@ export function createObject(scene: Scene, call: Call): Answer {
   if (time !== undefined) return badRequest(time);
   const checked = checkFields(call, body);
   checkNamespace(scene, call, body.metadata.name);
-  const object = madeOf(scene, call, checked.object);
+  const object = objectToStore(scene, call, checked.object);
   admit(scene, call, object);
   checkObject(call, object);
   const { name } = object.metadata;

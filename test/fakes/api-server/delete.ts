@@ -1,18 +1,28 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { type Answer, beyondTheFake, conflict, named, Refused } from '#test/fakes/api-server/answer.ts';
+import {
+  type Answer,
+  conflict,
+  notImplemented,
+  RequestRejected,
+  withKindAsResource,
+} from '#test/fakes/api-server/answer.ts';
 import { jsonOf } from '#test/fakes/api-server/body.ts';
-import { admit, type Call, findObject, type Scene } from '#test/fakes/api-server/scene.ts';
+import { admit, findObject, type ParsedRequest, type ServerState } from '#test/fakes/api-server/scene.ts';
 import { removeTree } from '#test/fakes/memory-world.ts';
 
-function checkPreconditions({ kind: { type } }: Call, object: KubeObject, preconditions: unknown): void {
+function checkPreconditions(
+  { kind: { type } }: ParsedRequest,
+  object: KubeObject,
+  preconditions: unknown,
+): void {
   if (!isObject(preconditions)) return;
   const { uid, resourceVersion, name } = object.metadata;
   if (preconditions['uid'] !== undefined && preconditions['uid'] !== uid) {
     const why =
       `the UID in the precondition (${String(preconditions['uid'])}) does not match the UID in record (${uid}). ` +
       'The object might have been deleted and then recreated';
-    throw new Refused(conflict(named(type), name, why));
+    throw new RequestRejected(conflict(withKindAsResource(type), name, why));
   }
   if (
     preconditions['resourceVersion'] !== undefined &&
@@ -21,17 +31,17 @@ function checkPreconditions({ kind: { type } }: Call, object: KubeObject, precon
     const why =
       `the ResourceVersion in the precondition (${String(preconditions['resourceVersion'])}) does not match the ` +
       `ResourceVersion in record (${resourceVersion}). The object might have been modified`;
-    throw new Refused(conflict(named(type), name, why));
+    throw new RequestRejected(conflict(withKindAsResource(type), name, why));
   }
 }
 
 /** Handles DELETE. Dependents are removed immediately, while a real server collects them asynchronously. */
-export function deleteObject(scene: Scene, call: Call): Answer {
+export function deleteObject(scene: ServerState, call: ParsedRequest): Answer {
   const object = findObject(scene, call);
   const options = call.body === '' ? {} : jsonOf(call.body);
   const policy = isObject(options) ? options['propagationPolicy'] : undefined;
   if (policy !== undefined && policy !== 'Background' && policy !== 'Foreground')
-    throw new Refused(beyondTheFake(`the propagation policy ${String(policy)}`));
+    throw new RequestRejected(notImplemented(`the propagation policy ${String(policy)}`));
   if (isObject(options)) checkPreconditions(call, object, options['preconditions']);
   admit(scene, call, object);
   const removed = removeTree(scene.world, object);

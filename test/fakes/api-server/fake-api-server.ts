@@ -3,13 +3,13 @@ import type { AddressInfo } from 'node:net';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type Answer, Refused } from '#test/fakes/api-server/answer.ts';
-import { answerRequest, type Incoming } from '#test/fakes/api-server/answer-request.ts';
+import { type Answer, RequestRejected } from '#test/fakes/api-server/answer.ts';
+import { handleRequest, type Incoming } from '#test/fakes/api-server/answer-request.ts';
 import { stampEntries } from '#test/fakes/api-server/managed-fields.ts';
 import type { FakeApiServerOptions } from '#test/fakes/api-server/options.ts';
 import { servedKinds } from '#test/fakes/api-server/route.ts';
-import type { Scene } from '#test/fakes/api-server/scene.ts';
-import { save, seed, settleNamespaces, type World } from '#test/fakes/memory-world.ts';
+import type { ServerState } from '#test/fakes/api-server/scene.ts';
+import { applyDefaultNamespace, type StoredObjects, save, seed } from '#test/fakes/memory-world.ts';
 
 export interface SeenRequest {
   readonly method: string;
@@ -84,22 +84,22 @@ function ownFault(error: unknown): Answer {
   return { code: 599, body: error instanceof Error ? (error.stack ?? error.message) : String(error) };
 }
 
-function answer(scene: Scene, request: Incoming): Answer {
+function answer(scene: ServerState, request: Incoming): Answer {
   try {
-    return answerRequest(scene, request);
+    return handleRequest(scene, request);
   } catch (error) {
-    return error instanceof Refused ? error.answer : ownFault(error);
+    return error instanceof RequestRejected ? error.answer : ownFault(error);
   }
 }
 
 interface State {
   options: FakeApiServerOptions;
-  scene: Scene;
+  scene: ServerState;
   lists: number;
 }
 
-function newScene(state: Pick<State, 'options' | 'lists'>, objects: readonly KubeObject[]): Scene {
-  const world: World = {
+function newScene(state: Pick<State, 'options' | 'lists'>, objects: readonly KubeObject[]): ServerState {
+  const world: StoredObjects = {
     get now() {
       return state.options.now ?? DEFAULT_NOW;
     },
@@ -107,7 +107,7 @@ function newScene(state: Pick<State, 'options' | 'lists'>, objects: readonly Kub
     version: 100,
   };
   for (const object of objects) seed(world, stampEntries([], object, world.now));
-  for (const { type } of servedKinds(state.options)) settleNamespaces(world, type);
+  for (const { type } of servedKinds(state.options)) applyDefaultNamespace(world, type);
   return {
     world,
     get options() {

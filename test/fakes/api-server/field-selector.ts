@@ -1,7 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 
-import { badRequest, Refused } from '#test/fakes/api-server/answer.ts';
+import { badRequest, RequestRejected } from '#test/fakes/api-server/answer.ts';
 import type { ServedKind } from '#test/fakes/api-server/options.ts';
 
 /** The selectable fields of built-in types, in addition to name and namespace. */
@@ -23,7 +23,7 @@ type Term = readonly [path: string, value: string, isEqual: boolean];
 
 function termOf(text: string): Term {
   const [, path = '', operator = '', value = ''] = /^([^=!]+)(!=|==?)(.*)$/.exec(text) ?? [];
-  if (path === '') throw new Refused(badRequest(`invalid field selector: ${text}`));
+  if (path === '') throw new RequestRejected(badRequest(`invalid field selector: ${text}`));
   return [path, value, operator !== '!='];
 }
 
@@ -36,7 +36,7 @@ export function selectorOf(kind: ServedKind, text: string): (object: KubeObject)
   const terms = text === '' ? [] : text.split(',').map(termOf);
   const unknown = terms.find(([path]) => !offered.has(path));
   if (unknown !== undefined) {
-    throw new Refused(badRequest(`field label not supported: ${unknown[0]}`));
+    throw new RequestRejected(badRequest(`field label not supported: ${unknown[0]}`));
   }
   return (object) => terms.every(([path, value, isEqual]) => (valueAt(object, path) === value) === isEqual);
 }

@@ -1,9 +1,9 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
-import { failure, Refused } from '#test/fakes/api-server/answer.ts';
+import { failure, RequestRejected } from '#test/fakes/api-server/answer.ts';
 
 /** The API server gives this same response for every failed patch operation. */
 function unprocessable(): never {
-  throw new Refused(
+  throw new RequestRejected(
     failure({
       code: 422,
       reason: 'Invalid',

@@ -1,5 +1,5 @@
 import type { KubeObject } from '#core/object/object.ts';
-import { beyondTheFake, Refused } from '#test/fakes/api-server/answer.ts';
+import { notImplemented, RequestRejected } from '#test/fakes/api-server/answer.ts';
 
 /** Parses comma-separated `=` comparisons or a single `in`, and rejects any other selector. */
 export function labelSelectorOf(text: string): (object: KubeObject) => boolean {
@@ -14,6 +14,6 @@ export function labelSelectorOf(text: string): (object: KubeObject) => boolean {
 function termOf(text: string): readonly [name: string, value: string] {
   const [, name, value] = /^([\w./-]+)=([\w.-]*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined)
-    throw new Refused(beyondTheFake(`the label selector ${text}`));
+    throw new RequestRejected(notImplemented(`the label selector ${text}`));
   return [name, value];
 }

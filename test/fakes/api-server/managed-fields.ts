@@ -4,7 +4,7 @@ import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/obj
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** The manager, subresource and operation of a write. */
-export interface Hand {
+export interface FieldWriter {
   readonly manager: string;
   readonly subresource?: 'status';
   readonly operation?: 'Update' | 'Apply';
@@ -126,7 +126,7 @@ export function dropFields(entries: Entries, paths: readonly Steps[], keeper?: M
 export function recordUpdate(
   before: KubeObject | undefined,
   after: KubeObject,
-  { manager, subresource, operation = 'Update' }: Hand,
+  { manager, subresource, operation = 'Update' }: FieldWriter,
 ): KubeObject {
   const [was, is] = [leavesOf(before), leavesOf(after)];
   const changed = [...is].filter(([id, [, value]]) => !sameValue(was.get(id)?.[1], value));

@@ -1,14 +1,20 @@
 import { compareKeys, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { type Answer, badRequest, failure, Refused } from '#test/fakes/api-server/answer.ts';
+import { type Answer, badRequest, failure, RequestRejected } from '#test/fakes/api-server/answer.ts';
 import { selectorOf } from '#test/fakes/api-server/field-selector.ts';
 import { labelSelectorOf } from '#test/fakes/api-server/label-selector.ts';
-import { type Call, findObject, isBuiltIn, type Scene, type Snapshot } from '#test/fakes/api-server/scene.ts';
-import { settleNamespaces } from '#test/fakes/memory-world.ts';
+import {
+  findObject,
+  isBuiltIn,
+  type ParsedRequest,
+  type ServerState,
+  type Snapshot,
+} from '#test/fakes/api-server/scene.ts';
+import { applyDefaultNamespace } from '#test/fakes/memory-world.ts';
 
-export function readObject(scene: Scene, call: Call): Answer {
-  settleNamespaces(scene.world, call.kind.type);
+export function readObject(scene: ServerState, call: ParsedRequest): Answer {
+  applyDefaultNamespace(scene.world, call.kind.type);
   return { code: 200, body: findObject(scene, call) };
 }
 
@@ -29,7 +35,7 @@ function tokenOf(text: string): Token {
   } catch {
     // Falls through to the error below.
   }
-  throw new Refused(badRequest('invalid continue token: continue key is not valid'));
+  throw new RequestRejected(badRequest('invalid continue token: continue key is not valid'));
 }
 
 const EXPIRED =
@@ -44,9 +50,9 @@ function expiredList(start: number): Answer {
   return failure({ code: 410, reason: 'Expired', message: EXPIRED, metadata });
 }
 
-function select({ world }: Scene, { kind, access, query }: Call): Snapshot {
+function select({ world }: ServerState, { kind, access, query }: ParsedRequest): Snapshot {
   const { type } = kind;
-  settleNamespaces(world, type);
+  applyDefaultNamespace(world, type);
   const isSelected = selectorOf(kind, query.get('fieldSelector') ?? '');
   const isLabelled = labelSelectorOf(query.get('labelSelector') ?? '');
   const items = [...world.entries.values()]
@@ -60,14 +66,14 @@ function select({ world }: Scene, { kind, access, query }: Call): Snapshot {
   return { items, version: String(world.version) };
 }
 
-function snapshotOf(scene: Scene, call: Call, token: Token): Snapshot {
+function snapshotOf(scene: ServerState, call: ParsedRequest, token: Token): Snapshot {
   if (token.id === undefined) return select(scene, call);
   const snapshot = scene.snapshots.get(token.id);
-  if (snapshot === undefined) throw new Refused(expiredList(token.start));
+  if (snapshot === undefined) throw new RequestRejected(expiredList(token.start));
   return snapshot;
 }
 
-function limitOf({ options }: Scene, { query }: Call): number {
+function limitOf({ options }: ServerState, { query }: ParsedRequest): number {
   const asked = Number(query.get('limit') ?? '0');
   const wanted = asked > 0 ? asked : Number.POSITIVE_INFINITY;
   return Math.min(wanted, options.pageSize ?? Number.POSITIVE_INFINITY);
@@ -80,7 +86,7 @@ function itemOf(object: KubeObject): unknown {
 }
 
 /** Lists in pages from one snapshot, regardless of writes between the pages. */
-export function listObjects(scene: Scene, call: Call): Answer {
+export function listObjects(scene: ServerState, call: ParsedRequest): Answer {
   const { type } = call.kind;
   const text = call.query.get('continue') ?? '';
   const token: Token = text === '' ? { start: 0 } : tokenOf(text);

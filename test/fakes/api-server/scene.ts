@@ -1,9 +1,9 @@
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { type Answer, notFound, Refused } from '#test/fakes/api-server/answer.ts';
+import { type Answer, notFound, RequestRejected } from '#test/fakes/api-server/answer.ts';
 import type { Access, FakeApiServerOptions, ServedKind } from '#test/fakes/api-server/options.ts';
-import type { World } from '#test/fakes/memory-world.ts';
+import type { StoredObjects } from '#test/fakes/memory-world.ts';
 
 /** The contents of a paginated list when its first page was requested. */
 export interface Snapshot {
@@ -11,8 +11,8 @@ export interface Snapshot {
   readonly version: string;
 }
 
-export interface Scene {
-  readonly world: World;
+export interface ServerState {
+  readonly world: StoredObjects;
   readonly options: FakeApiServerOptions;
   readonly snapshots: Map<string, Snapshot>;
   /** Returns an unused ID. */
@@ -20,7 +20,7 @@ export interface Scene {
 }
 
 /** A parsed request. */
-export interface Call {
+export interface ParsedRequest {
   readonly access: Access;
   readonly kind: ServedKind;
   readonly query: URLSearchParams;
@@ -32,15 +32,15 @@ export interface Call {
   readonly onStatus: boolean;
 }
 
-export function keyOfCall({ kind: { type }, access }: Call): ObjectKey {
+export function keyOfCall({ kind: { type }, access }: ParsedRequest): ObjectKey {
   const { group, kind } = type;
   return { group, kind, namespace: access.namespace, name: access.name };
 }
 
 /** The object that a request names. Throws a 404 if it is missing. */
-export function findObject({ world }: Scene, call: Call): KubeObject {
+export function findObject({ world }: ServerState, call: ParsedRequest): KubeObject {
   const object = world.entries.get(keyId(keyOfCall(call)))?.object;
-  if (object === undefined) throw new Refused(notFound(call.kind.type, call.access.name));
+  if (object === undefined) throw new RequestRejected(notFound(call.kind.type, call.access.name));
   return object;
 }
 
@@ -54,7 +54,11 @@ export function hasStatusSubresource({ statusSubresource }: ServedKind): boolean
 }
 
 /** Runs the `admit` option, and throws its response if it rejects the write. */
-export function admit({ options }: Scene, { access, kind: { type } }: Call, object: KubeObject): void {
+export function admit(
+  { options }: ServerState,
+  { access, kind: { type } }: ParsedRequest,
+  object: KubeObject,
+): void {
   const refusal: Answer | undefined = options.admit?.({ access, type, object });
-  if (refusal !== undefined) throw new Refused(refusal);
+  if (refusal !== undefined) throw new RequestRejected(refusal);
 }

@@ -1,15 +1,15 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject, Metadata } from '#core/object/object.ts';
-import { type Answer, conflict, invalid, MODIFIED, Refused } from '#test/fakes/api-server/answer.ts';
+import { type Answer, conflict, invalid, MODIFIED, RequestRejected } from '#test/fakes/api-server/answer.ts';
 import { checkFields, objectOf } from '#test/fakes/api-server/body.ts';
 import { recordUpdate, stampEntries, withEntries } from '#test/fakes/api-server/managed-fields.ts';
 import {
   admit,
-  type Call,
   findObject,
   hasStatusSubresource,
   isBuiltIn,
-  type Scene,
+  type ParsedRequest,
+  type ServerState,
 } from '#test/fakes/api-server/scene.ts';
 import { removeTree, save } from '#test/fakes/memory-world.ts';
 
@@ -18,7 +18,7 @@ function statusOf({ status }: KubeObject): Partial<KubeObject> {
 }
 
 /** The part of the sent object that this endpoint accepts. */
-function reachable({ kind, onStatus }: Call, before: KubeObject, sent: KubeObject): KubeObject {
+function reachable({ kind, onStatus }: ParsedRequest, before: KubeObject, sent: KubeObject): KubeObject {
   const { status: _status, ...rest } = sent;
   if (!onStatus) return hasStatusSubresource(kind) ? { ...rest, ...statusOf(before) } : sent;
   if (!isBuiltIn(kind.type)) return { ...withoutStatus(before), ...statusOf(sent) };
@@ -48,18 +48,19 @@ function settledMetadata(before: Metadata, sent: Metadata, generation: number): 
 }
 
 /** The fields that determine the generation: all except metadata and a status subresource. */
-function wantedPart({ kind }: Call, object: KubeObject): unknown {
+function wantedPart({ kind }: ParsedRequest, object: KubeObject): unknown {
   const { metadata: _metadata, ...rest } = object;
   return hasStatusSubresource(kind) ? withoutStatus({ ...rest, metadata: { name: '' } }) : rest;
 }
 
-function checkIdentity({ kind: { type } }: Call, before: KubeObject, sent: KubeObject): void {
+function checkIdentity({ kind: { type } }: ParsedRequest, before: KubeObject, sent: KubeObject): void {
   const { name, uid, resourceVersion } = before.metadata;
   const { resourceVersion: version = '', uid: sentUid = '' } = sent.metadata;
-  if (version !== '' && version !== resourceVersion) throw new Refused(conflict(type, name, MODIFIED));
+  if (version !== '' && version !== resourceVersion)
+    throw new RequestRejected(conflict(type, name, MODIFIED));
   if (sentUid !== '' && sentUid !== uid) {
     const problem = `Invalid value: "${sentUid}": field is immutable`;
-    throw new Refused(invalid(type, name, 'metadata.uid', problem));
+    throw new RequestRejected(invalid(type, name, 'metadata.uid', problem));
   }
 }
 
@@ -69,7 +70,12 @@ function clearsEntries({ metadata: { managedFields } }: KubeObject): boolean {
 }
 
 /** Stores the result of an Update. `sent` is the whole desired object. A no-op keeps the resourceVersion. */
-export function commitUpdate(scene: Scene, call: Call, before: KubeObject, sent: KubeObject): Answer {
+export function commitUpdate(
+  scene: ServerState,
+  call: ParsedRequest,
+  before: KubeObject,
+  sent: KubeObject,
+): Answer {
   // The status endpoint of a custom resource ignores all sent metadata except the resourceVersion.
   const identity =
     call.onStatus && !isBuiltIn(call.kind.type)
@@ -99,14 +105,14 @@ export function commitUpdate(scene: Scene, call: Call, before: KubeObject, sent:
 }
 
 /** Handles PUT. */
-export function replaceObject(scene: Scene, call: Call): Answer {
+export function replaceObject(scene: ServerState, call: ParsedRequest): Answer {
   const before = findObject(scene, call);
   const { metadata, ...rest } = objectOf(call);
   const { type } = call.kind;
   if ((metadata.resourceVersion ?? '') === '' && !isBuiltIn(type)) {
     const problem = 'Invalid value: 0: must be specified for an update';
     const byPlural = { ...type, kind: type.plural };
-    throw new Refused(invalid(byPlural, metadata.name, 'metadata.resourceVersion', problem));
+    throw new RequestRejected(invalid(byPlural, metadata.name, 'metadata.resourceVersion', problem));
   }
   return commitUpdate(scene, call, before, withEntries({ ...rest, metadata }, []));
 }

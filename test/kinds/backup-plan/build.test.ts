@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { createdRun, toldNotes } from '#test/kinds/support/decide-one.ts';
+import { createdRun, eventNotes } from '#test/kinds/support/decide-one.ts';
 
 const API = 'backups.cozystack.io/v1alpha1';
 const NOW = '2026-06-10T03:00:10Z';
@@ -70,7 +70,7 @@ describe('the BackupJob created for a slot', () => {
 
 describe('Plan events', () => {
   test('name the created BackupJob and its slot in UTC', () => {
-    expect(toldNotes([plan()], NOW)).toEqual([
+    expect(eventNotes([plan()], NOW)).toEqual([
       'BackupJobCreated: created ledger-29684340 for slot 2026-06-10T03:00:00Z',
     ]);
   });
@@ -84,6 +84,6 @@ describe('Plan events', () => {
       /^InvalidSchedule: the schedule is invalid: spec\.schedule\.type is "calendar", and only the type cron is supported; the expression "0 3 \* \* \*" was not checked$/,
     ],
   ])('quote the expression of the invalid schedule %j', (schedule, note) => {
-    expect(toldNotes([plan({ schedule })], NOW)).toEqual([expect.stringMatching(note)]);
+    expect(eventNotes([plan({ schedule })], NOW)).toEqual([expect.stringMatching(note)]);
   });
 });

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { instant } from '#core/time/instant.ts';
-import { Site, statusField } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, statusField } from '#test/drivers/job/support/site.ts';
 
-const verdictOf = async (site: Site) => (await site.tick())?.changeSet.schedules[0]?.verdict.code;
+const verdictOf = async (site: BackupCluster) => (await site.tick())?.changeSet.schedules[0]?.verdict.code;
 
 test.each([
   [{}, 'fired'],
@@ -17,7 +17,7 @@ test.each([
 ])(
   'with the Plan annotations %j, a late slot after an unfinished backup is %s',
   async (annotations, verdict) => {
-    const site = new Site();
+    const site = new BackupCluster();
     site.nextDay();
     await site.tick();
     site.annotate(site.first('Plan'), annotations);
@@ -27,7 +27,7 @@ test.each([
 );
 
 test('a resumed Plan skips the slots from its suspension', async () => {
-  const site = await new Site({ suspend: 'true' }).days(2);
+  const site = await new BackupCluster({ suspend: 'true' }).days(2);
   site.annotate(site.first('Plan'), { suspend: 'false' });
   await site.settle();
   expect((await site.days(1)).dates()).toEqual(['01-04']);
@@ -36,7 +36,7 @@ test('a resumed Plan skips the slots from its suspension', async () => {
 test.each(['whole', 'needed'] as const)(
   'a Plan holds its slot until a restore has ended (read mode: %s)',
   async (reading) => {
-    const site = await new Site().days(1);
+    const site = await new BackupCluster().days(1);
     site.reading = reading;
     site.nextDay();
     site.restore('undo');
@@ -47,7 +47,7 @@ test.each(['whole', 'needed'] as const)(
 );
 
 test('a BackupJob created just before a restore waits for the restore', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.nextDay();
   await site.tick();
   site.restore('undo');
@@ -58,7 +58,7 @@ test('a BackupJob created just before a restore waits for the restore', async ()
 });
 
 test('a restore waits while a backup is running', async () => {
-  const site = await new Site().days(1);
+  const site = await new BackupCluster().days(1);
   site.nextDay();
   await site.tick();
   await site.tick();
@@ -72,7 +72,9 @@ test('a restore waits while a backup is running', async () => {
 });
 
 test('a Plan counts consecutive failures beyond its history limit, until a success', async () => {
-  const site = await new Site({ 'failed-history-limit': '1', 'successful-history-limit': '0' }).days(1);
+  const site = await new BackupCluster({ 'failed-history-limit': '1', 'successful-history-limit': '0' }).days(
+    1,
+  );
   await site.days(3, 'backup');
   expect(site.first('Plan').status).toMatchObject({
     consecutiveFailures: 3,
@@ -84,7 +86,7 @@ test('a Plan counts consecutive failures beyond its history limit, until a succe
 });
 
 test('the history limit does not prune a BackupJob that owns its Backup', async () => {
-  const site = await new Site().days(2);
+  const site = await new BackupCluster().days(2);
   const ownerReferences = [controllerReference(site.first('BackupJob'))];
   site.store.edit(keyOf(site.first('Backup')), (old) => ({
     ...old,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { createdRun, toldNotes } from '#test/kinds/support/decide-one.ts';
+import { createdRun, eventNotes } from '#test/kinds/support/decide-one.ts';
 
 const JOB_SPEC = {
   backoffLimit: 2,
@@ -91,7 +91,7 @@ describe('the Job created for a CronJob slot', () => {
 
 describe('CronJob events', () => {
   test('have the same reasons and messages as in Kubernetes', () => {
-    expect(toldNotes([cronJob({ schedule: '* * * * *' })], NOW)).toEqual([
+    expect(eventNotes([cronJob({ schedule: '* * * * *' })], NOW)).toEqual([
       'TooManyMissedTimes: too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
       'SuccessfulCreate: Created job nightly-29684340',
     ]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { createdRun, toldNotes } from '#test/kinds/support/decide-one.ts';
+import { createdRun, eventNotes } from '#test/kinds/support/decide-one.ts';
 
 const GROUP = 'etcd-operator.cozystack.io';
 
@@ -96,7 +96,7 @@ describe('EtcdDefragPolicy events', () => {
     ['ConcurrencyForbidden', [policy({}), running], NOW],
     ['MissedSchedule', [policy({ startingDeadlineSeconds: 60 })], '2026-06-10T03:05:00Z'],
   ])('%s names the slot in UTC', (reason, objects, now) => {
-    const [note] = toldNotes(objects, now);
+    const [note] = eventNotes(objects, now);
     expect(note).toMatch(new RegExp(`^${reason}: .*2026-06-10T03:00:00Z`));
   });
 });

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
-import { isJudged, type Judgement, judge } from '#kinds/snapshot-schedule/judge.ts';
+import {
+  countSlotResults,
+  isResultCounted,
+  type RecordedSlotResults,
+} from '#kinds/snapshot-schedule/judge.ts';
 
 /**
  * `3f` is a failed run of slot 3. Other letters: s succeeded, r running, p pending, u unknown, i inert, x
@@ -33,13 +37,13 @@ function runsOf(text: string): readonly Run[] {
     });
 }
 
-const FRESH: Judgement = { success: undefined, failure: undefined, failures: 0 };
+const FRESH: RecordedSlotResults = { success: undefined, failure: undefined, failures: 0 };
 
-function shown({ success, failure, failures }: Judgement): string {
+function shown({ success, failure, failures }: RecordedSlotResults): string {
   return `last success ${success ?? '-'}, last failure ${failure ?? '-'}, ${failures} in a row`;
 }
 
-function record(success: number, failure: number, failures: number): Judgement {
+function record(success: number, failure: number, failures: number): RecordedSlotResults {
   return {
     success: success === 0 ? undefined : instant(success),
     failure: failure === 0 ? undefined : instant(failure),
@@ -166,20 +170,23 @@ describe('the last success, last failure and failure count of a SnapshotSchedule
       'last success -, last failure -, 0 in a row',
     ],
   ])('%s (runs: %s)', (_name, runs, before, wanted) => {
-    expect(shown(judge(runsOf(runs), before, undefined))).toBe(wanted);
+    expect(shown(countSlotResults(runsOf(runs), before, undefined))).toBe(wanted);
   });
 
   test('a partly created slot can count as a failure, but not yet as a success', () => {
-    expect(shown(judge(runsOf('1s'), FRESH, instant(1)))).toBe('last success -, last failure -, 0 in a row');
-    expect(shown(judge(runsOf('1s 1f'), FRESH, instant(1)))).toBe(
+    expect(shown(countSlotResults(runsOf('1s'), FRESH, instant(1)))).toBe(
+      'last success -, last failure -, 0 in a row',
+    );
+    expect(shown(countSlotResults(runsOf('1s 1f'), FRESH, instant(1)))).toBe(
       'last success -, last failure 1, 1 in a row',
     );
   });
 
   test('a deferred failure is not marked as judged, which protects it from pruning', () => {
     const runs = runsOf('1r 2f');
-    const judged = (judgement: Judgement): readonly boolean[] => runs.map((run) => isJudged(run, judgement));
-    expect(judged(judge(runs, FRESH, undefined))).toEqual([false, false]);
+    const judged = (judgement: RecordedSlotResults): readonly boolean[] =>
+      runs.map((run) => isResultCounted(run, judgement));
+    expect(judged(countSlotResults(runs, FRESH, undefined))).toEqual([false, false]);
     expect(judged(record(0, 2, 1))).toEqual([true, true]);
   });
 });

@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fnv1a64 } from '#core/object/fnv64.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { type RunNameParts, slotStamp, snapshotName, stampedSlot } from '#kinds/snapshot-schedule/names.ts';
+import {
+  type RunNameParts,
+  slotFromSnapshotName,
+  slotTimestamp,
+  snapshotName,
+} from '#kinds/snapshot-schedule/names.ts';
 
 function at(text: string): Instant {
   return parseInstant(text) ?? instant(Number.NaN);
@@ -155,7 +160,7 @@ describe('long Snapshot names', () => {
   ])('are truncated and keep the timestamp: %s', (_name, given, wanted) => {
     expect(snapshotName(given)).toBe(wanted);
     expect(wanted.length).toBeLessThanOrEqual(63);
-    expect(stampedSlot(wanted, given.schedule)).toBe(given.slot);
+    expect(slotFromSnapshotName(wanted, given.schedule)).toBe(given.slot);
   });
 });
 
@@ -164,7 +169,7 @@ test.each([
   ['0001-01-01T00:00:00Z', '00010101000000'],
   ['9999-12-31T23:59:59Z', '99991231235959'],
 ])('the timestamp in the Snapshot name for the slot %s is %s', (slot, stamp) => {
-  expect(slotStamp(at(slot))).toBe(stamp);
+  expect(slotTimestamp(at(slot))).toBe(stamp);
 });
 
 describe('parsing the slot from a Snapshot name', () => {
@@ -239,7 +244,7 @@ describe('parsing the slot from a Snapshot name', () => {
       undefined,
     ],
   ])('%s: %s', (_name, name, schedule, wanted) => {
-    const slot = stampedSlot(name, schedule);
+    const slot = slotFromSnapshotName(name, schedule);
     expect(slot === undefined ? undefined : formatInstant(slot)).toBe(wanted);
   });
 });
@@ -295,7 +300,7 @@ describe('Snapshot names for random valid input', () => {
         expect(made.length).toBeLessThanOrEqual(63);
         expect(made).toMatch(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/);
         if (!`${given.schedule}${given.policy ?? ''}`.includes('.')) expect(made).not.toContain('.');
-        expect(made).toContain(`-${slotStamp(given.slot)}`);
+        expect(made).toContain(`-${slotTimestamp(given.slot)}`);
         expect(snapshotName(structuredClone(given))).toBe(made);
       }),
       RUNS,
@@ -348,7 +353,7 @@ describe('Snapshot names for random valid input', () => {
   test('can be parsed back to their slot', () => {
     fc.assert(
       fc.property(anyParts, (given) => {
-        expect(stampedSlot(snapshotName(given), given.schedule)).toBe(given.slot);
+        expect(slotFromSnapshotName(snapshotName(given), given.schedule)).toBe(given.slot);
       }),
       RUNS,
     );

@@ -9,7 +9,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { snapshotSchedule } from '#kinds/snapshot-schedule/index.ts';
 import { retention } from '#kinds/snapshot-schedule/retention.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { effort } from '#test/system/properties/support/effort.ts';
+import { propertyOptions } from '#test/system/properties/support/effort.ts';
 import { read, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { policy, snapshot } from './world.ts';
 
@@ -78,7 +78,7 @@ test('retention never deletes the newest restorable Snapshot of a source', async
       for (const source of Map.groupBy(restorable, ([, , pvc, repository]) => pvc + repository).values())
         expect(gone).not.toContain(`run-${Math.min(...source.map(([age]) => age))}`);
     }),
-    effort('order'),
+    propertyOptions('order'),
   );
   expect(deletes).toBeGreaterThan(0);
 });

@@ -34,7 +34,7 @@ export function createdRun(objects: readonly KubeObject[], now: string): KubeObj
 }
 
 /** Returns `reason: note` for every event that a tick emits. */
-export function toldNotes(objects: readonly KubeObject[], now: string): readonly string[] {
+export function eventNotes(objects: readonly KubeObject[], now: string): readonly string[] {
   const changes = decideOne(objects, now).changeSet.schedules.flatMap((schedule) => schedule.changes);
   return changes.flatMap((change) =>
     change.verb === 'event' ? [`${String(change.object.reason)}: ${String(change.object.note)}`] : [],

@@ -12,7 +12,7 @@ import {
   SECRETS,
   UNKNOWN_FIELD,
 } from '#test/render/findings.ts';
-import { sarifFaults } from '#test/support/sarif-schema.ts';
+import { sarifErrors } from '#test/support/sarif-schema.ts';
 
 interface Message {
   readonly text: string;
@@ -50,7 +50,7 @@ function render(diagnostics: readonly Diagnostic[], limits?: SarifLimits): { tex
     ...(limits === undefined ? {} : { limits }),
   });
   const log = JSON.parse(text);
-  expect(sarifFaults(log)).toEqual([]);
+  expect(sarifErrors(log)).toEqual([]);
   return { text, run: log.runs[0] };
 }
 
@@ -63,9 +63,9 @@ function notificationsOf({ invocations }: Run): readonly string[] {
 }
 
 test('the SARIF schema used by these tests rejects invalid documents', () => {
-  expect(sarifFaults({ version: '2.1.0', runs: [{ tool: { driver: {} } }] })).not.toEqual([]);
+  expect(sarifErrors({ version: '2.1.0', runs: [{ tool: { driver: {} } }] })).not.toEqual([]);
   expect(
-    sarifFaults({ version: '2.1.0', runs: [{ tool: { driver: { name: 'a' } }, results: [{}] }] }),
+    sarifErrors({ version: '2.1.0', runs: [{ tool: { driver: { name: 'a' } }, results: [{}] }] }),
   ).not.toEqual([]);
 });
 

@@ -8,7 +8,7 @@ import { instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { tickLine } from '#render/log/tick-line.ts';
-import { tickText } from '#render/log/tick-text.ts';
+import { tickTimingText } from '#render/log/tick-text.ts';
 import { RECORD } from '#test/render/metrics/record.ts';
 
 const OPTIONS = { version: '1.2.3', dryRun: false, told: { error: 0, warning: 1, note: 2 } };
@@ -98,12 +98,12 @@ test('text output ends with a timing line after a tick with changes', () => {
   const verdict = { code: 'fired' } as const;
   const schedule = { type: CRON_JOB, key, uid: 'u', resourceVersion: '1', verdict, changes: [] };
   const report = { ...outcome.report, schedules: [{ schedule, verdict, applied: [] }] };
-  expect(tickText({ ...RECORD, outcome: { ...outcome, report } })).toBe(
+  expect(tickTimingText({ ...RECORD, outcome: { ...outcome, report } })).toBe(
     'Took 0.16 s: read 0.12 s, decide 0.01 s, apply 0.03 s; 15 requests, 3 retried, 2 throttled.\n',
   );
 });
 
 test('text output has no timing line after a tick without changes or requests', () => {
-  expect(tickText(RECORD)).toBe(undefined);
-  expect(tickText({ exitCode: 1, durations: RECORD.durations })).toBe(undefined);
+  expect(tickTimingText(RECORD)).toBe(undefined);
+  expect(tickTimingText({ exitCode: 1, durations: RECORD.durations })).toBe(undefined);
 });

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codeSpan, diffBlock, htmlCode } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
-import { details } from '#render/markdown/details.ts';
+import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
-import { inertLine, shortened } from '#render/markdown/inert.ts';
+import { escapeCommentLine, truncateCodeUnits } from '#render/markdown/inert.ts';
 import { table } from '#render/markdown/table.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
 import { decoded, prose, structureOf, tokensOf } from './parsed.ts';
@@ -72,7 +72,7 @@ describe('escapeMarkdown', () => {
           if (token.type === 'codespan') return token.text;
           return token.type === 'text' ? decoded(token.raw) : '';
         });
-        expect(read.join('')).toBe(inertLine(text.trim()));
+        expect(read.join('')).toBe(escapeCommentLine(text.trim()));
       }),
       { numRuns: 2_000 },
     );
@@ -119,7 +119,7 @@ describe('Markdown code', () => {
         const markdown = `before ${codeSpan(text)} after`;
         expect(structureOf(markdown)).toEqual(['paragraph', 'text', 'codespan', 'text']);
         const span = tokensOf(markdown).find(({ type }) => type === 'codespan');
-        expect(span?.type === 'codespan' ? span.text : '').toBe(inertLine(text));
+        expect(span?.type === 'codespan' ? span.text : '').toBe(escapeCommentLine(text));
       }),
       { numRuns: 2_000 },
     );
@@ -138,7 +138,9 @@ describe('Markdown code', () => {
     expect(htmlCode('a|b @x </details>')).toBe('<code>a&#124;b &#64;x &#60;/details&#62;</code>');
     fc.assert(
       fc.property(hostile, (text) => {
-        expect(decoded(htmlCode(text).slice('<code>'.length, -'</code>'.length))).toBe(inertLine(text));
+        expect(decoded(htmlCode(text).slice('<code>'.length, -'</code>'.length))).toBe(
+          escapeCommentLine(text),
+        );
       }),
     );
   });
@@ -150,7 +152,7 @@ describe('Markdown code', () => {
         fc.pre(flat.at(-1) !== '');
         const [block, ...rest] = tokensOf(`${diffBlock(flat.join('\n'))}\nafter\n`);
         expect(rest.map(({ type }) => type)).toEqual(['paragraph', 'text']);
-        expect(block?.type === 'code' ? block.text : undefined).toBe(flat.map(inertLine).join('\n'));
+        expect(block?.type === 'code' ? block.text : undefined).toBe(flat.map(escapeCommentLine).join('\n'));
       }),
       { numRuns: 1_000 },
     );
@@ -196,7 +198,7 @@ describe('a Markdown table', () => {
 
 describe('a <details> block', () => {
   test('cannot be closed by text in its summary or body', () => {
-    const markdown = details(
+    const markdown = collapsibleSection(
       escapeMarkup('</summary></details>'),
       diffBlock('</details>\n<img src=x onerror=1>'),
     );
@@ -243,8 +245,8 @@ describe('the marker of a pull request comment', () => {
 });
 
 test('shortened() truncates at a character boundary', () => {
-  expect(shortened('abc', 3)).toBe('abc');
-  expect(shortened('abcd', 3)).toBe('ab…');
-  expect(shortened('a😀b', 3)).toBe('a…');
-  expect(shortened('日本語です', 4)).toBe('日本語…');
+  expect(truncateCodeUnits('abc', 3)).toBe('abc');
+  expect(truncateCodeUnits('abcd', 3)).toBe('ab…');
+  expect(truncateCodeUnits('a😀b', 3)).toBe('a…');
+  expect(truncateCodeUnits('日本語です', 4)).toBe('日本語…');
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codeSpan, diffBlock, htmlCode } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
-import { details } from '#render/markdown/details.ts';
+import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { fitMarkdown, type MarkdownSection } from '#render/markdown/fit-markdown.ts';
 import { tokensOf } from './parsed.ts';
@@ -21,7 +21,7 @@ function section(
   return {
     rank,
     title: codeSpan(`CronJob harbor/${name}`),
-    full: `${kind}\n\n${details(htmlCode(name), diffBlock(text))}`,
+    full: `${kind}\n\n${collapsibleSection(htmlCode(name), diffBlock(text))}`,
     brief: kind,
   };
 }

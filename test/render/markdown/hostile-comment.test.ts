@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { codeSpan, diffBlock, htmlCode } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
-import { details } from '#render/markdown/details.ts';
+import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { fitMarkdown } from '#render/markdown/fit-markdown.ts';
 import { table } from '#render/markdown/table.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
-import { partsOf, prose } from './parsed.ts';
+import { prose, structureIgnoringCode } from './parsed.ts';
 
 /** Returns a comment with the value in every position where untrusted text can appear. */
 function comment(value: string): string {
@@ -17,7 +17,7 @@ function comment(value: string): string {
   const full = [
     `Held: ${escapeMarkdown(value)}, see ${codeSpan(value)}.`,
     table([{ title: 'file' }, { title: 'message' }], rows),
-    details(
+    collapsibleSection(
       `${htmlCode(value)}: ${escapeMarkup(value)}`,
       diffBlock(`- a: ${value}\n+ b: ${value}\n${value}`),
     ),
@@ -70,10 +70,10 @@ const HOSTILE: readonly string[] = [
 ];
 
 describe('untrusted text in a pull request comment', () => {
-  const want = partsOf(comment(HARMLESS));
+  const want = structureIgnoringCode(comment(HARMLESS));
 
   test.each(HOSTILE)('%j adds no Markdown structure', (value) => {
-    expect(partsOf(comment(value))).toEqual(want);
+    expect(structureIgnoringCode(comment(value))).toEqual(want);
   });
 
   test.each(HOSTILE)('%j creates no mention, issue reference or link', (value) => {
@@ -89,8 +89,8 @@ describe('untrusted text in a pull request comment', () => {
     const careless = (value: string): string => `${value}\n\n| ${value} | b |\n| --- | --- |\n`;
     const seen = HOSTILE.filter(
       (value) =>
-        JSON.stringify(partsOf(careless(value))) !== JSON.stringify(partsOf(careless(HARMLESS))) ||
-        /@\w|#\w/.test(prose(careless(value))),
+        JSON.stringify(structureIgnoringCode(careless(value))) !==
+          JSON.stringify(structureIgnoringCode(careless(HARMLESS))) || /@\w|#\w/.test(prose(careless(value))),
     );
     expect(seen.length).toBeGreaterThan(HOSTILE.length / 2);
     expect(seen).toEqual(expect.arrayContaining(HOSTILE.slice(0, 5)));

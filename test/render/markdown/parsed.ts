@@ -46,7 +46,7 @@ export function prose(markdown: string): string {
 }
 
 /** Like structureOf, but code spans count as text, since hosts do not interpret them. */
-export function partsOf(markdown: string): readonly string[] {
+export function structureIgnoringCode(markdown: string): readonly string[] {
   return withoutRepeatedText(structureOf(markdown).map((shape) => (shape === 'codespan' ? 'text' : shape)));
 }
 

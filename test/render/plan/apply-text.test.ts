@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AppliedChange, ApplyReport } from '#core/change/applied.ts';
-import { applyText } from '#render/plan/apply-text.ts';
+import { applyReportText } from '#render/plan/apply-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { policy, tick } from '#test/support/given-tick.ts';
 
@@ -24,17 +24,20 @@ function report(code: 'fired' | 'failed', outcomes: readonly Outcome[], partial:
 
 test('an idle tick prints only "Nothing to do."', () => {
   expect(
-    applyText({ schedules: [], retention: [], works: [], diagnostics: [], partial: false }, DEFAULT_TEXT),
+    applyReportText(
+      { schedules: [], retention: [], works: [], diagnostics: [], partial: false },
+      DEFAULT_TEXT,
+    ),
   ).toBe('Nothing to do.\n');
 });
 
 test('a successful tick prints only the number of applied changes', () => {
-  expect(applyText(report('fired', [], false), DEFAULT_TEXT)).toBe('3 changes applied.\n');
+  expect(applyReportText(report('fired', [], false), DEFAULT_TEXT)).toBe('3 changes applied.\n');
 });
 
 test('the apply report lists every change with the `all` option', () => {
   expect(
-    applyText(report('fired', [], false), { ...DEFAULT_TEXT, all: true }),
+    applyReportText(report('fired', [], false), { ...DEFAULT_TEXT, all: true }),
   ).toBe(`fired  EtcdDefragPolicy harbor/nightly
     done            create EtcdDefrag harbor/nightly-1795921200
     done            status
@@ -51,7 +54,7 @@ test('the apply report lists failed, skipped and unnecessary changes with their 
     { state: 'unnecessary', message: 'told already' },
   ];
   expect(
-    applyText(report('failed', outcomes, true), DEFAULT_TEXT),
+    applyReportText(report('failed', outcomes, true), DEFAULT_TEXT),
   ).toBe(`failed  EtcdDefragPolicy harbor/nightly
     failed          create EtcdDefrag harbor/nightly-1795921200: exceeded quota\\x1b[2J: count/jobs
     skipped         status: stopped before this change
@@ -63,9 +66,9 @@ test('the apply report lists failed, skipped and unnecessary changes with their 
 
 test('a dry run reports changes as accepted and promises no retry', () => {
   const dry = { ...DEFAULT_TEXT, dryRun: true };
-  expect(applyText(report('fired', [], false), dry)).toBe('3 changes accepted.\n');
+  expect(applyReportText(report('fired', [], false), dry)).toBe('3 changes accepted.\n');
   const outcomes: readonly Outcome[] = [{ state: 'failed', message: 'exceeded quota' }, { state: 'skipped' }];
-  expect(applyText(report('failed', outcomes, true), { ...dry, all: true })).toBe(
+  expect(applyReportText(report('failed', outcomes, true), { ...dry, all: true })).toBe(
     `failed  EtcdDefragPolicy harbor/nightly
     failed          create EtcdDefrag harbor/nightly-1795921200: exceeded quota
     skipped         status
@@ -79,7 +82,7 @@ test('a dry run reports changes as accepted and promises no retry', () => {
 test('the apply report lists a successful change if it has a message', () => {
   const message = 'the object changed during the tick; only the slot was recorded';
   expect(
-    applyText(report('fired', [{ state: 'done' }, { state: 'done', message }], false), DEFAULT_TEXT),
+    applyReportText(report('fired', [{ state: 'done' }, { state: 'done', message }], false), DEFAULT_TEXT),
   ).toBe(
     `fired  EtcdDefragPolicy harbor/nightly
     done            status: the object changed during the tick; only the slot was recorded

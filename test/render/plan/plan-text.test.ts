@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Counts } from '#core/change/change-set.ts';
+import type { ChangeCounts } from '#core/change/change-set.ts';
 import { planText } from '#render/plan/plan-text.ts';
 import { quietText } from '#render/plan/quiet-text.ts';
 import { summaryText } from '#render/plan/summary-text.ts';
-import { ANSI, DEFAULT_TEXT } from '#render/text/palette.ts';
+import { ANSI_PALETTE, DEFAULT_TEXT } from '#render/text/palette.ts';
 import { cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';
 
 const NOW = '2026-11-29T03:00:40Z';
@@ -31,7 +31,7 @@ function plan(
 test('the plan summary counts each type of change', () => {
   const { changeSet, works: none } = tick(NOW, [policy('idle', {}, settledAt('2026-11-29T03:00:00Z'))]);
   const works = { orders: 2, states: { running: 2 }, creates: 1, statuses: 2, releases: 4, events: 1 };
-  const sum = (counts: Partial<Counts>): string | undefined =>
+  const sum = (counts: Partial<ChangeCounts>): string | undefined =>
     summaryText(
       { changeSet: { ...changeSet, counts: { ...changeSet.counts, ...counts } }, works: none },
       {},
@@ -267,7 +267,7 @@ test('the coloured plan differs from the plain plan only in escape codes', () =>
     policy('nightly', {}, settledAt('2026-11-25T03:00:00Z')),
     policy('bad', { schedule: '61 * * * *' }),
   ]);
-  const coloured = planText(given, { ...DEFAULT_TEXT, palette: ANSI });
+  const coloured = planText(given, { ...DEFAULT_TEXT, palette: ANSI_PALETTE });
   expect(coloured).toContain('\u001b[32mfired\u001b[39m');
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the escapes of the palette are what is taken away
   expect(coloured.replace(/\u001b\[\d+m/g, '')).toBe(planText(given, DEFAULT_TEXT));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { OrderAccount } from '#analysis/simulation/orders/diary.ts';
-import type { PartSpan } from '#analysis/simulation/orders/kept-spans.ts';
+import type { PodSpan } from '#analysis/simulation/orders/kept-spans.ts';
+import type { OrderSummary } from '#analysis/simulation/orders/order-recorder.ts';
 import { JOB } from '#api/resources.ts';
 import { instant } from '#core/time/instant.ts';
-import { partRows } from '#render/simulation/part-rows.ts';
+import { podChartLines } from '#render/simulation/pod-chart.ts';
 import { simulatedOrderLines } from '#render/simulation/simulated-orders-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { at } from '#test/support/given-tick.ts';
@@ -11,13 +11,13 @@ import { at } from '#test/support/given-tick.ts';
 const FROM = at('2026-06-10T00:00:00Z');
 const OPTIONS = { ...DEFAULT_TEXT, until: instant(FROM + 3600) };
 
-function span(name: string, from: number, until: number | undefined, more: Partial<PartSpan>): PartSpan {
+function span(name: string, from: number, until: number | undefined, more: Partial<PodSpan>): PodSpan {
   const last = until === undefined ? {} : { until: instant(FROM + until) };
   return { name, from: instant(FROM + from), ...last, end: 'succeeded', restarts: 0, ...more };
 }
 
-function order(name: string, spans: readonly PartSpan[], more: Partial<OrderAccount> = {}): OrderAccount {
-  const of = (end: PartSpan['end']): number => spans.filter((one) => one.end === end).length;
+function order(name: string, spans: readonly PodSpan[], more: Partial<OrderSummary> = {}): OrderSummary {
+  const of = (end: PodSpan['end']): number => spans.filter((one) => one.end === end).length;
   return {
     type: JOB,
     key: { group: 'batch', kind: 'Job', namespace: 'a', name },
@@ -46,7 +46,7 @@ describe('the pod chart of a simulated Job', () => {
       span('c', 30, 50, { place: 1, end: 'failed', exitCode: 42 }),
       span('d', 60, 64, { place: 1, end: 'stopped', restarts: 2 }),
     ];
-    expect(partRows(order('shards', spans), OPTIONS)).toEqual([
+    expect(podChartLines(order('shards', spans), OPTIONS)).toEqual([
       'from Wed 2026-06-10 00:00 UTC, 1 s per character',
       `0 ${'━'.repeat(60)}✓      succeeded`,
       `1 ${'━'.repeat(20)}✗${' '.repeat(9)}${'━'.repeat(20)}✗${' '.repeat(9)}━━━━■  2 × exit 42, stopped after 2 restarts`,
@@ -55,7 +55,7 @@ describe('the pod chart of a simulated Job', () => {
 
   test('has one row per pod without indexes, and draws a running pod to the end', () => {
     const spans = [span('work-1', 0, 0, {}), span('work-2', 600, undefined, { end: 'running' })];
-    expect(partRows(order('work', spans), OPTIONS)).toEqual([
+    expect(podChartLines(order('work', spans), OPTIONS)).toEqual([
       'from Wed 2026-06-10 00:00 UTC, 1 min per character',
       `work-1 ✓${' '.repeat(60)}  succeeded`,
       `work-2 ${' '.repeat(10)}${'━'.repeat(50)}▶  running`,
@@ -65,15 +65,15 @@ describe('the pod chart of a simulated Job', () => {
   test('distinguishes a disruption from a failure with the same exit code', () => {
     const failed = { end: 'failed', exitCode: 143 } as const;
     const spans = [span('a', 0, 60, { ...failed, disrupted: true }), span('b', 0, 60, failed)];
-    const ends = partRows(order('moved', spans), OPTIONS).slice(1);
+    const ends = podChartLines(order('moved', spans), OPTIONS).slice(1);
     expect(ends.map((line) => line.split('  ').at(-1))).toEqual(['disrupted', 'exit 143']);
   });
 
   test('counts the indexes and pods that are not shown', () => {
     const many = Array.from({ length: 25 }, (_, place) => span(`p-${place}`, 0, 60, { place }));
     const counts = { started: 60, succeeded: 60, failed: 0, stopped: 0, running: 0 };
-    const foot = (more: Partial<OrderAccount>): string | undefined =>
-      partRows(order('wide', many, { parts: counts, ...more }), OPTIONS).at(-1);
+    const foot = (more: Partial<OrderSummary>): string | undefined =>
+      podChartLines(order('wide', many, { parts: counts, ...more }), OPTIONS).at(-1);
     expect(foot({ places: 40 })).toBe('20 indexes more (40 pods), not shown');
     expect(foot({ places: 21 })).toBe('1 index more (40 pods), not shown');
     // All indexes are shown, but not all their pods.
@@ -81,18 +81,18 @@ describe('the pod chart of a simulated Job', () => {
     expect(foot({ spans: [] })).toBe('60 pods more, not shown');
     const plain = Array.from({ length: 25 }, (_, at) => span(`p-${at}`, 0, 60, {}));
     expect(foot({ spans: plain })).toBe('40 pods more, not shown');
-    expect(partRows(order('none', []), OPTIONS)).toEqual([]);
+    expect(podChartLines(order('none', []), OPTIONS)).toEqual([]);
   });
 
   test('escapes control characters in pod names', () => {
-    const [, row = ''] = partRows(order('work', [span('a\u001b[2J', 0, 1, {})]), OPTIONS);
+    const [, row = ''] = podChartLines(order('work', [span('a\u001b[2J', 0, 1, {})]), OPTIONS);
     expect(row).not.toContain('\u001b');
   });
 
   test('fits the terminal width, unless a pod name is longer', () => {
     const spans = [span('x'.repeat(70), 0, 3599, {}), span('y', 7, 86_400 * 400, {})];
     for (const width of [40, 80, 200]) {
-      for (const line of partRows(order('wide', spans), { ...OPTIONS, width }))
+      for (const line of podChartLines(order('wide', spans), { ...OPTIONS, width }))
         expect(line.length).toBeLessThanOrEqual(Math.max(width, 70));
     }
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Account } from '#analysis/simulation/ledger.ts';
 import type { ScheduleSimulation } from '#analysis/simulation/simulate.ts';
-import { type MissedSlots, NO_MOMENTS, withMoment } from '#analysis/simulation/tally.ts';
+import type { SlotOutcomeSummary } from '#analysis/simulation/slot-recorder.ts';
+import { addToTimeSeries, EMPTY_TIME_SERIES, type MissedSlots } from '#analysis/simulation/tally.ts';
 import { JOB } from '#api/resources.ts';
 import { instant } from '#core/time/instant.ts';
 import { simulationText } from '#render/simulation/simulation-text.ts';
@@ -17,7 +17,7 @@ function missed(fate: MissedSlots['fate'], hour: number, more: Partial<MissedSlo
   return { fate, first: slot, last: slot, count: 1, settledAt: slot, ...more };
 }
 
-function schedule(name: string, account: Partial<Account>): ScheduleSimulation {
+function schedule(name: string, account: Partial<SlotOutcomeSummary>): ScheduleSimulation {
   return {
     type: JOB,
     key: { group: 'batch', kind: 'Job', namespace: 'a', name },
@@ -32,8 +32,8 @@ function schedule(name: string, account: Partial<Account>): ScheduleSimulation {
       heldBy: {},
       runs: 0,
       replaced: 0,
-      starts: NO_MOMENTS,
-      successes: NO_MOMENTS,
+      starts: EMPTY_TIME_SERIES,
+      successes: EMPTY_TIME_SERIES,
       failures: 0,
       ...account,
     },
@@ -95,10 +95,10 @@ test('simulate sums the held time of grouped slots, and shows details for a sing
 });
 
 test('simulate lists a schedule under either "never starts" or "never succeeds"', () => {
-  const once = withMoment(NO_MOMENTS, FROM);
+  const once = addToTimeSeries(EMPTY_TIME_SERIES, FROM);
   const lines = textOf(
     schedule('silent', {}),
-    schedule('failing', { starts: withMoment(once, UNTIL) }),
+    schedule('failing', { starts: addToTimeSeries(once, UNTIL) }),
     schedule('healthy', { starts: once, successes: once }),
   );
   expect(lines.slice(3, 6)).toEqual([

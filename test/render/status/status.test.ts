@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { statusHtml } from '#render/status/status-html.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
-import { PLAIN } from '#render/text/palette.ts';
+import { PLAIN_PALETTE } from '#render/text/palette.ts';
 import { HOSTILE, hostileReport, LOGS } from './hostile-report.ts';
 
-const text = () => statusText(hostileReport(), { palette: PLAIN, width: 90 });
+const text = () => statusText(hostileReport(), { palette: PLAIN_PALETTE, width: 90 });
 
 test('status text wraps the cause under its row, and keeps the logs command on one line', () => {
   const [, , ...below] = text().split('\n\n')[0].split('\n');

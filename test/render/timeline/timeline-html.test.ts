@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import PAGE from '#render/timeline/page/compiled.json' with { type: 'json' };
-import { inertJson, type PageData } from '#render/timeline/page-data.ts';
+import { type PageData, scriptSafeJson } from '#render/timeline/page-data.ts';
 import { timelineHtml } from '#render/timeline/timeline-html.ts';
 import { HOSTILE, hostileObjects, ordinaryObjects, timelineOfObjects } from '#test/support/given-timeline.ts';
 
@@ -113,7 +113,7 @@ describe('untrusted text in the timeline page', () => {
   });
 
   test('is escaped in the embedded JSON and parses back unchanged', () => {
-    const json = inertJson(HOSTILE);
+    const json = scriptSafeJson(HOSTILE);
     expect(json).not.toMatch(/[<>&\u2028\u2029]/);
     expect(JSON.parse(json)).toEqual(HOSTILE);
   });

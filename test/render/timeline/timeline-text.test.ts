@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ANSI, DEFAULT_TEXT, PLAIN } from '#render/text/palette.ts';
+import { ANSI_PALETTE, DEFAULT_TEXT, PLAIN_PALETTE } from '#render/text/palette.ts';
 import { timelineText } from '#render/timeline/timeline-text.ts';
 import { cronJobNamed } from '#test/support/given-tick.ts';
 import { hostileObjects, ordinaryObjects, timelineOfObjects } from '#test/support/given-timeline.ts';
@@ -44,7 +44,10 @@ The busiest minutes of the day:
 test('the text timeline fits the terminal width for 1, 7 and 35 days', () => {
   for (const width of [60, 80, 132]) {
     for (const days of [1, 7, 35]) {
-      const text = timelineText(timelineOfObjects(ordinaryObjects(), { days }), { palette: PLAIN, width });
+      const text = timelineText(timelineOfObjects(ordinaryObjects(), { days }), {
+        palette: PLAIN_PALETTE,
+        width,
+      });
       const longest = Math.max(...text.split('\n').map((line) => line.length));
       expect({ width, days, longest: Math.min(longest, width) }).toEqual({ width, days, longest });
     }
@@ -61,7 +64,7 @@ test('the text timeline never truncates a name', () => {
 test('the coloured timeline differs from the plain one only in escape codes', () => {
   const timeline = timelineOfObjects(ordinaryObjects());
   const plain = timelineText(timeline, DEFAULT_TEXT);
-  const coloured = timelineText(timeline, { ...DEFAULT_TEXT, palette: ANSI });
+  const coloured = timelineText(timeline, { ...DEFAULT_TEXT, palette: ANSI_PALETTE });
   expect(coloured).not.toBe(plain);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is taken away
   expect(coloured.replaceAll(/\u001b\[\d+m/g, '')).toBe(plain);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Composer, Parser } from 'yaml';
-import { boundFaults, TooManyFaults } from '#source/yaml/bound-faults.ts';
+import { limitComposerErrors, TooManySyntaxErrors } from '#source/yaml/limit-errors.ts';
 
 function compose(text: string, most: number): number {
   const composer = new Composer({ logLevel: 'silent', prettyErrors: false });
-  boundFaults(composer, most);
+  limitComposerErrors(composer, most);
   return [...composer.compose(new Parser().parse(text))].flatMap(({ errors, warnings }) => [
     ...errors,
     ...warnings,
@@ -13,7 +13,7 @@ function compose(text: string, most: number): number {
 
 describe('the limit on YAML errors per document', () => {
   it('aborts a document that exceeds it', () => {
-    expect(() => compose(`[${','.repeat(50)}]`, 20)).toThrow(TooManyFaults);
+    expect(() => compose(`[${','.repeat(50)}]`, 20)).toThrow(TooManySyntaxErrors);
   });
 
   it('keeps all errors of a document within it', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { keyText } from '#source/yaml/key-text.ts';
-import { readCore, readPlain } from '#source/yaml/plain.ts';
+import { scalarToJsonKey } from '#source/yaml/key-text.ts';
+import { coreSchemaValue, resolveKubectlScalar } from '#source/yaml/plain.ts';
 
 function readValue(text: string): unknown {
-  const reading = readPlain(text);
+  const reading = resolveKubectlScalar(text);
   return reading === undefined ? text : reading.value;
 }
 
@@ -105,13 +105,16 @@ describe('an unquoted YAML scalar', () => {
   });
 
   it.each(KEYS)('as the key `%s` becomes %s', (text, key) => {
-    const reading = readPlain(text);
-    expect(reading === undefined ? text : keyText(reading)).toBe(key);
+    const reading = resolveKubectlScalar(text);
+    expect(reading === undefined ? text : scalarToJsonKey(reading)).toBe(key);
   });
 
   it('keeps the exact value of an integer that a double cannot hold', () => {
-    expect(readPlain('18446744073709551617')).toMatchObject({ type: 'float', exact: 18446744073709551617n });
-    expect(readPlain('9007199254740993')).toEqual({
+    expect(resolveKubectlScalar('18446744073709551617')).toMatchObject({
+      type: 'float',
+      exact: 18446744073709551617n,
+    });
+    expect(resolveKubectlScalar('9007199254740993')).toEqual({
       type: 'int',
       value: 9007199254740992,
       exact: 9007199254740993n,
@@ -131,6 +134,6 @@ describe('an unquoted scalar in YAML 1.2', () => {
     ['~', null],
     ['-.inf', Number.NEGATIVE_INFINITY],
   ])('`%s` is read as %s', (text, value) => {
-    expect(readCore(text)).toBe(value);
+    expect(coreSchemaValue(text)).toBe(value);
   });
 });

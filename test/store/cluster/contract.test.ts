@@ -1,7 +1,7 @@
 import { afterAll, beforeAll } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
-import type { World } from '#test/store/contract/harness.ts';
+import type { StoreFixture } from '#test/store/contract/harness.ts';
 import { describeStoreContract } from '#test/store/contract.ts';
 import { CONFIG_MAP, CRON_JOB, JOB } from '#test/store/fixtures.ts';
 import { seededObject } from '#test/store/seeded-object.ts';
@@ -27,7 +27,7 @@ describeStoreContract('cluster store (fake API server)', {
   namespace: 'harbor',
   knowsKinds: true,
   eventually: (check) => check(),
-  world: async (seeds): Promise<World> => {
+  world: async (seeds): Promise<StoreFixture> => {
     server.reset(seeds.map(seededObject));
     let store = openOn(server.url, { fieldValidation: 'Strict' });
     return {

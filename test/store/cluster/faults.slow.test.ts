@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { IS_LONG } from '#test/support/test-length.ts';
-import { ALL_TROUBLES, type Cell, cellsOf, playedText } from './fault-matrix/cells.ts';
-import { playCell, playExpiring, type Undisturbed, undisturbed } from './fault-matrix/matrix.ts';
-import { allScenes } from './fault-matrix/scene.ts';
-import { openStage, type Stage } from './fault-matrix/stage.ts';
+import { ALL_WRITE_FAULTS, type Cell, cellsOf, matrixSummary } from './fault-matrix/cells.ts';
+import { type Baseline, runBaseline, runCell, runWithExpiredList } from './fault-matrix/matrix.ts';
+import { allScenarioTicks } from './fault-matrix/scene.ts';
+import { type ProxiedServer, startProxiedServer } from './fault-matrix/stage.ts';
 
 /**
  * A short run samples every nth cell. The stride is coprime to the number of faults, so each fault is
@@ -14,39 +14,39 @@ const STRIDE = IS_LONG ? 1 : 31;
 const EXPIRING_STRIDE = IS_LONG ? 1 : 9;
 const LONG_MS = 1_800_000;
 
-let stage: Stage;
-let runs: readonly Undisturbed[] = [];
-let cells: readonly Cell<Undisturbed>[] = [];
+let stage: ProxiedServer;
+let runs: readonly Baseline[] = [];
+let cells: readonly Cell<Baseline>[] = [];
 let played = 0;
 let expired = 0;
 
 beforeAll(async () => {
-  stage = await openStage();
-  const all = await allScenes();
-  const found: Undisturbed[] = [];
-  for (const scene of all) found.push(await undisturbed(stage, scene));
+  stage = await startProxiedServer();
+  const all = await allScenarioTicks();
+  const found: Baseline[] = [];
+  for (const scene of all) found.push(await runBaseline(stage, scene));
   runs = found;
   cells = cellsOf(runs);
 }, LONG_MS);
 
 afterAll(async () => {
   const also = `, ${expired} ticks with expired lists`;
-  console.log(playedText('fault matrix', played, cells, { ticks: runs.length, also }));
+  console.log(matrixSummary('fault matrix', played, cells, { ticks: runs.length, also }));
   await stage.close();
 });
 
 describe('recovery from write faults', () => {
-  test.each(ALL_TROUBLES)(
+  test.each(ALL_WRITE_FAULTS)(
     'later ticks converge if a write %s',
     async (name, trouble) => {
       const chosen = cells.filter((cell, index) => cell.trouble === name && index % STRIDE === 0);
       const wrong: string[] = [];
       for (const { run, write } of chosen) {
-        const problems = await playCell(stage, run, write, trouble);
+        const problems = await runCell(stage, run, write, trouble);
         if (problems.length > 0) wrong.push(`${run.scene.name}, write ${write}: ${problems.join('; ')}`);
         played += 1;
       }
-      expect(chosen.length).toBeGreaterThan(cells.length / ALL_TROUBLES.length / STRIDE / 2);
+      expect(chosen.length).toBeGreaterThan(cells.length / ALL_WRITE_FAULTS.length / STRIDE / 2);
       expect(wrong).toEqual([]);
     },
     LONG_MS,
@@ -62,7 +62,7 @@ describe('recovery from expired lists', () => {
     async (_what, repeat) => {
       const wrong: string[] = [];
       for (const run of runs.filter((_run, index) => index % EXPIRING_STRIDE === 0)) {
-        const problems = await playExpiring(stage, run, repeat);
+        const problems = await runWithExpiredList(stage, run, repeat);
         if (problems !== undefined) expired += 1;
         if ((problems ?? []).length > 0) wrong.push(`${run.scene.name}: ${problems?.join('; ')}`);
       }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadedBy } from '#test/support/loaded-modules.ts';
+import { modulesLoadedBy } from '#test/support/loaded-modules.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { kubeconfigOf } from './auth/kubeconfig-case.ts';
 
@@ -13,19 +13,19 @@ function readersIn(urls: string): readonly string[] {
 
 test('the kubeconfig modules are loaded with --kubeconfig', async () => {
   const directory = await temporaryFolder({ config: kubeconfigOf({}, { server: 'https://127.0.0.1:1' }) });
-  const urls = await loadedBy(['plan', '--kubeconfig', join(directory, 'config')], {});
+  const urls = await modulesLoadedBy(['plan', '--kubeconfig', join(directory, 'config')], {});
   expect(readersIn(urls)).toEqual(READERS);
 });
 
 test('the kubeconfig modules are not loaded in a pod', async () => {
   const env = { KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: '1' };
-  const urls = await loadedBy(['reconcile'], env);
+  const urls = await modulesLoadedBy(['reconcile'], env);
   expect(urls).toContain('auth/in-cluster.ts');
   expect(readersIn(urls)).toEqual([]);
 });
 
 test('the kubeconfig modules are not loaded with -f', async () => {
-  const urls = await loadedBy(['plan', '-f', 'examples/etcd-defrag'], {});
+  const urls = await modulesLoadedBy(['plan', '-f', 'examples/etcd-defrag'], {});
   expect(urls).toContain('cli/command/plan.ts');
   expect(readersIn(urls)).toEqual([]);
 });

@@ -18,7 +18,7 @@ export function openOn(url: string, options: Partial<ClusterOptions> = {}): Clus
 const EMPTY = { kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: '1' }, items: [] };
 
 /** Starts a server that responds with these status codes in turn. Its lists are empty. */
-export async function answering(...codes: readonly number[]): Promise<string> {
+export async function serveStatusCodes(...codes: readonly number[]): Promise<string> {
   const left = [...codes];
   const server = createServer((asked, reply) => {
     asked.resume();

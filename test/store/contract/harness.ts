@@ -10,7 +10,7 @@ export interface Seed {
   readonly managers?: Readonly<Record<string, readonly string[]>>;
 }
 
-export interface World {
+export interface StoreFixture {
   /** An open, prepared store. */
   readonly store: Store;
   /** Closes the store and opens a new, prepared one on the same objects. */
@@ -27,7 +27,7 @@ export interface Harness {
   readonly namespace: string;
   /** Whether the store can distinguish an unserved kind from a missing object. */
   readonly knowsKinds: boolean;
-  readonly world: (seeds: readonly Seed[]) => Promise<World>;
+  readonly world: (seeds: readonly Seed[]) => Promise<StoreFixture>;
   /** Retries a check for as long as the store may take to collect garbage. */
   readonly eventually: (check: () => Promise<void>) => Promise<void>;
 }

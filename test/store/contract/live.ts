@@ -13,7 +13,7 @@ import {
   preconditionOf,
 } from '#test/store/fixtures.ts';
 
-export function describeLive(suite: Suite): void {
+export function describeFind(suite: Suite): void {
   const { eventually, inWorld, keyIn, namespace, nightly, read } = suite;
   const run: LiveReference = { group: 'batch', kind: 'Job', namespace, name: 'run' };
 

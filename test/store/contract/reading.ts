@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gapIn, leftOutOf } from '#core/model/observed.ts';
+import { excludedFieldValue, incompleteReason } from '#core/model/observed.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import type { Suite } from '#test/store/contract/suite.ts';
 import { accepted, CRON_JOB, cronJob, JOB, job, listed } from '#test/store/fixtures.ts';
@@ -58,8 +58,8 @@ export function describeReading(suite: Suite): void {
         expect(both).toMatchObject({ state: 'read', objects: whole.map((object) => ({ object })) });
         const other = await store.list(CRON_JOB, { namespaces: ['elsewhere'] });
         expect(other).toMatchObject({ state: 'read', objects: [] });
-        expect(both.state === 'read' && gapIn(both, namespace)).toBeUndefined();
-        expect(other.state === 'read' && gapIn(other, namespace)).toEqual(expect.any(String));
+        expect(both.state === 'read' && incompleteReason(both, namespace)).toBeUndefined();
+        expect(other.state === 'read' && incompleteReason(other, namespace)).toEqual(expect.any(String));
       }));
 
     test.each([
@@ -73,10 +73,10 @@ export function describeReading(suite: Suite): void {
           const without: FieldValue = { path, value: 'b' };
           const listing = await store.list(CRON_JOB, { without });
           if (listing.state !== 'read') throw new Error(listing.state);
-          const isWhole = gapIn(listing, namespace) === undefined;
+          const isWhole = incompleteReason(listing, namespace) === undefined;
           const wanted = isWhole ? whole : whole.filter((object) => !hasFieldValue(object, without));
           expect(listing.objects.map(({ object }) => object)).toEqual(wanted);
-          expect(leftOutOf(listing)).toEqual(isWhole ? undefined : without);
+          expect(excludedFieldValue(listing)).toEqual(isWhole ? undefined : without);
         },
       ),
     );
@@ -86,7 +86,7 @@ export function describeReading(suite: Suite): void {
         const without: FieldValue = { path: ['metadata', 'name'], value: 'nightly' };
         const listing = await store.list(CRON_JOB, { namespaces: [namespace], without });
         expect(listing).toMatchObject({ state: 'read', objects: [{}] });
-        expect(listing.state === 'read' && gapIn(listing, namespace)).toBeUndefined();
+        expect(listing.state === 'read' && incompleteReason(listing, namespace)).toBeUndefined();
       }));
 
     test('an object can be named constructor', () =>

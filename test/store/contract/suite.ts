@@ -1,7 +1,7 @@
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Store } from '#store/port.ts';
-import type { Harness, Seed, World } from '#test/store/contract/harness.ts';
+import type { Harness, Seed, StoreFixture } from '#test/store/contract/harness.ts';
 import { cronJob, FIRST } from '#test/store/fixtures.ts';
 
 /** The helpers that the contract tests build from a harness. */
@@ -13,7 +13,7 @@ export interface Suite {
   readonly keyIn: (type: ResourceType, name: string) => ObjectKey;
   /** Gets the current object, and throws if it is missing. */
   readonly read: (store: Store, type: ResourceType, name: string) => Promise<KubeObject>;
-  readonly inWorld: (seeds: readonly Seed[], run: (world: World) => Promise<void>) => Promise<void>;
+  readonly inWorld: (seeds: readonly Seed[], run: (world: StoreFixture) => Promise<void>) => Promise<void>;
   readonly nightly: Seed;
   /** The same schedule, with a status field that another manager owns. */
   readonly foreign: Seed;

@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
-import { metaText } from '#store/directory/files/meta.ts';
-import { stateText } from '#store/directory/files/state-object.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
+import { serializeMeta } from '#store/directory/files/meta.ts';
+import { serializeState } from '#store/directory/files/state-object.ts';
 import { objectPath } from '#store/directory/files/state-path.ts';
 import type { DirectoryStore } from '#store/directory/open-directory-store.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
-import type { Seed, World } from '#test/store/contract/harness.ts';
+import type { Seed, StoreFixture } from '#test/store/contract/harness.ts';
 import { describeStoreContract } from '#test/store/contract.ts';
 import { seededObject } from '#test/store/seeded-object.ts';
 
@@ -22,7 +22,7 @@ async function openPrepared(state: string, manifests: readonly KubeObject[]): Pr
     complete: true,
     state,
     now: NOW,
-    holder: lockHolder(),
+    holder: newLockHolderId(),
     clock: Date.now,
   });
   const prepared = await store.prepare();
@@ -42,7 +42,7 @@ async function editFile(
   await writeFile(path, JSON.stringify({ ...object, metadata }));
 }
 
-async function directoryWorld(state: string, manifests: readonly KubeObject[]): Promise<World> {
+async function directoryWorld(state: string, manifests: readonly KubeObject[]): Promise<StoreFixture> {
   let store = await openPrepared(state, manifests);
   return {
     store,
@@ -82,10 +82,10 @@ async function seedState(state: string, objects: readonly KubeObject[]): Promise
       creationTimestamp: '2026-01-01T00:00:00Z',
     };
     await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, stateText({ object: { ...object, metadata }, origin: 'store' }));
+    await writeFile(path, serializeState({ object: { ...object, metadata }, origin: 'store' }));
   }
   await mkdir(state, { recursive: true });
-  await writeFile(join(state, 'meta.json'), metaText(objects.length));
+  await writeFile(join(state, 'meta.json'), serializeMeta(objects.length));
 }
 
 describeStoreContract('directory store (objects only in the state)', {

@@ -7,7 +7,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import type { DirectoryStore } from '#store/directory/open-directory-store.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import type { WriteResult } from '#store/port.ts';
-import type { FileFault, FileOperation, Loss, MemoryFiles } from '#test/fakes/memory-files.ts';
+import type { DataLoss, FileFault, FileOperation, MemoryFiles } from '#test/fakes/memory-files.ts';
 import { memoryFiles, PowerCut } from '#test/fakes/memory-files.ts';
 import { CRON_JOB, cronJob, JOB, job, listed, preconditionOf } from '#test/store/fixtures.ts';
 
@@ -164,7 +164,7 @@ async function crashAt(
   return disk;
 }
 
-const LOSSES: readonly Loss[] = ['killed', 'cut', 'torn'];
+const LOSSES: readonly DataLoss[] = ['killed', 'cut', 'torn'];
 const MOMENTS = ['before', 'within', 'after'] as const;
 
 describe('a crash during a tick on a state directory', () => {

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { isHolderDead, lockHolder } from '#store/directory/files/holder.ts';
+import { isHolderDead, newLockHolderId } from '#store/directory/files/holder.ts';
 import { runTick } from './process/run-tick.ts';
 
 const NOBODY = 65_534;
@@ -32,7 +32,7 @@ afterAll(() => rm(base, { recursive: true, force: true }));
 async function deadHolder(): Promise<string> {
   const child = spawn(execPath, ['--version'], { stdio: 'ignore' });
   await once(child, 'exit');
-  return lockHolder().replace(` ${pid} `, ` ${child.pid} `);
+  return newLockHolderId().replace(` ${pid} `, ` ${child.pid} `);
 }
 
 function lockText(holder: string, seconds: number): string {
@@ -84,11 +84,11 @@ describe('five processes that race for the lock', () => {
 
 describe('a lock holder', () => {
   test('that is running is not dead', () => {
-    expect(isHolderDead(lockHolder(), lockHolder())).toBe(false);
+    expect(isHolderDead(newLockHolderId(), newLockHolderId())).toBe(false);
   });
 
   test('that exited on this machine is dead', async () => {
-    expect(isHolderDead(await deadHolder(), lockHolder())).toBe(true);
+    expect(isHolderDead(await deadHolder(), newLockHolderId())).toBe(true);
   });
 
   test.each([
@@ -97,7 +97,7 @@ describe('a lock holder', () => {
     ['with process id 0', (holder: string) => holder.replace(/ \d+ /, ' 0 ')],
     ['with a negative process id', (holder: string) => holder.replace(/ \d+ /, ' -1 ')],
   ])('%s is assumed to be alive', async (_case, change) => {
-    expect(isHolderDead(change(await deadHolder()), lockHolder())).toBe(false);
+    expect(isHolderDead(change(await deadHolder()), newLockHolderId())).toBe(false);
   });
 });
 
@@ -119,7 +119,7 @@ describe('a tick killed with SIGKILL', () => {
     let last = 0;
     for (let round = 0; round < 16; round += 1) {
       await killAfter(state, 20 + round * 13);
-      const minute = await runTick({ state, holder: lockHolder() });
+      const minute = await runTick({ state, holder: newLockHolderId() });
       expect(minute).toBeGreaterThan(last);
       last = minute;
       expect(await readdir(join(state, 'batch/job/harbor'))).toEqual([`nightly-${minute}.json`]);
@@ -155,7 +155,7 @@ describe('without write permission', () => {
 
   test('on the state directory, prepare fails but lists still work', async () => {
     const state = join(base, 'mine');
-    await runTick({ state, holder: lockHolder() });
+    await runTick({ state, holder: newLockHolderId() });
     await chmod(state, 0o555);
     const before = await readFile(join(state, 'meta.json'), 'utf8');
     const { prepared, listing } = await prepareAsNobody(state);

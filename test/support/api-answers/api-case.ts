@@ -4,7 +4,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
 /** The expected response. Omitted fields are not compared. */
-export interface Wanted {
+export interface ExpectedResponse {
   readonly code: number;
   /** Null expects a Status without a reason. */
   readonly reason?: string | null;
@@ -24,16 +24,16 @@ export interface ApiStep {
   /** A string is sent unchanged. */
   readonly body?: unknown;
   /** By default, the request must succeed. */
-  readonly want?: Wanted;
+  readonly want?: ExpectedResponse;
 }
 
 /** The bodies of the earlier responses. */
-export type Earlier = readonly JsonObject[];
+export type EarlierResponses = readonly JsonObject[];
 
 /** A sequence of requests, each built from the earlier responses. */
 export interface ApiCase {
   readonly row: string;
-  readonly steps: readonly ((earlier: Earlier) => ApiStep)[];
+  readonly steps: readonly ((earlier: EarlierResponses) => ApiStep)[];
 }
 
 export interface ApiReply {
@@ -43,7 +43,7 @@ export interface ApiReply {
 }
 
 /** Sends one request without retries, and returns the raw response. */
-export type Ask = (step: ApiStep) => Promise<ApiReply>;
+export type SendRequest = (step: ApiStep) => Promise<ApiReply>;
 
 function jsonOf(text: string): JsonObject {
   try {
@@ -54,7 +54,7 @@ function jsonOf(text: string): JsonObject {
   }
 }
 
-function compare(reply: ApiReply, { code, reason, message, text, warning, body }: Wanted): void {
+function compare(reply: ApiReply, { code, reason, message, text, warning, body }: ExpectedResponse): void {
   const found = jsonOf(reply.text);
   expect(reply.code, reply.text).toBe(code);
   if (reason === null) expect(found, reply.text).not.toHaveProperty('reason');
@@ -67,7 +67,7 @@ function compare(reply: ApiReply, { code, reason, message, text, warning, body }
 
 const DONE = [200, 201];
 
-export async function runApiCase(ask: Ask, { steps }: ApiCase): Promise<void> {
+export async function runApiCase(ask: SendRequest, { steps }: ApiCase): Promise<void> {
   const earlier: JsonObject[] = [];
   for (const stepOf of steps) {
     const step = stepOf(earlier);
@@ -108,7 +108,7 @@ export function probe(name: string, fields: object = {}): object {
 
 /** The UID and resourceVersion in an earlier response. Throws if they are missing. */
 export function metadataOf(
-  earlier: Earlier,
+  earlier: EarlierResponses,
   index: number,
 ): { readonly uid: string; readonly resourceVersion: string } {
   const metadata = earlier.at(index)?.['metadata'];
@@ -120,7 +120,11 @@ export function metadataOf(
 
 export const OTHER_UID = '11111111-2222-4333-8444-555555555555';
 
-export function createProbe(name: string, fields: object = {}, want?: Wanted): ApiCase['steps'][number] {
+export function createProbe(
+  name: string,
+  fields: object = {},
+  want?: ExpectedResponse,
+): ApiCase['steps'][number] {
   return () => ({
     method: 'POST',
     path: `${probePath()}?fieldManager=minutehand`,
@@ -129,7 +133,7 @@ export function createProbe(name: string, fields: object = {}, want?: Wanted): A
   });
 }
 
-export function readProbe(name: string, want?: Wanted): ApiCase['steps'][number] {
+export function readProbe(name: string, want?: ExpectedResponse): ApiCase['steps'][number] {
   return () => ({ method: 'GET', path: probePath(name), ...(want === undefined ? {} : { want }) });
 }
 
@@ -137,7 +141,7 @@ export interface ApplyOptions {
   readonly metadata?: object;
   /** Extra query parameters, such as `force=true`. */
   readonly query?: string;
-  readonly want?: Wanted;
+  readonly want?: ExpectedResponse;
 }
 
 export const APPLY = 'application/apply-patch+yaml';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ResourceType } from '#core/object/resource.ts';
-import { type Ask, GROUP_PATH, PLAIN, PROBE } from './api-case.ts';
+import { GROUP_PATH, PLAIN, PROBE, type SendRequest } from './api-case.ts';
 
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const TEXT = { type: 'string' };
@@ -55,7 +55,7 @@ function definitionOf({ group, kind, plural, singular }: ResourceType, hasStatus
 const TRIES = 100;
 
 /** Installs the two test CRDs, and waits until they are served. */
-export async function installProbes(ask: Ask): Promise<void> {
+export async function installProbes(ask: SendRequest): Promise<void> {
   for (const type of [PROBE, PLAIN]) {
     const made = await ask({ method: 'POST', path: CRDS, body: definitionOf(type, type === PROBE) });
     if (made.code !== 201) throw new Error(made.text);

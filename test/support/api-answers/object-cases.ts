@@ -6,7 +6,8 @@ import {
   type ApiStep,
   applyStatus,
   createProbe,
-  type Earlier,
+  type EarlierResponses,
+  type ExpectedResponse,
   GROUP_PATH,
   JSON_PATCH,
   MERGE_PATCH,
@@ -15,10 +16,9 @@ import {
   probe,
   probePath,
   readProbe,
-  type Wanted,
 } from './api-case.ts';
 
-function applied(name: string, metadata: object, want: Wanted): ApiStep {
+function applied(name: string, metadata: object, want: ExpectedResponse): ApiStep {
   return {
     method: 'PATCH',
     path: `${probePath(name)}?fieldManager=minutehand`,
@@ -28,7 +28,7 @@ function applied(name: string, metadata: object, want: Wanted): ApiStep {
   };
 }
 
-function patched(name: string, body: readonly object[], want?: Wanted): ApiStep {
+function patched(name: string, body: readonly object[], want?: ExpectedResponse): ApiStep {
   return {
     method: 'PATCH',
     path: `${probePath(name)}?fieldManager=minutehand`,
@@ -38,7 +38,7 @@ function patched(name: string, body: readonly object[], want?: Wanted): ApiStep 
   };
 }
 
-function deleted(name: string, preconditions: object, want?: Wanted): ApiStep {
+function deleted(name: string, preconditions: object, want?: ExpectedResponse): ApiStep {
   return {
     method: 'DELETE',
     path: probePath(name),
@@ -47,7 +47,7 @@ function deleted(name: string, preconditions: object, want?: Wanted): ApiStep {
   };
 }
 
-function same(name: string): (earlier: Earlier) => ApiStep {
+function same(name: string): (earlier: EarlierResponses) => ApiStep {
   return (earlier) => ({
     method: 'GET',
     path: probePath(name),
@@ -57,7 +57,7 @@ function same(name: string): (earlier: Earlier) => ApiStep {
 
 const PLAINS = `${GROUP_PATH}/namespaces/default/plains`;
 /** Every failed JSON Patch gets this same response. */
-const UNPROCESSABLE: Wanted = {
+const UNPROCESSABLE: ExpectedResponse = {
   code: 422,
   reason: 'Invalid',
   message: 'the server rejected our request due to an error in our request',

@@ -5,20 +5,20 @@ import {
   type ApiCase,
   type ApiStep,
   createProbe,
-  type Earlier,
+  type EarlierResponses,
+  type ExpectedResponse,
   GROUP_PATH,
   JSON_PATCH,
   MERGE_PATCH,
   metadataOf,
   OTHER_UID,
   probePath,
-  type Wanted,
 } from './api-case.ts';
 
 const EVENTS = '/apis/events.k8s.io/v1/namespaces/default/events';
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
 
-function event(name: string, fields: object, want?: Wanted): ApiCase['steps'][number] {
+function event(name: string, fields: object, want?: ExpectedResponse): ApiCase['steps'][number] {
   return () => ({
     method: 'POST',
     path: EVENTS,
@@ -40,7 +40,7 @@ function event(name: string, fields: object, want?: Wanted): ApiCase['steps'][nu
   });
 }
 
-function job(name: string, want?: Wanted): ApiCase['steps'][number] {
+function job(name: string, want?: ExpectedResponse): ApiCase['steps'][number] {
   const containers = [{ name: 'main', image: 'registry.example/tool:1' }];
   return () => ({
     method: 'POST',
@@ -55,16 +55,16 @@ function job(name: string, want?: Wanted): ApiCase['steps'][number] {
   });
 }
 
-function listed(query: string, want: Wanted): ApiStep {
+function listed(query: string, want: ExpectedResponse): ApiStep {
   return { method: 'GET', path: `${probePath()}?${query}`, want };
 }
 
-function finalizersOf(name: string, value: readonly string[], want: Wanted): ApiStep {
+function finalizersOf(name: string, value: readonly string[], want: ExpectedResponse): ApiStep {
   const body = [{ op: 'replace', path: '/metadata/finalizers', value }];
   return { method: 'PATCH', path: probePath(name), contentType: JSON_PATCH, body, want };
 }
 
-function tokenOf(earlier: Earlier): string {
+function tokenOf(earlier: EarlierResponses): string {
   const metadata = earlier.at(-1)?.['metadata'];
   return isObject(metadata) ? encodeURIComponent(String(metadata['continue'])) : '';
 }

@@ -5,19 +5,19 @@ import {
   type ApiCase,
   applyStatus,
   createProbe,
+  type ExpectedResponse,
   MERGE_PATCH,
   metadataOf,
   OTHER_UID,
   probePath,
   readProbe,
-  type Wanted,
 } from './api-case.ts';
 
 const MODIFIED = { code: 409, reason: 'Conflict', message: 'object has been modified' } as const;
 const OURS = { manager: 'minutehand', operation: 'Apply', subresource: 'status' };
 
 /** Another manager writes the status by Update, as controllers do. */
-function otherWrites(name: string, status: object, want?: Wanted): ApiCase['steps'][number] {
+function otherWrites(name: string, status: object, want?: ExpectedResponse): ApiCase['steps'][number] {
   return () => ({
     method: 'PATCH',
     path: `${probePath(name)}/status?fieldManager=controller`,
@@ -27,7 +27,7 @@ function otherWrites(name: string, status: object, want?: Wanted): ApiCase['step
   });
 }
 
-function undeclared(field: string): Wanted {
+function undeclared(field: string): ExpectedResponse {
   return { code: 500, reason: null, message: `.status.${field}: field not declared in schema` };
 }
 

@@ -26,7 +26,7 @@ function snapshots(name: string, metadata: JsonObject): JsonObject {
 }
 
 /** A cluster at 10:07 with succeeded and failed runs, and slots with every outcome. */
-export function night(): readonly JsonObject[] {
+export function sampleCluster(): readonly JsonObject[] {
   const hours = [...Array(10).keys()];
   return [
     cronJob('dump', {

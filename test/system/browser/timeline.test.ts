@@ -9,7 +9,7 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { describeInBrowser, open } from './chromium.ts';
 import { mixedSchedules } from './mixed-schedules.ts';
-import { night } from './night.ts';
+import { sampleCluster } from './night.ts';
 
 const NOW = '2026-11-30T10:07:00Z';
 const MEGABYTE = 1_000_000;
@@ -49,7 +49,7 @@ async function pointedAt(page: Page): Promise<string> {
 
 describeInBrowser('the HTML timeline', (use) => {
   test('loads no other resources and logs no errors', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page, requests, complaints } = await open(use(), url);
     await marksOf(page, 'harbor/dump').first().hover();
     await page.getByRole('button', { name: 'Dark theme' }).click();
@@ -59,7 +59,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('has landmarks, headings and labelled tables for screen readers', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url);
     const whole = await page.locator('body').ariaSnapshot();
     expect(whole).toContain('- banner:');
@@ -89,7 +89,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test("shows a slot's local time, UTC time and outcome in a tooltip", async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url);
     const tip = page.locator('#tip');
     expect(await tip.isVisible()).toBe(false);
@@ -128,7 +128,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('supports keyboard navigation and announces the focused slot', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url);
     const dump = marksOf(page, 'harbor/dump');
     const focused = (): Promise<string | null> => page.locator(':focus').getAttribute('aria-label');
@@ -175,7 +175,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('shows only the schedules that match the filter', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url);
     const rows = page.locator('#calendar tbody tr:visible');
     const all = await rows.count();
@@ -193,7 +193,7 @@ describeInBrowser('the HTML timeline', (use) => {
     ['light', 'dark'],
     ['dark', 'light'],
   ] as const)("follows the system's %s theme until the user selects the %s theme", async (system, other) => {
-    const { url, folder } = await made(night(), 'html');
+    const { url, folder } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url, { colorScheme: system });
     const background = (): Promise<string> =>
       page
@@ -223,7 +223,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('has no animations with prefers-reduced-motion', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url, { reducedMotion: 'reduce' });
     await marksOf(page, 'harbor/dump').first().hover();
     expect(await page.evaluate('document.getAnimations().length')).toBe(0);
@@ -233,7 +233,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('fits a narrow screen: only the tables scroll', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page } = await open(use(), url, { viewport: { width: 400, height: 800 } });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(400);
     const last = marksOf(page, 'harbor/dump').last();
@@ -254,7 +254,7 @@ describeInBrowser('the HTML timeline', (use) => {
       '"><svg onload=alert(1)>',
     ];
     const hostile = said.map((schedule, index) => policy(`hostile-${index}`, { spec: { schedule } }));
-    const { url } = await made([...night(), ...hostile], 'html');
+    const { url } = await made([...sampleCluster(), ...hostile], 'html');
     const { page, requests, complaints } = await open(use(), url);
     const dialogs: string[] = [];
     page.on('dialog', (dialog) => {
@@ -268,7 +268,7 @@ describeInBrowser('the HTML timeline', (use) => {
   });
 
   test('blocks injected scripts, styles and images with its Content Security Policy', async () => {
-    const { url } = await made(night(), 'html');
+    const { url } = await made(sampleCluster(), 'html');
     const { page, complaints } = await open(use(), url);
     await page.evaluate(`{
       const script = document.createElement('script');
@@ -321,7 +321,7 @@ describeInBrowser('the HTML timeline', (use) => {
 describeInBrowser('the SVG timeline', (use) => {
   test('is well-formed, has a title, and loads no scripts or other resources', async () => {
     const hostile = policy('hostile', { spec: { schedule: '</text><script>alert(1)</script>&x;' } });
-    const { url } = await made([...night(), hostile], 'svg');
+    const { url } = await made([...sampleCluster(), hostile], 'svg');
     const { page, requests, complaints } = await open(use(), url);
     expect(await page.evaluate("document.querySelector('parsererror')")).toBeNull();
     expect(await page.evaluate('document.documentElement.nodeName')).toBe('svg');

@@ -10,7 +10,7 @@ import { PUSHED } from './cases/pushed.ts';
 import { SCHEDULES } from './cases/schedules.ts';
 import { TOO_OLD } from './cases/success-too-old.ts';
 import { TICK } from './cases/tick.ts';
-import { allRules, PAGE, RULES, ruleGroups, TRIAL } from './files.ts';
+import { allRules, EXAMPLE_PROMETHEUS_CONFIG, PAGE, RULES, ruleGroups } from './files.ts';
 import { describeWithPromtool, type Promtool } from './promtool.ts';
 
 const CASES: AlertCases = { ...NEVER_SUCCEEDED, ...TOO_OLD, ...SCHEDULES, ...ORDERS, ...PUSHED, ...TICK };
@@ -71,7 +71,7 @@ describeWithPromtool('the Prometheus rules', (promtool) => {
   });
 
   test('are loaded by the example Prometheus configuration', () => {
-    const { status, said } = promtool('check', 'config', '--lint-fatal', TRIAL);
+    const { status, said } = promtool('check', 'config', '--lint-fatal', EXAMPLE_PROMETHEUS_CONFIG);
     expect({ status, said }).toMatchObject({
       status: 0,
       said: expect.stringContaining('1 rule files found'),

@@ -5,7 +5,7 @@ import { stringify } from 'yaml';
 import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { allRules, PAGE } from './files.ts';
-import { knownNames, namesIn, namesOfObjects } from './metric-names.ts';
+import { knownNames, metricNamesIn, objectMetricNames } from './metric-names.ts';
 import { describeWithPromtool } from './promtool.ts';
 
 interface Target {
@@ -44,7 +44,7 @@ describe('the test helper namesIn', () => {
       ['a', 'b', 'c', 'd'],
     ],
   ])('extracts the metric names from %s', (expr, names) => {
-    expect(namesIn(expr)).toEqual(names);
+    expect(metricNamesIn(expr)).toEqual(names);
   });
 });
 
@@ -52,19 +52,21 @@ describe('dashboard and alert queries', () => {
   const known = knownNames();
 
   test.each(asked)('use only exported metrics in the panel $title: $expr', ({ expr }) => {
-    const names = namesIn(expr);
+    const names = metricNamesIn(expr);
     expect(names.length).toBeGreaterThan(0);
     expect(names.filter((name) => !known.has(name))).toEqual([]);
   });
 
   test('use only exported metrics in the rules', () => {
-    const strangers = allRules().flatMap(({ expr }) => namesIn(expr).filter((name) => !known.has(name)));
+    const strangers = allRules().flatMap(({ expr }) =>
+      metricNamesIn(expr).filter((name) => !known.has(name)),
+    );
     expect(strangers).toEqual([]);
   });
 
   test('use every metric that is exported or pushed', () => {
-    const used = new Set([...asked, ...allRules()].flatMap(({ expr }) => namesIn(expr)));
-    expect([...namesOfObjects(), ...METRIC_NAMES].filter((name) => !used.has(name))).toEqual([]);
+    const used = new Set([...asked, ...allRules()].flatMap(({ expr }) => metricNamesIn(expr)));
+    expect([...objectMetricNames(), ...METRIC_NAMES].filter((name) => !used.has(name))).toEqual([]);
   });
 });
 
@@ -73,7 +75,7 @@ test('the monitoring page names every metric', () => {
     [...readFileSync(PAGE, 'utf8').matchAll(/`(minutehand_\w+)`/g)].map(([, name]) => name),
   );
   const health = Object.values(HEALTH_METRICS).map(({ name }) => name);
-  expect([...named].sort()).toEqual([...namesOfObjects(), ...METRIC_NAMES, ...health].sort());
+  expect([...named].sort()).toEqual([...objectMetricNames(), ...METRIC_NAMES, ...health].sort());
 });
 
 describe('the dashboard', () => {

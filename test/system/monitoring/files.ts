@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 
 const FOLDER = 'examples/monitoring';
 export const RULES = resolve(FOLDER, 'rules.yaml');
-export const TRIAL = resolve(FOLDER, 'try/prometheus.yaml');
+export const EXAMPLE_PROMETHEUS_CONFIG = resolve(FOLDER, 'try/prometheus.yaml');
 export const PAGE = 'docs/reference/metrics-and-alerts.md';
 
 export interface Rule {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { OUR_DEFINITIONS, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { readDocuments } from '#test/system/examples/cluster-files.ts';
 import { allRules, readYaml, ruleGroups } from './files.ts';
 import { type MetricEntry, type ResourceEntry, resourceEntries } from './metric-names.ts';
@@ -11,7 +11,7 @@ interface Schema {
   readonly items?: Schema;
 }
 
-const definitions = await readDefinitions(OUR_DEFINITIONS);
+const definitions = await readDefinitions(BUNDLED_CRD_DIRECTORY);
 
 function schemaOf({ groupVersionKind: { group, version, kind } }: ResourceEntry): Schema {
   const definition = definitions.find(

@@ -2,7 +2,7 @@ import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
 import { readYaml, ruleGroups } from './files.ts';
 
 /** The CronJob metrics that kube-state-metrics exports without configuration. */
-export const OF_CRON_JOBS: readonly string[] = [
+export const CRON_JOB_METRICS: readonly string[] = [
   'kube_cronjob_annotations',
   'kube_cronjob_created',
   'kube_cronjob_info',
@@ -44,7 +44,7 @@ export function resourceEntries(): readonly ResourceEntry[] {
 }
 
 /** The names of the metrics that are read from objects. */
-export function namesOfObjects(): readonly string[] {
+export function objectMetricNames(): readonly string[] {
   const all = resourceEntries().flatMap(({ metricNamePrefix, metrics }) =>
     metrics.map(({ name }) => `${metricNamePrefix}_${name}`),
   );
@@ -55,10 +55,10 @@ export function namesOfObjects(): readonly string[] {
 export function knownNames(): ReadonlySet<string> {
   const recorded = ruleGroups().flatMap(({ rules }) => rules.flatMap(({ record }) => record ?? []));
   return new Set([
-    ...namesOfObjects(),
+    ...objectMetricNames(),
     ...METRIC_NAMES,
     ...Object.values(HEALTH_METRICS).map(({ name }) => name),
-    ...OF_CRON_JOBS,
+    ...CRON_JOB_METRICS,
     ...OF_PROMETHEUS,
     ...recorded,
   ]);
@@ -69,7 +69,7 @@ const NO_NAMES =
   /"(?:[^"\\]|\\.)*"|\{[^}]*\}|\[[^\]]*\]|\b(?:on|ignoring|group_left|group_right)\s*(?:\([^)]*\))?|\boffset\s+\w+|\b(?:and|or|unless|bool)\b/g;
 
 /** The metric names in a query. */
-export function namesIn(expr: string): readonly string[] {
+export function metricNamesIn(expr: string): readonly string[] {
   // An operator before a bracket must not look like a function.
   const left = expr.replaceAll(NO_NAMES, ' , ').replaceAll(GROUPING, ' ');
   return [...left.matchAll(/\b([A-Za-z_][\w:]*)\b(?!\s*\()/g)].map(([, name = '']) => name);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { PHASES } from '#analysis/telemetry/tick-record.ts';
-import { ANSWER_CLASSES } from '#core/model/requests.ts';
+import { TICK_PHASES } from '#analysis/telemetry/tick-record.ts';
+import { RESPONSE_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
 import { KINDS } from '#kinds/index.ts';
 import { METRICS } from '#render/metrics/definitions.ts';
@@ -10,8 +10,8 @@ import { allRules } from './files.ts';
 /** The values that a tick uses for each label. */
 const WORDS: Readonly<Record<string, readonly string[]>> = {
   verdict: VERDICT_CODES,
-  code: ANSWER_CLASSES,
-  phase: [...PHASES, 'total'],
+  code: RESPONSE_CLASSES,
+  phase: [...TICK_PHASES, 'total'],
   kind: KINDS.map(({ resource }) => resource.kind),
 };
 

@@ -2,7 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { typesOf } from '#core/kind/types-of.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
-import { FOLDERS, fileNames, kustomization, objectAt, objects, policyFiles, texts } from './read-policies.ts';
+import {
+  fileNames,
+  kustomization,
+  objectAt,
+  objects,
+  POLICY_DIRECTORIES,
+  policyFiles,
+  texts,
+} from './read-policies.ts';
 
 const ADMISSION = policyFiles('admission');
 const OURS = [...typesOf(KINDS, DRIVERS), ...DRIVERS.flatMap(({ creates }) => creates)];
@@ -10,10 +18,10 @@ const PLURALS = new Set([...OURS.map(({ plural }) => plural), 'events']);
 
 describe('the kustomizations of policies/', () => {
   test('list every subdirectory', () => {
-    expect(texts(kustomization('.')['resources'])).toEqual([...FOLDERS]);
+    expect(texts(kustomization('.')['resources'])).toEqual([...POLICY_DIRECTORIES]);
   });
 
-  test.each(FOLDERS)('list exactly the files in %s', (folder) => {
+  test.each(POLICY_DIRECTORIES)('list exactly the files in %s', (folder) => {
     const files = fileNames(folder).filter((name) => name !== 'kustomization.yaml');
     expect([...texts(kustomization(folder)['resources'])].sort()).toEqual([...files].sort());
   });

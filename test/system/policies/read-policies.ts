@@ -5,7 +5,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
 const POLICIES = resolve(import.meta.dirname, '../../../policies');
-export const FOLDERS = ['crd', 'admission', 'rbac'] as const;
+export const POLICY_DIRECTORIES = ['crd', 'admission', 'rbac'] as const;
 
 export interface PolicyFile {
   /** Relative to `policies/`. */
@@ -28,7 +28,7 @@ export function fileNames(folder: string): readonly string[] {
 }
 
 /** Every manifest in a directory, except for the kustomization. */
-export function policyFiles(folder: (typeof FOLDERS)[number]): readonly PolicyFile[] {
+export function policyFiles(folder: (typeof POLICY_DIRECTORIES)[number]): readonly PolicyFile[] {
   const names = fileNames(folder).filter((name) => name !== 'kustomization.yaml');
   return names.map((name) => readFile(`${folder}/${name}`));
 }
@@ -71,7 +71,7 @@ export function rootSchema(definition: JsonObject): JsonObject {
   return objectAt(definition, 'spec', 'versions', 0, 'schema', 'openAPIV3Schema');
 }
 
-export interface SaidRule {
+export interface RuleMessage {
   readonly file: string;
   /** The field of a CRD rule. `[]` means any list entry. */
   readonly field: string | undefined;
@@ -85,8 +85,8 @@ function messageOf(rule: JsonObject): string {
 }
 
 /** Every CEL rule in a file, with its message. */
-export function rulesOf({ path: file, documents }: PolicyFile): readonly SaidRule[] {
-  return documents.flatMap((document): SaidRule[] => {
+export function rulesOf({ path: file, documents }: PolicyFile): readonly RuleMessage[] {
+  return documents.flatMap((document): RuleMessage[] => {
     switch (document['kind']) {
       case 'CustomResourceDefinition':
         return [...schemasIn(rootSchema(document), '')].flatMap(([path, schema]) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { policyFiles, rulesOf, type SaidRule } from './read-policies.ts';
+import { policyFiles, type RuleMessage, rulesOf } from './read-policies.ts';
 import type { Attempt, RuleCase } from './rule-case.ts';
 import { RULE_CASES } from './rule-cases.ts';
 
@@ -24,7 +24,7 @@ async function complaints(attempt: Attempt): Promise<readonly string[]> {
     .map(({ severity, what, fix = '' }) => `${severity}: ${what} ${fix}`.trim());
 }
 
-function isAbout(one: RuleCase, { file, field, message }: SaidRule): boolean {
+function isAbout(one: RuleCase, { file, field, message }: RuleMessage): boolean {
   return one.file === file && one.field?.replace('[0]', '[]') === field && message.includes(one.says);
 }
 

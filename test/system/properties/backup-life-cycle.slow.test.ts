@@ -1,15 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { verificationOf } from '#api/backups/verification.ts';
-import { nameOf, Site, statusField } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, nameOf, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
 const LIMITS = { 'successful-history-limit': '1', 'failed-history-limit': '1', 'restore-history-limit': '1' };
 const SLOW = { timeout: 120_000 };
 
-async function story(fault?: Site['fault']): Promise<Site> {
-  const site = new Site({ ...LIMITS, retention: 'latest=1', 'restore-history-limit': '0', verify: 'each' });
+async function story(fault?: BackupCluster['fault']): Promise<BackupCluster> {
+  const site = new BackupCluster({
+    ...LIMITS,
+    retention: 'latest=1',
+    'restore-history-limit': '0',
+    verify: 'each',
+  });
   site.fault = fault;
   await site.days(1, 'verify');
   expect((await site.health())?.reason).toBe('VerificationFailed');
@@ -26,7 +31,7 @@ async function story(fault?: Site['fault']): Promise<Site> {
   return site;
 }
 
-function endOf(site: Site) {
+function endOf(site: BackupCluster) {
   const objects = site.store.objects().map((one) => [one.kind, nameOf(one), statusField(one, 'phase')]);
   return {
     objects,
@@ -49,7 +54,7 @@ test.each(Object.keys(FAULTS))(
   },
 );
 
-function actions(site: Site, pinned: string[]): readonly ((n: number) => unknown)[] {
+function actions(site: BackupCluster, pinned: string[]): readonly ((n: number) => unknown)[] {
   const pick = <T>(list: readonly T[], n: number) => list[n % list.length];
   const manifests: [name: string, backup: string][] = [];
   const tick = (n: number) => {
@@ -94,7 +99,7 @@ function actions(site: Site, pinned: string[]): readonly ((n: number) => unknown
 test('random histories lose no data, replay no restore and leave no orphan', SLOW, async () => {
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(10), fc.nat(1000))), { maxLength: 80, size: 'max' });
   const property = fc.asyncProperty(steps, async (history) => {
-    const site = await new Site({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
+    const site = await new BackupCluster({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
     const pinned: string[] = [];
     const all = actions(site, pinned);
     for (const [action, n] of history) await all[action]?.(n);
@@ -110,7 +115,7 @@ test(
   'a year with failures and restores ends with a bounded number of objects and no orphan',
   SLOW,
   async () => {
-    const site = new Site({ ...LIMITS, retention: 'daily=3,weekly=3,monthly=4' });
+    const site = new BackupCluster({ ...LIMITS, retention: 'daily=3,weekly=3,monthly=4' });
     let most = 0;
     for (let day = 1; day <= 364; day++) {
       if (day % 30 === 0) site.restore(`drill-${day}`);

@@ -4,7 +4,7 @@ import type { ChangeSet } from '#core/change/change-set.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { endState } from './support/end-state.ts';
 import { runTick, SETTINGS } from './support/tick.ts';
 import { someWorld, type World } from './support/world.ts';
@@ -67,10 +67,10 @@ describe('a budget of creates and deletes', () => {
           expect(left).toBeGreaterThan(0);
           expect(await endState(tight)).toEqual(await endState(free));
         }),
-        effort('order'),
+        propertyOptions('order'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test('starves none of five minutely schedules at two creates per tick', async () => {

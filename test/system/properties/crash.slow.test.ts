@@ -2,15 +2,25 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
-import { FAULTS, inDirectory, inDisorder, inMemory, type Place, tickWith } from './support/crash-at-write.ts';
+import {
+  FAULTS,
+  inDirectory,
+  inMemory,
+  type ReopenableStore,
+  tickWith,
+  withReorderedWrites,
+} from './support/crash-at-write.ts';
 import { CRASH_WORLD, CRASH_WORLDS, NOW } from './support/crash-worlds.ts';
 import { endState } from './support/end-state.ts';
-import { foresee } from './support/tick.ts';
+import { planTick } from './support/tick.ts';
 
 const NEXT = instant(NOW + 60);
 const LAST = instant(NOW + 120);
 
-async function undisturbed(open: (objects: readonly KubeObject[]) => Place, objects: readonly KubeObject[]) {
+async function undisturbed(
+  open: (objects: readonly KubeObject[]) => ReopenableStore,
+  objects: readonly KubeObject[],
+) {
   const place = open(objects);
   const { writes } = await tickWith(await place.open(NOW), NOW, undefined, place);
   await tickWith(await place.open(NEXT), NEXT);
@@ -22,7 +32,7 @@ const TOGETHER = [['all of them together', CRASH_WORLD]] as const;
 const SEEDS = Array.from({ length: IS_LONG ? 60 : 4 }, (_, index) => index + 1);
 
 type World = readonly [what: string, objects: readonly KubeObject[]];
-type PlaceOf = (objects: readonly KubeObject[]) => Place;
+type PlaceOf = (objects: readonly KubeObject[]) => ReopenableStore;
 
 const PLACES: readonly (readonly [name: string, open: PlaceOf, worlds: readonly World[]])[] = [
   ['the memory', (objects) => inMemory(objects, NOW), [...WORLDS, ...TOGETHER]],
@@ -31,7 +41,7 @@ const PLACES: readonly (readonly [name: string, open: PlaceOf, worlds: readonly 
     (seed) =>
       [
         `a store with concurrent writes (seed ${seed})`,
-        (objects: readonly KubeObject[]) => inDisorder(objects, NOW, seed),
+        (objects: readonly KubeObject[]) => withReorderedWrites(objects, NOW, seed),
         TOGETHER,
       ] as const,
   ),
@@ -48,7 +58,7 @@ describe.each(PLACES)('on %s, a tick that', (_name, open, worlds) => {
         expect(first.writes.length).toBeGreaterThanOrEqual(fault === 'dies before' ? write : write + 1);
         await tickWith(await place.open(NEXT), NEXT);
         expect(await endState(await place.open(LAST)), `${fault} write ${write + 1}`).toEqual(end);
-        const idle = await foresee(await place.open(LAST), LAST);
+        const idle = await planTick(await place.open(LAST), LAST);
         const left = idle.changeSet.schedules.flatMap(({ changes }) => changes);
         expect(left, `after it ${fault} write ${write + 1}`).toEqual([]);
       }

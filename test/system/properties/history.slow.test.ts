@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { effort, PATIENCE, SHORTEST, TICKS } from './support/effort.ts';
+import { MIN_HISTORY_LENGTH, propertyOptions, TICKS, TIMEOUT_MS } from './support/effort.ts';
 import { live, type Tamper } from './support/history.ts';
 import { type Step, someStep } from './support/step.ts';
-import { someTimetables, type Timetable } from './support/timetable.ts';
+import { someSchedules, type Timetable } from './support/timetable.ts';
 
 const STARTS = ['2026-03-28T20:00:20Z', '2026-10-24T20:00:20Z', '2026-06-10T08:00:20Z'].flatMap(
   (text): readonly Instant[] => {
@@ -16,8 +16,12 @@ const STARTS = ['2026-03-28T20:00:20Z', '2026-10-24T20:00:20Z', '2026-06-10T08:0
 function someHistory(
   troubled: boolean,
 ): fc.Arbitrary<readonly [readonly Timetable[], Instant, readonly Step[]]> {
-  const steps = fc.array(someStep(troubled), { minLength: SHORTEST, maxLength: TICKS, size: 'max' });
-  return fc.tuple(someTimetables(2, 5), fc.constantFrom(...STARTS), steps);
+  const steps = fc.array(someStep(troubled), {
+    minLength: MIN_HISTORY_LENGTH,
+    maxLength: TICKS,
+    size: 'max',
+  });
+  return fc.tuple(someSchedules(2, 5), fc.constantFrom(...STARTS), steps);
 }
 
 /** The minimum average number of runs. A history with almost none would pass trivially. */
@@ -32,7 +36,7 @@ describe('a random history of 500 ticks', () => {
     async (_what, troubled, property) => {
       let made = 0;
       // Shrinking replays thousands of histories, so it is opt-in.
-      const amount = { ...effort(property), endOnFailure: SHORTEST === TICKS };
+      const amount = { ...propertyOptions(property), endOnFailure: MIN_HISTORY_LENGTH === TICKS };
       await fc.assert(
         fc.asyncProperty(someHistory(troubled), async (history) => {
           made += (await live(...history)).runs;
@@ -41,7 +45,7 @@ describe('a random history of 500 ticks', () => {
       );
       expect(made).toBeGreaterThan(amount.numRuns * RUNS_PER_HISTORY);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });
 

@@ -9,7 +9,7 @@ import { formatInstant } from '#core/time/instant.ts';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { locate } from '#test/cluster/backups/services.ts';
 import { nameOf, statusField } from '#test/drivers/job/support/site.ts';
-import { containersOf, SHIPPED, StorageSite } from '#test/drivers/job/support/storage-site.ts';
+import { containersOf, SHIPPED, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
@@ -17,7 +17,7 @@ import { FAULTS } from './support/crash-at-write.ts';
 const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
 
 /** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
-class ScriptedSite extends StorageSite {
+class ScriptedSite extends StorageCluster {
   readonly #contents = new Map<string, Buffer>();
   readonly #volume: string;
 
@@ -62,7 +62,7 @@ class ScriptedSite extends StorageSite {
 }
 
 /** Each action takes a number that selects its variant. */
-function actionsOn(site: StorageSite): Record<string, (n: number) => unknown> {
+function actionsOn(site: StorageCluster): Record<string, (n: number) => unknown> {
   const pick = (list, n: number) => list[n % list.length];
   /** The newest Backup in half of the cases. */
   const onBackup = (act) => (n: number) => {
@@ -124,7 +124,7 @@ const histories = (maxLength: number) =>
 const settingsOf = ({ retention, tested }) => ({ retention, ...(tested && { verify: 'each' }) });
 
 /** The site itself throws if a Job deletes the last restorable Backup. */
-async function play(site: StorageSite, steps: [string, number][]): Promise<void> {
+async function play(site: StorageCluster, steps: [string, number][]): Promise<void> {
   await site.backUp(2);
   const actions = actionsOn(site);
   for (const [name, n] of steps) await actions[name]?.(n);
@@ -151,7 +151,7 @@ test.for(['small', 'large'])(
   SLOW,
   async (size) => {
     const property = fc.asyncProperty(histories(40), async (history) => {
-      const site = new StorageSite(settingsOf(history));
+      const site = new StorageCluster(settingsOf(history));
       if (size === 'large') [site.store, site.reading] = [largeStore(site.store), 'needed'];
       await play(site, history.steps);
     });

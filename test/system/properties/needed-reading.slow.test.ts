@@ -4,17 +4,17 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { checkBothReadings } from './support/both-readings.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { live } from './support/history.ts';
 import { someOrderHistory } from './support/orders/arbitraries.ts';
 import { live as liveOrders } from './support/orders/history.ts';
-import { someBeginning } from './support/snapshot/arbitraries.ts';
+import { someInitialState } from './support/snapshot/arbitraries.ts';
 import { someStart } from './support/snapshot/grown-world.ts';
-import { live as liveSnapshots } from './support/snapshot/history.ts';
+import { runHistory as liveSnapshots } from './support/snapshot/history.ts';
 import { someStep as someSnapshotStep } from './support/snapshot/step.ts';
 import { someStep } from './support/step.ts';
 import { SETTINGS } from './support/tick.ts';
-import { someTimetables } from './support/timetable.ts';
+import { someSchedules } from './support/timetable.ts';
 import { someWorld } from './support/world.ts';
 
 const HISTORIES = IS_LONG ? 10_000 : 300;
@@ -23,7 +23,7 @@ const TICKS = 24;
 const ORDER_TICKS = IS_LONG ? TICKS : 16;
 /** One in this many Plan histories ends with an idle period as long as a sweep. */
 const RESTING = 4;
-const { seed } = effort('histories');
+const { seed } = propertyOptions('histories');
 
 /** Options for a share of all histories. Each share is split between those with and without faults. */
 function share(part: number): {
@@ -51,7 +51,7 @@ describe('reading only the runs that a tick needs', () => {
     async (_what, troubled) => {
       let made = 0;
       const steps = fc.array(someStep(troubled), { minLength: TICKS, maxLength: TICKS });
-      const history = fc.tuple(someTimetables(2, 5), fc.constantFrom(...STARTS), steps);
+      const history = fc.tuple(someSchedules(2, 5), fc.constantFrom(...STARTS), steps);
       await fc.assert(
         fc.asyncProperty(history, async ([timetables, start, taken]) => {
           made += (await live(timetables, start, taken, (store) => store, 'needed')).runs;
@@ -60,7 +60,7 @@ describe('reading only the runs that a tick needs', () => {
       );
       expect(made).toBeGreaterThan(OF_RUNS.numRuns);
     },
-    PATIENCE * 3,
+    TIMEOUT_MS * 3,
   );
 
   test.each([
@@ -72,14 +72,14 @@ describe('reading only the runs that a tick needs', () => {
       let made = 0;
       const steps = fc.array(someSnapshotStep(troubled), { minLength: TICKS, maxLength: TICKS });
       await fc.assert(
-        fc.asyncProperty(fc.tuple(someBeginning, someStart, steps), async ([beginning, start, taken]) => {
+        fc.asyncProperty(fc.tuple(someInitialState, someStart, steps), async ([beginning, start, taken]) => {
           made += (await liveSnapshots(beginning, start, taken, (store) => store, 'needed')).runs;
         }),
         OF_SNAPSHOTS,
       );
       expect(made).toBeGreaterThan(OF_SNAPSHOTS.numRuns);
     },
-    PATIENCE * 3,
+    TIMEOUT_MS * 3,
   );
 
   test.each([
@@ -101,7 +101,7 @@ describe('reading only the runs that a tick needs', () => {
       expect(made).toBeGreaterThan(OF_ORDERS.numRuns);
       expect(backups).toBeGreaterThan(OF_ORDERS.numRuns);
     },
-    PATIENCE * 3,
+    TIMEOUT_MS * 3,
   );
 
   test(
@@ -112,9 +112,9 @@ describe('reading only the runs that a tick needs', () => {
           const store = memoryStore({ objects: [...schedules, ...runs], now });
           await checkBothReadings(store, now, SETTINGS);
         }),
-        effort('settled'),
+        propertyOptions('settled'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { decided } from './support/decided.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { someWorld } from './support/world.ts';
 
 const someBudget = fc.option(fc.integer({ min: 0, max: 4 }), { nil: undefined });
@@ -33,9 +33,9 @@ describe('the order of the input', () => {
           expect(canonicalJson(other.changeSet)).toBe(canonicalJson(one.changeSet));
           expect(one.problems).toEqual([]);
         }),
-        effort('order'),
+        propertyOptions('order'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

@@ -5,7 +5,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { decided } from './support/decided.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { somePoisoned } from './support/poison.ts';
 import { someWorld } from './support/world.ts';
 
@@ -56,17 +56,19 @@ describe('one corrupted object', () => {
           expect(told(dirty.changeSet, ids), poisoned.what).toBe(told(clean.changeSet, ids));
           expect(dirty.problems).toEqual([]);
         }),
-        effort('poison'),
+        propertyOptions('poison'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test('is generated with more than seven kinds of corruption', () => {
     const world = someWorld({ min: 1, max: 2 }).chain(({ schedules }) =>
       fc.constantFrom(...schedules).chain(somePoisoned),
     );
-    const kinds = new Set(fc.sample(world, { ...effort('poison') }).map(({ what }) => what.split(': ')[1]));
+    const kinds = new Set(
+      fc.sample(world, { ...propertyOptions('poison') }).map(({ what }) => what.split(': ')[1]),
+    );
     expect(kinds.size).toBeGreaterThan(7);
   });
 });

@@ -4,20 +4,20 @@ import { keyOf } from '#core/object/key.ts';
 import type { FailureKind, Store } from '#store/port.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
 import { policy, snapshot } from '#test/kinds/snapshot-schedule/world.ts';
-import { effort, PATIENCE } from './support/effort.ts';
-import { type Asked, type FaultyStore, faultyStore } from './support/faulty-store.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
+import { type FaultyStore, faultyStore, type WriteRequest } from './support/faulty-store.ts';
 import { cronJob, finishWorkloads, minute, ofKind, phases, plan, tenantStore } from './support/tenants.ts';
 import { runTick, SETTINGS } from './support/tick.ts';
 
 function rejecting(
   store: Store,
-  matches: (write: Asked) => boolean,
+  matches: (write: WriteRequest) => boolean,
   kind: FailureKind = 'forbidden',
 ): FaultyStore {
   return faultyStore(store, async (write) => (matches(write) ? { state: 'refuse', kind } : undefined));
 }
 
-function done({ writes }: FaultyStore, wanted: Asked['verb']): readonly string[] {
+function done({ writes }: FaultyStore, wanted: WriteRequest['verb']): readonly string[] {
   return writes.flatMap(({ verb, key, result }) =>
     verb === wanted && result === 'done' && key.kind !== 'Event' ? [key.namespace] : [],
   );
@@ -43,7 +43,7 @@ describe('budgets', () => {
     { name: 'replacements', budget: 'maxDeletes', verb: 'delete', spec: replacing },
   ] as const)(
     'rejected $name do not use up the budget of other tenants',
-    { timeout: PATIENCE },
+    { timeout: TIMEOUT_MS },
     async ({ budget, verb, spec }) => {
       await fc.assert(
         fc.asyncProperty(scenarios, async ({ tenants, limit, failure }) => {
@@ -67,7 +67,7 @@ describe('budgets', () => {
               .slice(0, limit),
           );
         }),
-        effort('grown'),
+        propertyOptions('grown'),
       );
     },
   );

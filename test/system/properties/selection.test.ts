@@ -11,7 +11,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { NAMESPACES, restoreJobObject } from './support/orders/objects.ts';
 import { cronJob, finishWorkloads, minute, ofKind, phases, plan, tenantStore } from './support/tenants.ts';
 import { SETTINGS } from './support/tick.ts';
@@ -54,7 +54,7 @@ function requestRestores(store: MemoryStore, labels: Record<string, string>): vo
 }
 
 test('every created run finishes under any selector, namespace list and shard count', {
-  timeout: PATIENCE,
+  timeout: TIMEOUT_MS,
 }, async () => {
   const tenants = fc.array(
     fc.tuple(
@@ -90,7 +90,7 @@ test('every created run finishes under any selector, namespace list and shard co
         );
       },
     ),
-    effort('sharded'),
+    propertyOptions('sharded'),
   );
 });
 

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { instant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { effort, PATIENCE } from './support/effort.ts';
-import { foresee, runTick } from './support/tick.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
+import { planTick, runTick } from './support/tick.ts';
 import { someWorld } from './support/world.ts';
 
 function changesOf(changeSet: ChangeSet): readonly string[] {
@@ -24,15 +24,15 @@ describe('repeating a tick on random cluster states', () => {
           const { report } = await runTick(store, now);
           expect(report.partial).toBe(false);
           expect(report.diagnostics).toEqual([]);
-          const again = await foresee(store, now);
+          const again = await planTick(store, now);
           expect(changesOf(again.changeSet)).toEqual([]);
-          const later = await foresee(store, instant(now + 1));
+          const later = await planTick(store, instant(now + 1));
           expect(changesOf(later.changeSet)).toEqual([]);
         }),
-        effort('settled'),
+        propertyOptions('settled'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test(
@@ -47,9 +47,9 @@ describe('repeating a tick on random cluster states', () => {
           await runTick(store, now);
           expect(store.writes()).toHaveLength(written);
         }),
-        effort('order'),
+        propertyOptions('order'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
@@ -8,10 +8,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { endState } from './support/end-state.ts';
 import { runShards } from './support/sharded-tick.ts';
-import { grow, someGrowth } from './support/snapshot/grown-world.ts';
+import { ageCluster, someShortHistory } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
 import { runTick, SETTINGS } from './support/tick.ts';
 import { someWorld } from './support/world.ts';
@@ -57,7 +57,7 @@ async function live(
     scheduler,
     settings,
     reading = 'whole',
-  }: { ticks: Ticks; scheduler: fc.Scheduler; settings: typeof SETTINGS; reading?: Reading },
+  }: { ticks: Ticks; scheduler: fc.Scheduler; settings: typeof SETTINGS; reading?: ReadMode },
 ): Promise<Lived> {
   const whole = memoryStore({ objects, now: begin });
   const split = memoryStore({ objects, now: begin });
@@ -91,11 +91,11 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
           expect(await endState(split)).toEqual(await endState(whole));
           created += split.writes().filter(({ verb }) => verb === 'create').length;
         }),
-        { ...effort('sharded'), endOnFailure: true },
+        { ...propertyOptions('sharded'), endOnFailure: true },
       );
       expect(created).toBeGreaterThan(200);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test(
@@ -113,21 +113,21 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
           expect(doubles(split)).toEqual([]);
           created += creates(split).length;
         }),
-        { ...effort('sharded'), endOnFailure: true },
+        { ...propertyOptions('sharded'), endOnFailure: true },
       );
       expect(created).toBeGreaterThan(200);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test(
     'delete no Snapshot that a schedule of another shard still needs',
     async () => {
       let pruned = 0;
-      const some = fc.tuple(someGrowth, someTicks, fc.scheduler());
+      const some = fc.tuple(someShortHistory, someTicks, fc.scheduler());
       await fc.assert(
         fc.asyncProperty(some, async ([growth, ticks, scheduler]) => {
-          const { objects, now } = await grow(growth);
+          const { objects, now } = await ageCluster(growth);
           const strict = objects.map(keepingOne);
           const lived = await live(strict, now, { ticks, scheduler, settings: MANAGING });
           const { whole, split } = lived;
@@ -139,10 +139,10 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
           expect(await endState(split)).toEqual(await endState(whole));
           pruned += split.writes().filter(({ verb }) => verb === 'delete').length;
         }),
-        { ...effort('shardedSnapshots'), endOnFailure: true },
+        { ...propertyOptions('shardedSnapshots'), endOnFailure: true },
       );
       expect(pruned).toBeGreaterThan(20);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

@@ -6,19 +6,19 @@ import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { MANAGING } from './support/snapshot/history.ts';
 import {
   GROUP,
+  type PolicySettings,
   policyObject,
-  type Recipe,
   repositoryObject,
   runObject,
+  type ScheduleSettings,
   scheduleObject,
   scheduleSpec,
-  type Timetable,
   timeText,
 } from './support/snapshot/objects.ts';
 import { type Progress, statusOf } from './support/snapshot/operator.ts';
 import { baseAt } from './support/snapshot/owing.ts';
 import { policyOf, slotOf } from './support/snapshot/scene.ts';
-import { foresee, runTick } from './support/tick.ts';
+import { planTick, runTick } from './support/tick.ts';
 
 /* Minimal regression tests for the failures that random histories found. */
 
@@ -28,7 +28,7 @@ const MINUTE = 60;
 const HOUR = 3600;
 const UID = 'uid-nightly';
 
-const NIGHTLY: Timetable = {
+const NIGHTLY: ScheduleSettings = {
   name: 'nightly',
   aim: { tier: 'gold' },
   cron: '0 * * * *',
@@ -41,7 +41,7 @@ const NIGHTLY: Timetable = {
   failedLimit: 0,
 };
 
-const RECIPE: Recipe = {
+const RECIPE: PolicySettings = {
   tier: 'gold',
   suspend: false,
   repositories: ['nas'],
@@ -50,7 +50,7 @@ const RECIPE: Recipe = {
 };
 
 /** A schedule whose next slot is pinned to `pin`. */
-function schedule(timetable: Timetable, pin: number, more: Record<string, Json> = {}): KubeObject {
+function schedule(timetable: ScheduleSettings, pin: number, more: Record<string, Json> = {}): KubeObject {
   const { cron, jitter, zone = 'UTC' } = timetable;
   const nextSchedule = {
     at: timeText(pin),
@@ -121,7 +121,7 @@ function created(store: MemoryStore): readonly string[] {
   return createdRuns(store).map((run) => `${policyOf(run)} ${timeText(slotOf(run) ?? 0).slice(11, 19)}`);
 }
 
-function edit(store: MemoryStore, change: Partial<Timetable>): void {
+function edit(store: MemoryStore, change: Partial<ScheduleSettings>): void {
   store.edit(keyOf(scheduleIn(store)), (old) => ({ ...old, spec: scheduleSpec({ ...NIGHTLY, ...change }) }));
 }
 
@@ -131,7 +131,7 @@ function finish(store: MemoryStore, policy: string, slot: number, progress: Prog
 }
 
 async function expectIdle(store: MemoryStore, now: Instant): Promise<void> {
-  const { changeSet } = await foresee(store, now, MANAGING);
+  const { changeSet } = await planTick(store, now, MANAGING);
   const left = [...changeSet.schedules, ...changeSet.retention].flatMap(({ changes }) => [...changes]);
   expect(left).toEqual([]);
 }
@@ -207,7 +207,7 @@ describe('a slot that starts only some Snapshots because one policy is terminati
   });
 
   test('is not started again when jitter is added', async () => {
-    const plain: Timetable = { ...NIGHTLY, jitter: undefined };
+    const plain: ScheduleSettings = { ...NIGHTLY, jitter: undefined };
     const store = storeOf(leaving(DATA), MEDIA, schedule(plain, SLOT - HOUR));
     await tick(store, NOW);
     edit(store, { jitter: '3m' });
@@ -259,7 +259,7 @@ describe('a base slot', () => {
     { jitter: '0', window: 0 },
     { jitter: undefined, window: 0 },
   ])('runs once when jitter grows from $jitter to more than the period', async ({ jitter, window }) => {
-    const often: Timetable = { ...NIGHTLY, aim: { policy: 'data' }, cron: '* * * * *', jitter };
+    const often: ScheduleSettings = { ...NIGHTLY, aim: { policy: 'data' }, cron: '* * * * *', jitter };
     const store = storeOf(DATA, schedule(often, SLOT - HOUR));
     const narrow = { expression: often.cron, zone: 'UTC', seed: UID, window };
     const bases: (number | undefined)[] = [];

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { FAULTS, inDirectory, inMemory, type Place, tickWith } from './support/crash-at-write.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { FAULTS, inDirectory, inMemory, type ReopenableStore, tickWith } from './support/crash-at-write.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { endState } from './support/end-state.ts';
 import { CRASH_WORLDS, NOW } from './support/snapshot/crash-worlds.ts';
-import { grow, someGrowth } from './support/snapshot/grown-world.ts';
+import { ageCluster, someShortHistory } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
-import { foresee } from './support/tick.ts';
+import { planTick } from './support/tick.ts';
 
 /**
  * The maximum number of ticks to recover from a crash. A deletion in one tick can unblock another schedule in the
@@ -16,10 +16,10 @@ import { foresee } from './support/tick.ts';
  */
 const PATIENT = 6;
 
-async function settle(place: Place, from: Instant): Promise<void> {
+async function settle(place: ReopenableStore, from: Instant): Promise<void> {
   for (let tick = 1; tick <= PATIENT; tick++) {
     const store = await place.open(from);
-    const { changeSet } = await foresee(store, from, MANAGING);
+    const { changeSet } = await planTick(store, from, MANAGING);
     if (![...changeSet.schedules, ...changeSet.retention].some(({ changes }) => changes.length > 0)) return;
     await tickWith(store, from, undefined, { settings: MANAGING });
   }
@@ -31,7 +31,7 @@ interface Undisturbed {
   readonly end: unknown;
 }
 
-async function undisturbed(place: Place, now: Instant, next: Instant): Promise<Undisturbed> {
+async function undisturbed(place: ReopenableStore, now: Instant, next: Instant): Promise<Undisturbed> {
   const { writes } = await tickWith(await place.open(now), now, undefined, { settings: MANAGING });
   await settle(place, next);
   return { writes: writes.length, end: await endState(await place.open(next)) };
@@ -63,14 +63,14 @@ describe('a tick that fails at a random write in a cluster with a random history
     'converges after later ticks',
     async () => {
       const some = fc.record({
-        growth: someGrowth,
+        growth: someShortHistory,
         fault: fc.constantFrom(...Object.keys(FAULTS)),
         write: fc.nat(),
       });
       let tried = 0;
       await fc.assert(
         fc.asyncProperty(some, async ({ growth, fault, write }) => {
-          const { objects, now } = await grow(growth);
+          const { objects, now } = await ageCluster(growth);
           const { writes, end } = await undisturbed(inMemory(objects, now), now, now);
           if (writes === 0) return;
           tried += 1;
@@ -84,10 +84,10 @@ describe('a tick that fails at a random write in a cluster with a random history
           await settle(place, now);
           expect(await endState(await place.open(now))).toEqual(end);
         }),
-        effort('grown'),
+        propertyOptions('grown'),
       );
-      expect(tried).toBeGreaterThan(effort('grown').numRuns / 2);
+      expect(tried).toBeGreaterThan(propertyOptions('grown').numRuns / 2);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

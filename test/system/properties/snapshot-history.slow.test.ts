@@ -4,15 +4,19 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
-import { effort, PATIENCE, SHORTEST, TICKS } from './support/effort.ts';
-import { type Beginning, someBeginning } from './support/snapshot/arbitraries.ts';
+import { MIN_HISTORY_LENGTH, propertyOptions, TICKS, TIMEOUT_MS } from './support/effort.ts';
+import { type InitialState, someInitialState } from './support/snapshot/arbitraries.ts';
 import { someStart } from './support/snapshot/grown-world.ts';
-import { live, type Tamper } from './support/snapshot/history.ts';
+import { runHistory, type Tamper } from './support/snapshot/history.ts';
 import { type Step, someStep } from './support/snapshot/step.ts';
 
-function someHistory(troubled: boolean): fc.Arbitrary<readonly [Beginning, Instant, readonly Step[]]> {
-  const steps = fc.array(someStep(troubled), { minLength: SHORTEST, maxLength: TICKS, size: 'max' });
-  return fc.tuple(someBeginning, someStart, steps);
+function someHistory(troubled: boolean): fc.Arbitrary<readonly [InitialState, Instant, readonly Step[]]> {
+  const steps = fc.array(someStep(troubled), {
+    minLength: MIN_HISTORY_LENGTH,
+    maxLength: TICKS,
+    size: 'max',
+  });
+  return fc.tuple(someInitialState, someStart, steps);
 }
 
 /** The minimum average number of runs. A history with almost none would pass trivially. */
@@ -31,21 +35,21 @@ describe('a random history of 500 ticks with SnapshotSchedules', () => {
     async (_what, troubled, property) => {
       let made = 0;
       // Shrinking replays thousands of histories, so it is opt-in.
-      const amount = { ...effort(property), endOnFailure: SHORTEST === TICKS };
+      const amount = { ...propertyOptions(property), endOnFailure: MIN_HISTORY_LENGTH === TICKS };
       await fc.assert(
         fc.asyncProperty(someHistory(troubled), async (history) => {
-          made += (await live(...history)).runs;
+          made += (await runHistory(...history)).runs;
         }),
         amount,
       );
       expect(made).toBeGreaterThan(amount.numRuns * RUNS_PER_HISTORY);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });
 
 const PLAIN = { zone: undefined, jitter: undefined };
-const MINUTELY: Beginning = {
+const MINUTELY: InitialState = {
   timetables: [
     {
       ...PLAIN,
@@ -119,7 +123,7 @@ describe('the invariant checker for SnapshotSchedule histories', () => {
       return { advance: 60, acts: [], dice: index * 7919, trouble: { trouble: 'none' } };
     });
     const start = instant(1_781_078_420);
-    await expect(live(MINUTELY, start, steps)).resolves.toMatchObject({ runs: expect.any(Number) });
-    await expect(live(MINUTELY, start, steps, tamper)).rejects.toThrow(breach);
+    await expect(runHistory(MINUTELY, start, steps)).resolves.toMatchObject({ runs: expect.any(Number) });
+    await expect(runHistory(MINUTELY, start, steps, tamper)).rejects.toThrow(breach);
   });
 });

@@ -5,10 +5,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
 import { decided } from './support/decided.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { somePoisoned } from './support/poison.ts';
-import { apartObjects, isApart } from './support/snapshot/apart.ts';
-import { grow, someGrowth } from './support/snapshot/grown-world.ts';
+import { isUnrelated, unrelatedObjects } from './support/snapshot/apart.ts';
+import { ageCluster, someShortHistory } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
 
 /** The decisions for the schedules and policies that are unrelated to all others. */
@@ -18,9 +18,9 @@ function toldOfApart(objects: readonly KubeObject[], now: Instant, what = 'whole
   const { schedules, retention, diagnostics } = changeSet;
   return JSON.stringify(
     {
-      schedules: schedules.filter(({ key }) => isApart(key.name)),
-      retention: retention.filter(({ key }) => isApart(key.name)),
-      diagnostics: diagnostics.filter(({ object }) => object !== undefined && isApart(object.name)),
+      schedules: schedules.filter(({ key }) => isUnrelated(key.name)),
+      retention: retention.filter(({ key }) => isUnrelated(key.name)),
+      diagnostics: diagnostics.filter(({ object }) => object !== undefined && isUnrelated(object.name)),
     },
     undefined,
     1,
@@ -33,12 +33,12 @@ describe('one corrupted object of a SnapshotSchedule', () => {
   test(
     'never changes the decisions for schedules with other policies',
     async () => {
-      const some = fc.record({ growth: someGrowth, seed: fc.nat() });
+      const some = fc.record({ growth: someShortHistory, seed: fc.nat() });
       const what = new Set<string>();
       await fc.assert(
         fc.asyncProperty(some, async ({ growth, seed }) => {
-          const { objects, now } = await grow(growth);
-          const whole = apartObjects(now);
+          const { objects, now } = await ageCluster(growth);
+          const whole = unrelatedObjects(now);
           const clean = toldOfApart([...objects, ...whole], now);
           const victims = objects.filter(({ kind }) => POISONED.includes(kind));
           const poisons = fc
@@ -51,16 +51,16 @@ describe('one corrupted object of a SnapshotSchedule', () => {
             expect(toldOfApart([...dirty, ...whole], now, poisoned.what), poisoned.what).toBe(clean);
           }
         }),
-        effort('poisonedSnapshots'),
+        propertyOptions('poisonedSnapshots'),
       );
       expect(what.size).toBeGreaterThan(100);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 
   test('is tested against schedules that fire, replace, prune and wait', () => {
     const now = instant(1_781_060_410);
-    const told = toldOfApart(apartObjects(now), now);
+    const told = toldOfApart(unrelatedObjects(now), now);
     const words = [
       'fired',
       'held',

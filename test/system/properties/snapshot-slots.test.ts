@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import type { Change } from '#core/model/change.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { decided } from './support/decided.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { member, secondsOf } from './support/expected.ts';
 import { jitterOf, withoutH } from './support/snapshot/fnv.ts';
 import { SLOT_MARK, timeText } from './support/snapshot/objects.ts';
-import { type OwedCase, someOwedCase } from './support/snapshot/owed-case.ts';
-import { nextSlot, owingFrom } from './support/snapshot/owing.ts';
+import { type DueSlotsCase, someDueSlotsCase } from './support/snapshot/owed-case.ts';
+import { dueSlotsFrom, nextSlot } from './support/snapshot/owing.ts';
 
 /** A tick's decision about the due slots. */
 interface Told {
@@ -21,16 +21,16 @@ interface Told {
   readonly pin: number | undefined;
 }
 
-function isStale({ recorded: { cron, zone, jitter } }: OwedCase): boolean {
+function isStale({ recorded: { cron, zone, jitter } }: DueSlotsCase): boolean {
   return [cron, zone, jitter].includes('other');
 }
 
-function expected(one: OwedCase): Told {
+function expected(one: DueSlotsCase): Told {
   const { when, now, pin, deadline, grace, recorded, held } = one;
   const nothing = { slot: undefined, superseded: 0, created: [], skipped: undefined };
   if (pin === undefined || isStale(one))
     return { ...nothing, code: 'waiting', pin: nextSlot(when, now, now)?.at };
-  const { owed, next } = owingFrom(when, pin, recorded.cron === 'none', now);
+  const { owed, next } = dueSlotsFrom(when, pin, recorded.cron === 'none', now);
   const slot = owed.at(-1);
   if (slot === undefined) return { ...nothing, code: 'waiting', pin };
   const tolerated = deadline === undefined || deadline < 0 ? deadline : Math.max(deadline, grace);
@@ -58,7 +58,7 @@ function skippedOf(changes: readonly Change[]): Told['skipped'] {
   return undefined;
 }
 
-function told({ objects, now, grace }: OwedCase): Told {
+function told({ objects, now, grace }: DueSlotsCase): Told {
   const { changeSet, problems } = decided(objects, now, { graceSeconds: grace });
   expect(problems).toEqual([]);
   const [schedule] = changeSet.schedules;
@@ -81,13 +81,13 @@ describe('the due slots of a SnapshotSchedule', () => {
     'match a minute-by-minute reference model, with jitter, clock changes, deadlines and holds',
     () => {
       fc.assert(
-        fc.property(someOwedCase, (one) => {
+        fc.property(someDueSlotsCase, (one) => {
           expect(told(one)).toEqual(expected(one));
         }),
-        effort('owed'),
+        propertyOptions('owed'),
       );
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });
 

@@ -6,7 +6,7 @@ import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { effort, PATIENCE } from './support/effort.ts';
+import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { runTick, SETTINGS } from './support/tick.ts';
 
 const NIGHT = parseInstant('2026-06-10T03:00:00Z') as Instant;
@@ -149,12 +149,12 @@ describe('a backlog of Plans after an outage', () => {
             );
           },
         ),
-        { ...effort('storms'), endOnFailure: true },
+        { ...propertyOptions('storms'), endOnFailure: true },
       );
       expect(seen.expired).toBeGreaterThan(50);
       expect(seen.deferred).toBeGreaterThan(500);
       expect(seen.ticks).toBeGreaterThan(500);
     },
-    PATIENCE,
+    TIMEOUT_MS,
   );
 });

@@ -3,7 +3,7 @@ import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { bash, openRunner, type Ran, type Runner, TOKEN } from './pipeline.ts';
+import { bash, type CommandResult, openRunner, type Runner, TOKEN } from './pipeline.ts';
 import { IS_MISSING, SKIPPED } from './programs.ts';
 import { EXAMPLE } from './repository.ts';
 import type { Comment } from './stand-in/board.ts';
@@ -40,7 +40,7 @@ const HOSTS: readonly Host[] = [
 interface World {
   readonly folder: string;
   readonly runner: Runner;
-  readonly say: (words: string, env?: Readonly<Record<string, string>>) => Ran;
+  readonly say: (words: string, env?: Readonly<Record<string, string>>) => CommandResult;
   readonly writes: () => Promise<readonly string[]>;
 }
 

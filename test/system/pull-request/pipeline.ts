@@ -3,8 +3,16 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { GIT_ENV, type PullRequest } from './repository.ts';
-import { type Board, EMPTY_BOARD } from './stand-in/board.ts';
-import { ACTION, ACTION_NAME, type Facts, fillIn, isDue, onlyJob, type Workflow } from './workflow.ts';
+import { EMPTY_HOST_STATE, type HostState } from './stand-in/board.ts';
+import {
+  ACTION,
+  ACTION_NAME,
+  type ExpressionValues,
+  fillIn,
+  onlyJob,
+  shouldRunStep,
+  type Workflow,
+} from './workflow.ts';
 
 const ROOT = resolve(import.meta.dirname, '../../..');
 export const TOKEN = 'token-of-the-tests';
@@ -14,8 +22,8 @@ const NOT_RUN = 'Build';
 /** A simulated CI runner: its environment and the state of the mock host. */
 export interface Runner {
   readonly env: Readonly<Record<string, string>>;
-  readonly board: () => Promise<Board>;
-  readonly setBoard: (board: Board) => Promise<void>;
+  readonly board: () => Promise<HostState>;
+  readonly setBoard: (board: HostState) => Promise<void>;
 }
 
 /** `minutehand` is the bundle, `gh` and `curl` are mocks, and all other programs are the local ones. */
@@ -37,8 +45,8 @@ export async function openRunner(
   }
   await mkdir(join(checkout, '.tools'), { recursive: true });
   await symlink(ROOT, join(checkout, '.tools', 'minutehand'));
-  const setBoard = (next: Board): Promise<void> => writeFile(board, JSON.stringify(next));
-  await setBoard(EMPTY_BOARD);
+  const setBoard = (next: HostState): Promise<void> => writeFile(board, JSON.stringify(next));
+  await setBoard(EMPTY_HOST_STATE);
   return {
     env: {
       ...GIT_ENV,
@@ -55,14 +63,14 @@ export async function openRunner(
   };
 }
 
-export interface Ran {
+export interface CommandResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /** Runs a script as both CI hosts do: it stops at the first failure, even inside a pipe. */
-export function bash(script: string, cwd: string, env: Readonly<Record<string, string>>): Ran {
+export function bash(script: string, cwd: string, env: Readonly<Record<string, string>>): CommandResult {
   const { status, stdout, stderr } = spawnSync(
     'bash',
     ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script],
@@ -79,14 +87,14 @@ export interface WorkflowRun {
   /** The exit code of the first failed step, or 0. */
   readonly code: number;
   /** Keyed by step name or action. Skipped steps are absent. */
-  readonly steps: ReadonlyMap<string, Ran>;
+  readonly steps: ReadonlyMap<string, CommandResult>;
   readonly summary: string;
 }
 
-export interface WorkflowWorld {
+export interface WorkflowContext {
   readonly cwd: string;
   readonly runner: Runner;
-  readonly facts: Facts;
+  readonly facts: ExpressionValues;
   readonly env: Readonly<Record<string, string>>;
 }
 
@@ -100,7 +108,7 @@ function readPairs(path: string, prefix = ''): Readonly<Record<string, string>> 
 }
 
 /** Runs a workflow's steps in order, honouring their conditions. Third-party actions are skipped. */
-export function runWorkflow(workflow: Workflow, { cwd, runner, facts, env }: WorkflowWorld): WorkflowRun {
+export function runWorkflow(workflow: Workflow, { cwd, runner, facts, env }: WorkflowContext): WorkflowRun {
   const { steps, if: condition } = onlyJob(workflow);
   const temp = runner.env['HOME'] ?? '';
   const files = {
@@ -114,12 +122,12 @@ export function runWorkflow(workflow: Workflow, { cwd, runner, facts, env }: Wor
   for (const [name, input] of Object.entries(ACTION.inputs))
     known[`inputs.${name}`] ??= fillIn(String(given[name] ?? input.default), known);
   const expanded = steps.flatMap((step) => (step.uses === ACTION_NAME ? ACTION.runs.steps : [step]));
-  const ran = new Map<string, Ran>();
+  const ran = new Map<string, CommandResult>();
   let code = 0;
   const isFile = (path: string): boolean => existsSync(join(cwd, path));
-  const due = isDue(condition, { facts: known, hasFailed: false, isFile });
+  const due = shouldRunStep(condition, { facts: known, hasFailed: false, isFile });
   for (const step of due ? expanded : []) {
-    if (!isDue(step.if, { facts: known, hasFailed: code !== 0, isFile })) continue;
+    if (!shouldRunStep(step.if, { facts: known, hasFailed: code !== 0, isFile })) continue;
     const name = step.name ?? step.uses ?? '';
     if (step.run === undefined || name === NOT_RUN) {
       ran.set(name, { code: 0, stdout: '', stderr: '' });
@@ -165,7 +173,7 @@ export function runGitlabJob(
     runner,
     hasToken = true,
   }: { readonly cwd: string; readonly runner: Runner; readonly hasToken?: boolean },
-): Ran {
+): CommandResult {
   return bash(script.join('\n'), cwd, {
     ...runner.env,
     CI_API_V4_URL: 'https://gitlab.example/api/v4',

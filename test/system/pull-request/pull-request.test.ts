@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import {
+  type CommandResult,
   type GitlabJob,
   openRunner,
-  type Ran,
   type Runner,
   runGitlabJob,
   runWorkflow,
@@ -17,7 +17,7 @@ import { IS_MISSING, SKIPPED } from './programs.ts';
 import { EXAMPLE, openPullRequest, type PullRequest } from './repository.ts';
 import { readSarif } from './sarif-findings.ts';
 import type { Comment } from './stand-in/board.ts';
-import { type Facts, parseWorkflow, parseYaml, readExample } from './workflow.ts';
+import { type ExpressionValues, parseWorkflow, parseYaml, readExample } from './workflow.ts';
 
 const MARKER = '<!-- minutehand:diff default -->';
 const NO_CHANGE = `${MARKER}\nNo change to the firings of 3 schedules.\n`;
@@ -91,13 +91,13 @@ function readmeParts(): readonly string[] {
   return parts;
 }
 
-function saidBy({ steps }: WorkflowRun, name: string): Ran {
+function saidBy({ steps }: WorkflowRun, name: string): CommandResult {
   const ran = steps.get(name);
   if (ran === undefined) throw new Error(`the step ${name} did not run`);
   return ran;
 }
 
-const FACTS: Facts = {
+const FACTS: ExpressionValues = {
   'github.event_name': 'pull_request',
   'github.event.merge_group.base_sha': '',
   'github.event.pull_request.number': '7',
@@ -108,12 +108,12 @@ const FACTS: Facts = {
 describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () => {
   const workflow = parseWorkflow(readExample('github.yaml'));
 
-  function runAgain({ pull, runner }: Opened, facts: Facts = {}): WorkflowRun {
+  function runAgain({ pull, runner }: Opened, facts: ExpressionValues = {}): WorkflowRun {
     rmSync(join(pull.checkout, 'reports'), { recursive: true, force: true });
     return runWorkflow(workflow, { cwd: pull.checkout, runner, facts: { ...FACTS, ...facts }, env: BASE });
   }
 
-  function run(opened: Opened, facts: Facts = {}): WorkflowRun {
+  function run(opened: Opened, facts: ExpressionValues = {}): WorkflowRun {
     opened.pull.checkOutMerge();
     return runAgain(opened, facts);
   }
@@ -238,7 +238,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect(pull.git('-C', cwd, 'status', '--porcelain')).toBe('');
   });
 
-  test.each<[Facts, number]>([
+  test.each<[ExpressionValues, number]>([
     [{ 'inputs.fail-on': '' }, 0],
     [{ 'inputs.fail-on': 'peak>9' }, 0],
     [{ 'inputs.args': '--acknowledge=fires-now\n\n--exclude=a b $(touch 9)\n' }, 0],
@@ -295,7 +295,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
     const sha = pull.git('rev-parse', 'refs/remotes/origin/change');
     const head = { sha, label: 'mallory:change', repository: 'mallory/gitops' };
     await runner.setBoard({ comments: [], calls: [], pulls: [{ number: 7, head }] });
-    const event: Facts = {
+    const event: ExpressionValues = {
       [`${EVENT}.event`]: 'pull_request',
       [`${EVENT}.conclusion`]: 'failure',
       [`${EVENT}.head_repository.owner.login`]: 'mallory',
@@ -303,7 +303,7 @@ describe.skipIf(IS_MISSING)(`github-fork-safe-*.yaml, with a stand-in for gh${SK
       [`${EVENT}.head_branch`]: 'change',
       [`${EVENT}.head_sha`]: sha,
     };
-    const post = (facts: Facts = {}): WorkflowRun =>
+    const post = (facts: ExpressionValues = {}): WorkflowRun =>
       runWorkflow(comment, { cwd, runner, env: {}, facts: { ...event, ...facts } });
 
     // Runs for another commit, branch, repository or event, and a branch name that attempts shell injection.
@@ -351,7 +351,7 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
   const { minutehand: job } = parseYaml(readExample('gitlab-ci.yaml')) as { readonly minutehand: GitlabJob };
   const NOTES = 'projects/7/merge_requests/7/notes';
 
-  function run({ pull, runner }: Opened, hasToken = true): Ran {
+  function run({ pull, runner }: Opened, hasToken = true): CommandResult {
     pull.checkOutHead();
     rmSync(join(pull.checkout, 'reports'), { recursive: true, force: true });
     return runGitlabJob(job, { cwd: pull.checkout, runner, hasToken });

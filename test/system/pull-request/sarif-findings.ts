@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { sarifFaults } from '#test/support/sarif-schema.ts';
+import { sarifErrors } from '#test/support/sarif-schema.ts';
 
 export interface SarifFindings {
   readonly ids: readonly string[];
@@ -17,7 +17,7 @@ interface Result {
 /** Validates a SARIF log against the schema, and returns its findings. */
 export function readSarif(text: string): SarifFindings {
   const log = JSON.parse(text);
-  expect(sarifFaults(log)).toEqual([]);
+  expect(sarifErrors(log)).toEqual([]);
   const results: readonly Result[] = log.runs[0].results;
   return {
     ids: results.map(({ ruleId }) => ruleId),

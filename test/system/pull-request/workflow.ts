@@ -56,21 +56,21 @@ export function onlyJob({ jobs }: Workflow): Job {
 }
 
 /** The values of workflow expressions, such as `github.event.pull_request.number`. */
-export type Facts = Readonly<Record<string, string>>;
+export type ExpressionValues = Readonly<Record<string, string>>;
 
-function factOf(path: string, facts: Facts): string {
+function factOf(path: string, facts: ExpressionValues): string {
   const value = facts[path] ?? (path.startsWith('steps.') ? '' : undefined);
   // GitHub would silently expand a typo to an empty string.
   if (value === undefined) throw new Error(`nothing is known of ${path}`);
   return value;
 }
 
-export function fillIn(text: string, facts: Facts): string {
+export function fillIn(text: string, facts: ExpressionValues): string {
   return text.replace(/\$\{\{ ([\w.-]+) \}\}/g, (_all, path: string) => factOf(path, facts));
 }
 
 export interface StepState {
-  readonly facts: Facts;
+  readonly facts: ExpressionValues;
   readonly hasFailed: boolean;
   readonly isFile: (path: string) => boolean;
 }
@@ -88,7 +88,7 @@ function holds(term: string, { facts, isFile }: Omit<StepState, 'hasFailed'>): b
 }
 
 /** Evaluates the conditions that the examples use, and throws for any other. The default is `success()`. */
-export function isDue(condition: string | undefined, state: StepState): boolean {
+export function shouldRunStep(condition: string | undefined, state: StepState): boolean {
   if (condition === undefined) return !state.hasFailed;
   const bare = condition.replace(/^\$\{\{ (.*) \}\}$/, '$1');
   const terms = bare.split(' && ');

@@ -6,7 +6,7 @@ import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readStorage } from '#source/backup-storage.ts';
+import { readBackupStorage } from '#source/backup-storage.ts';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
@@ -189,7 +189,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       await mc(`cp a.rdb a.rdb.json local/${bucket}/${PREFIX}`);
       const etag = await etagOf(`local/${bucket}/${PREFIX}a.rdb.json`);
       expect(etag === createHash('md5').update(record).digest('hex')).toBe(bucket === 'plain');
-      const files = await readStorage(`:s3:${bucket}/${PREFIX}`, secret, {
+      const files = await readBackupStorage(`:s3:${bucket}/${PREFIX}`, secret, {
         cwd: home,
         env: { PATH, HOME: home },
       });

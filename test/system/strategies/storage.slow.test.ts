@@ -3,7 +3,7 @@ import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, test } from 'vitest';
-import { type ArtifactState, lossIn } from '#api/backups/artifact-state.ts';
+import { type ArtifactState, artifactLossInMessage } from '#api/backups/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
@@ -278,7 +278,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       expect(deletion).toMatchObject(failure(/Nothing was deleted\./));
       expect(await old.files()).toHaveLength(4);
       for (const result of [deletion, await newer.download(secrets)])
-        expect(lossIn(result.message, newer.artifact.URI), result.message).toBe(state);
+        expect(artifactLossInMessage(result.message, newer.artifact.URI), result.message).toBe(state);
     },
   );
 
@@ -308,7 +308,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${await freePort()}` });
     for (const result of [await backup.check(backup.line(), secrets), await backup.remove(secrets)]) {
       expect(result).toMatchObject(failure(/Cannot list/));
-      expect(lossIn(result.message, backup.artifact.URI)).toBeUndefined();
+      expect(artifactLossInMessage(result.message, backup.artifact.URI)).toBeUndefined();
     }
   });
 
@@ -351,7 +351,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
       const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
       expect(message.includes('\nwarning: ')).toBe(warns);
-      expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
+      expect(artifactLossInMessage(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
     },
   );
 

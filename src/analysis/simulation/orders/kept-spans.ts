@@ -1,7 +1,7 @@
 import type { Instant } from '#core/time/instant.ts';
 
 /** The lifetime of a simulated pod. */
-export interface PartSpan {
+export interface PodSpan {
   readonly name: string;
   readonly place?: number;
   readonly from: Instant;
@@ -14,15 +14,15 @@ export interface PartSpan {
   readonly restarts: number;
 }
 
-export type OpenSpan = { -readonly [Member in keyof PartSpan]: PartSpan[Member] };
+export type OpenSpan = { -readonly [Member in keyof PodSpan]: PodSpan[Member] };
 
 /** The number of pod lifetimes that may still be stored, shared by all orders. */
-export interface SpanRoom {
+export interface PodSpanBudget {
   left: number;
 }
 
 /** The pod lifetimes of an order that are reported individually. */
-export interface KeptSpans {
+export interface PodSpanStore {
   readonly add: (span: OpenSpan) => void;
   /** In start order. */
   readonly all: () => readonly OpenSpan[];
@@ -35,7 +35,7 @@ const MOST_SPANS = 500;
  * Stores an order's pod lifetimes. At the limit it drops the highest index whole, because a partial one would hide
  * failures.
  */
-export function keepSpans(budget: SpanRoom): KeptSpans {
+export function newPodSpanStore(budget: PodSpanBudget): PodSpanStore {
   let spans: OpenSpan[] = [];
   const counts = new Map<number, number>();
   /** Indexes at or above this are dropped. */

@@ -3,8 +3,8 @@ import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
-import type { OrderAccount, PartCounts } from './diary.ts';
-import type { PartSpan } from './kept-spans.ts';
+import type { PodSpan } from './kept-spans.ts';
+import type { OrderSummary, SimulatedPodCounts } from './order-recorder.ts';
 import { orderTotals } from './order-totals.ts';
 
 /** Maximum Jobs listed individually. The totals include all Jobs. */
@@ -15,7 +15,7 @@ interface PodDocument {
   readonly index?: number;
   readonly from: string;
   readonly until?: string;
-  readonly end: PartSpan['end'];
+  readonly end: PodSpan['end'];
   readonly exitCode?: number;
   /** The pod failed because of a disruption. */
   readonly disrupted?: true;
@@ -23,16 +23,16 @@ interface PodDocument {
 }
 
 interface JobCountsDocument {
-  readonly pods: PartCounts;
+  readonly pods: SimulatedPodCounts;
   readonly restarts: number;
-  readonly backoffWaits: OrderAccount['waits'];
+  readonly backoffWaits: OrderSummary['waits'];
 }
 
 export type JobDocument = ObjectDocument &
   JobCountsDocument & {
     readonly schedule?: ObjectDocument['name'];
     readonly seenAt: string;
-    readonly state: OrderAccount['state'];
+    readonly state: OrderSummary['state'];
     readonly outcome?: 'succeeded' | 'failed';
     readonly reason?: string;
     readonly detail?: string;
@@ -69,7 +69,7 @@ function timeMember<Name extends string>(
   return (at === undefined ? {} : { [name]: formatInstant(at) }) as { readonly [N in Name]?: string };
 }
 
-function podDocument(span: PartSpan): PodDocument {
+function podDocument(span: PodSpan): PodDocument {
   const { name, place, from, until, end, exitCode, disrupted, restarts } = span;
   return {
     name,
@@ -83,7 +83,7 @@ function podDocument(span: PartSpan): PodDocument {
   };
 }
 
-function jobDocument(order: OrderAccount): JobDocument {
+function jobDocument(order: OrderSummary): JobDocument {
   const { type, key, schedule, seen, parts, restarts, waits, spans } = order;
   const { state, status, outcome, reason, detail, decidedAt, endedAt, deletedAt } = order;
   const left = parts.started - spans.length;
@@ -107,7 +107,7 @@ function jobDocument(order: OrderAccount): JobDocument {
   };
 }
 
-export function toJobsDocument(orders: readonly OrderAccount[]): JobsDocument {
+export function toJobsDocument(orders: readonly OrderSummary[]): JobsDocument {
   const { orders: jobs, parts, waits, succeeded, failed, deleted, notOver, restarts } = orderTotals(orders);
   const left = orders.length - MOST_ORDERS;
   return {

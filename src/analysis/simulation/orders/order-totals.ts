@@ -1,4 +1,4 @@
-import type { OrderAccount, PartCounts } from './diary.ts';
+import type { OrderSummary, SimulatedPodCounts } from './order-recorder.ts';
 
 export interface OrderTotals {
   readonly orders: number;
@@ -7,21 +7,21 @@ export interface OrderTotals {
   /** Deleted before finishing. */
   readonly deleted: number;
   readonly notOver: number;
-  readonly parts: PartCounts;
+  readonly parts: SimulatedPodCounts;
   readonly restarts: number;
-  readonly waits: OrderAccount['waits'];
+  readonly waits: OrderSummary['waits'];
 }
 
-function endOf({ outcome, state }: OrderAccount): 'succeeded' | 'failed' | 'deleted' | 'notOver' {
+function endOf({ outcome, state }: OrderSummary): 'succeeded' | 'failed' | 'deleted' | 'notOver' {
   return outcome ?? (state === 'deleted' ? 'deleted' : 'notOver');
 }
 
-export function orderTotals(orders: readonly OrderAccount[]): OrderTotals {
+export function orderTotals(orders: readonly OrderSummary[]): OrderTotals {
   const parts = { started: 0, succeeded: 0, failed: 0, stopped: 0, running: 0 };
   const waits = { count: 0, seconds: 0 };
   let restarts = 0;
   for (const one of orders) {
-    for (const how of Object.keys(parts) as (keyof PartCounts)[]) parts[how] += one.parts[how];
+    for (const how of Object.keys(parts) as (keyof SimulatedPodCounts)[]) parts[how] += one.parts[how];
     waits.count += one.waits.count;
     waits.seconds += one.waits.seconds;
     restarts += one.restarts;

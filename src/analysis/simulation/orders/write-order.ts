@@ -1,16 +1,16 @@
-import { type Course, wakeWatchers } from '#analysis/simulation/course.ts';
+import { type SimState, wakeWatchers } from '#analysis/simulation/state.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import type { OrderApply } from '#core/model/change.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { beginPart, freePart, type Parts, type PlayedOrder, removePart } from './parts.ts';
+import { deletePod, type Kubelet, removePodFinalizers, type SimulatedOrder, startPod } from './kubelet.ts';
 
 interface WriteContext {
-  readonly sim: Omit<Course, 'orders'>;
-  readonly parts: Parts;
-  readonly order: PlayedOrder;
+  readonly sim: Omit<SimState, 'orders'>;
+  readonly parts: Kubelet;
+  readonly order: SimulatedOrder;
   /** The first tick that sees the writes. */
   readonly next: Instant;
 }
@@ -24,7 +24,7 @@ function annotated(object: KubeObject, { annotations = {} }: OrderApply): KubeOb
 }
 
 function replaceOrder({ sim, order, next }: WriteContext, change: OrderApply | undefined): void {
-  const { world } = sim;
+  const { cluster: world } = sim;
   const type = typeId(order.type);
   const before = world.run(type, order.id);
   if (before === undefined) return;
@@ -40,14 +40,14 @@ function writeStep(place: WriteContext, step: OrderStep, at: Instant): void {
   const { parts, order } = place;
   switch (step.verb) {
     case 'add':
-      beginPart(parts, order, step.change.object, at);
+      startPod(parts, order, step.change.object, at);
       break;
     case 'free':
       if (step.change.verb === 'release')
-        freePart(parts, order, step.change.key.name, step.change.finalizers);
+        removePodFinalizers(parts, order, step.change.key.name, step.change.finalizers);
       break;
     case 'remove':
-      removePart(parts, order, step.change.key.name, at);
+      deletePod(parts, order, step.change.key.name, at);
       break;
     case 'apply':
       replaceOrder(place, step.change);
@@ -64,7 +64,7 @@ function writeStep(place: WriteContext, step: OrderStep, at: Instant): void {
 }
 
 /** Applies an order's steps, assuming that every write succeeds. */
-export function writeOrder(
+export function applyOrderSteps(
   place: WriteContext,
   steps: readonly OrderStep[],
   at: Instant,

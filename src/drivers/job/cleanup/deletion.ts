@@ -31,8 +31,8 @@ import {
 } from '#drivers/job/artifact-job.ts';
 import type { BackupGroup } from '#drivers/job/backup-groups.ts';
 import { replacementContext } from '#drivers/job/context.ts';
-import { causeOnBackup, failureCause, followBackupJob } from '#drivers/job/job-cause.ts';
-import { isLeaving, jobEnd } from '#drivers/job/job-state.ts';
+import { causeOnBackup, failureCause, trackArtifactJob } from '#drivers/job/job-cause.ts';
+import { isTerminating, jobEnd } from '#drivers/job/job-state.ts';
 import { annotation } from '#drivers/job/recovery/record.ts';
 
 /** Seconds before a failed delete Job is removed and retried. Its logs are available until then. */
@@ -45,7 +45,7 @@ const RECENT = 2 * 3600;
 const UNTOUCHED = 'Nothing was deleted.';
 
 /** The Backups that are being deleted or have expired. */
-export function deletionsOf({ backups, expired }: BackupGroup): readonly KubeObject[] {
+export function backupsToDelete({ backups, expired }: BackupGroup): readonly KubeObject[] {
   return [...backups.filter(isMarkedDeleting), ...expired];
 }
 
@@ -63,11 +63,11 @@ function seenByJob(
   });
 }
 
-export function seenByDeletions(
+export function lossesSeenByDeleteJobs(
   group: BackupGroup,
   input: OrderInput,
 ): readonly (readonly [ReadyBackup, Observation])[] {
-  return deletionsOf(group)
+  return backupsToDelete(group)
     .flatMap((backup) => ownArtifactJobs(backup, 'delete', input.live))
     .flatMap((job) => seenByJob(job, group, input.live));
 }
@@ -162,7 +162,7 @@ function followJob(
     };
   }
   if (phase !== 'failed') {
-    const { cause, steps } = followBackupJob(backup, job, input);
+    const { cause, steps } = trackArtifactJob(backup, job, input);
     if (cause !== undefined) return { ...blocked(`Job ${name} has no ready pod: ${cause}`), steps };
     return { state: 'deleting', reason: 'DeleteStarted', detail: `Job ${name} is running`, steps };
   }
@@ -190,7 +190,7 @@ function afterFailure(
     reason: 'WorkEnded',
     precondition: preconditionOf(job),
   } as const;
-  const isOver = !isLeaving(job) && (hasFoundLoss || now >= (jobEnd(job, 'Failed') ?? 0) + RETRY_AFTER);
+  const isOver = !isTerminating(job) && (hasFoundLoss || now >= (jobEnd(job, 'Failed') ?? 0) + RETRY_AFTER);
   const steps: OrderStep[] = isUntouched ? unmarkSteps(backup) : [];
   if (isOver) steps.push({ verb: 'remove', batch: 0, change, isStill: () => true });
   if (hasFoundLoss)
@@ -255,7 +255,7 @@ function decideGroup(
     if (failed !== undefined) deletions.set(backup, afterFailure(backup, failed, group, input));
   }
   // Start no deletions while a reported loss is unrecorded, because it changes which Backups have expired.
-  if (seenByDeletions(group, input).length > 0) return deletions;
+  if (lossesSeenByDeleteJobs(group, input).length > 0) return deletions;
   const active = [...deletions.values()].filter(({ reason }) => reason !== 'DeleteCompleted').length;
   const recent = backups.filter((one) => (timeOf(readTime(one.spec, 'takenAt')) ?? 0) > input.now - RECENT);
   const capacity = Math.min(budget, MIN_DELETIONS + recent.length - active);

@@ -6,9 +6,9 @@ import { preconditionOf } from '#core/model/change.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { nameFindings } from '#drivers/job/barred.ts';
 import { isManaged } from '#drivers/job/finalizers.ts';
-import { isLeaving } from '#drivers/job/job-state.ts';
+import { nameFindings } from '#drivers/job/inactive-orders.ts';
+import { isTerminating } from '#drivers/job/job-state.ts';
 import type { Order } from '#drivers/job/order.ts';
 import { foreignFailure } from '#drivers/job/recovery/cozystack.ts';
 import { claimSteps, recordOf, recordSteps, sourceBackup } from '#drivers/job/recovery/record.ts';
@@ -24,7 +24,7 @@ export function surplusRestores(
 ): readonly KubeObject[] {
   const listed = referents.inNamespace(RESTORE_JOB, namespace);
   if (listed.state !== 'read' || referents.inNamespace(BACKUP, namespace).state !== 'read') return [];
-  const finished = listed.objects.filter((one) => !isOpenOrder(one) && !isLeaving(one) && recordOf(one));
+  const finished = listed.objects.filter((one) => !isOpenOrder(one) && !isTerminating(one) && recordOf(one));
   return [...Map.groupBy(finished, (one) => recordOf(one)?.plan)].flatMap(([name, restores]) => {
     const plan = name === undefined ? undefined : referents.find(PLAN, namespace, name);
     if (plan !== undefined && plan.state !== 'found') return [];
@@ -34,13 +34,13 @@ export function surplusRestores(
 }
 
 /** Prunes a finished RestoreJob, or adds the record that an earlier release did not write. */
-export function finishedRestore(
+export function planFinishedRestore(
   order: Order,
   work: OrderPlan,
   isSurplus: boolean,
   input: DriverInput,
 ): OrderPlan {
-  const { object, name, sort, status } = order;
+  const { object, name, kindInfo: sort, status } = order;
   const backup = sourceBackup(order, input);
   const failure = backup && foreignFailure(order);
   if (failure !== undefined) return { ...work, findings: [failure] };

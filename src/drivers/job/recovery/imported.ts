@@ -2,10 +2,10 @@ import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#api/b
 import { isJobBackup } from '#api/backups/backup-status.ts';
 import {
   ALREADY_REQUESTED,
-  IN_DOUBT,
   isConfirmed,
   PREDATES_BACKUP,
   predatesImport,
+  RESTORE_IN_DOUBT,
 } from '#api/backups/open-restores.ts';
 import { orderPhase } from '#api/backups/order-phase.ts';
 import { planNameOf } from '#api/backups/plan-backups.ts';
@@ -44,7 +44,7 @@ function recovered(
   completedAt: Instant | undefined,
   startedAt?: Instant,
 ): OrderPlan {
-  const { sort, name, now } = order;
+  const { kindInfo: sort, name, now } = order;
   const isSuccess = phase === 'Succeeded';
   const outcome = isSuccess ? 'succeeded' : 'failed';
   const reason = isSuccess ? sort.completed : sort.failed;
@@ -66,14 +66,14 @@ function recovered(
 }
 
 /** Restores an imported order's result from its record annotation. */
-export function recordedResult(order: Order): OrderPlan | undefined {
+export function planRecordedResult(order: Order): OrderPlan | undefined {
   const { phase, startedAt = '', completedAt = '' } = importedRecord(order) ?? {};
   if (phase !== 'Succeeded' && phase !== 'Failed') return undefined;
   return recovered(order, phase, parseInstant(completedAt), parseInstant(startedAt));
 }
 
 /** Ends an imported BackupJob that has no record. Running it would back up an application that may still be empty. */
-export function importedBackupJob(
+export function planImportedBackupJob(
   order: Order,
   { referents }: DriverInput,
   facts: readonly OrderFact[],
@@ -101,8 +101,8 @@ function doubtOf(order: Order, input: DriverInput): readonly [reason: string, wh
   const hasOddRecord = object.metadata.annotations?.[RECORD_ANNOTATION] !== undefined && !recordOf(object);
   const isImported =
     importedRecord(order) !== undefined || hasOddRecord || (backup !== undefined && hasImportMark(order));
-  if (isImported || readyReason(order) === IN_DOUBT)
-    return [IN_DOUBT, 'the RestoreJob was imported or copied and may have run before'];
+  if (isImported || readyReason(order) === RESTORE_IN_DOUBT)
+    return [RESTORE_IN_DOUBT, 'the RestoreJob was imported or copied and may have run before'];
   if (
     (backup?.metadata.annotations?.[restoreAnnotation(name)] ?? uid) !== uid ||
     readyReason(order) === ALREADY_REQUESTED
@@ -114,7 +114,7 @@ function doubtOf(order: Order, input: DriverInput): readonly [reason: string, wh
 }
 
 /** Holds a restore that may have run before, without a timeout, until a person confirms or deletes it. */
-export function heldRestore(
+export function planHeldRestore(
   order: Order,
   input: DriverInput,
   facts: readonly OrderFact[],

@@ -50,7 +50,7 @@ export function annotation(
 
 /** Returns the Backup of a RestoreJob, if it exists and belongs to this driver. */
 export function sourceBackup(
-  { object, namespace, sort }: Order,
+  { object, namespace, kindInfo: sort }: Order,
   { referents }: DriverInput,
 ): KubeObject | undefined {
   if (sort.mode !== 'restore') return undefined;
@@ -75,7 +75,7 @@ export function claimSteps({ name, uid = '' }: Order, backup: KubeObject | undef
 }
 
 export function recordSteps(order: Order, status: JsonObject, input: DriverInput): readonly OrderStep[] {
-  const { object, sort, name, uid } = order;
+  const { object, kindInfo: sort, name, uid } = order;
   const backup = sourceBackup(order, input);
   const text = canonicalJson({
     name,
@@ -94,10 +94,10 @@ export function recordSteps(order: Order, status: JsonObject, input: DriverInput
 }
 
 /** Writes the record before a restore's Job is created, and before any final status. */
-export function withRecord(order: Order, work: OrderPlan, input: DriverInput): OrderPlan {
+export function withRecordSteps(order: Order, work: OrderPlan, input: DriverInput): OrderPlan {
   const { state, steps } = work;
   const last = steps.at(-1);
-  const starts = state === 'started' && order.sort.mode === 'restore';
+  const starts = state === 'started' && order.kindInfo.mode === 'restore';
   if (last?.verb !== 'apply' || !(starts || state === 'succeeded' || state === 'failed')) return work;
   const index = starts ? steps.findIndex(({ verb }) => verb === 'create') : steps.length - 1;
   return { ...work, steps: steps.toSpliced(index, 0, ...recordSteps(order, last.change.fields, input)) };

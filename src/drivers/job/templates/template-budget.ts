@@ -20,7 +20,7 @@ function limit(most: number, problem: string): (amount: number) => void {
   };
 }
 
-export function openBudget(): TemplateBudget {
+export function newTemplateBudget(): TemplateBudget {
   const step = limit(MAX_STEPS, `the templates take more than ${MAX_STEPS} steps`);
   return {
     step: () => step(1),
@@ -34,25 +34,25 @@ type Work = TemplateBudget['work'];
  * Charges the cost of stringifying or comparing a value, including nested lists.
  * @param depth the nesting level; each level stringifies the value again
  */
-export function weigh(value: unknown, work: Work, depth = 1): void {
+export function chargeForValue(value: unknown, work: Work, depth = 1): void {
   work(typeof value === 'string' ? value.length : depth);
-  if (Array.isArray(value)) for (const item of value) weigh(item, work, depth + 1);
+  if (Array.isArray(value)) for (const item of value) chargeForValue(item, work, depth + 1);
 }
 
 /** Like `weigh`, but includes object keys and values. */
-export function weighWhole(value: unknown, work: Work): void {
+export function chargeForDeepValue(value: unknown, work: Work): void {
   work(typeof value === 'string' ? value.length : 1);
-  if (Array.isArray(value)) for (const item of value) weighWhole(item, work);
+  if (Array.isArray(value)) for (const item of value) chargeForDeepValue(item, work);
   else if (isObject(value)) {
     for (const [key, member] of Object.entries(value)) {
       work(key.length);
-      weighWhole(member, work);
+      chargeForDeepValue(member, work);
     }
   }
 }
 
 /** Charges for the top-level entries of a list or object. */
-export function weighEntries(value: unknown, work: Work): void {
+export function chargeForEntries(value: unknown, work: Work): void {
   if (Array.isArray(value)) work(value.length);
   else if (typeof value === 'object' && value !== null) work(Object.keys(value).length);
   work(1);

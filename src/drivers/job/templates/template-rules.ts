@@ -1,6 +1,5 @@
-import { type Mode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
-import type { Issue } from '#api/issue.ts';
-import { issueFinding } from '#api/issue.ts';
+import { type StrategyMode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
+import { type Issue, issueFinding } from '#api/issue.ts';
 import { type JobContext, NAME_LABELS } from '#api/job-name.ts';
 import { checkJobSpec } from '#api/job-template.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -71,7 +70,7 @@ function templateFindings(
 /** Applies the API server's pod validation to the fields that do not depend on rendering. */
 export function templateRuleFindings(spec: JsonObject): readonly Finding[] {
   const isForBoth = spec['restoreTemplate'] === undefined || spec['restoreTemplate'] === null;
-  const namings: Record<Mode, readonly [JobNaming, ...JobNaming[]]> = {
+  const namings: Record<StrategyMode, readonly [JobNaming, ...JobNaming[]]> = {
     backup: isForBoth ? [BACKUP_ORDER, RESTORE_ORDER] : [BACKUP_ORDER],
     restore: [RESTORE_ORDER],
     delete: [{ jobSuffix: '-delete', contextName: 'Backup' }],
@@ -79,6 +78,6 @@ export function templateRuleFindings(spec: JsonObject): readonly Finding[] {
     verify: [{ jobSuffix: '-verify', contextName: 'Backup' }],
   };
   return Object.entries(TEMPLATE_FIELDS).flatMap(([mode, field]) =>
-    templateFindings(spec, field, namings[mode as Mode]),
+    templateFindings(spec, field, namings[mode as StrategyMode]),
   );
 }

@@ -15,12 +15,12 @@ import {
 import type { Rendered, RenderTemplate } from '#core/kind/driver.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import {
+  chargeForDeepValue,
+  chargeForEntries,
+  chargeForValue,
   lengthOf,
-  openBudget,
+  newTemplateBudget,
   type TemplateBudget,
-  weigh,
-  weighEntries,
-  weighWhole,
 } from './template-budget.ts';
 
 /** Maximum characters in a template and in its output. */
@@ -69,7 +69,7 @@ function rejectUnprintable(value: unknown, what: string): void {
 
 function asJson(this: ThisParameterType<Handler>, value: unknown, ...more: readonly unknown[]): unknown {
   if (more.length > 0) throw new Error('the json filter takes no arguments');
-  weighWhole(value, this.context.memoryLimit.use);
+  chargeForDeepValue(value, this.context.memoryLimit.use);
   return JSON.stringify(value);
 }
 
@@ -81,8 +81,8 @@ function bounded(name: string, handler: Handler): Handler {
     const isList = Array.isArray(value);
     const rounds = isList && !isText ? value.length : 1;
     use(1);
-    for (const arg of args) weigh(arg, (amount) => use(amount * rounds));
-    weigh(value, use);
+    for (const arg of args) chargeForValue(arg, (amount) => use(amount * rounds));
+    chargeForValue(value, use);
     if (isText || (name === 'slice' && !isList))
       for (const given of [value, ...args]) rejectUnprintable(given, `${name} was given`);
     const made: unknown = yield handler.call(this, value, ...args);
@@ -97,12 +97,12 @@ type WeighSides = (left: unknown, right: unknown, work: TemplateBudget['work']) 
 /** Equality scans both operands if both have a length. Comparing with `empty` scans an object's keys. */
 const weighEqual: WeighSides = (left, right, work) => {
   const isSized = (value: unknown): boolean => typeof value === 'string' || Array.isArray(value);
-  const weighSide = isSized(left) && isSized(right) ? weigh : weighEntries;
+  const weighSide = isSized(left) && isSized(right) ? chargeForValue : chargeForEntries;
   for (const side of [left, right]) weighSide(side, work);
 };
 
 const weighBoth: WeighSides = (left, right, work) => {
-  for (const side of [left, right]) weigh(side, work);
+  for (const side of [left, right]) chargeForValue(side, work);
 };
 
 const WEIGHED: Readonly<Record<string, WeighSides>> = {
@@ -133,10 +133,10 @@ function boundedOperators(): Operators {
 function weighTag(tag: Tag, context: Context): void {
   const { use } = context.memoryLimit;
   use(tag.token.end - tag.token.begin);
-  if (tag instanceof ForTag) weighEntries(toValueSync(evalToken(tag.collection, context)), use);
+  if (tag instanceof ForTag) chargeForEntries(toValueSync(evalToken(tag.collection, context)), use);
   if (tag instanceof CaseTag) {
     const rounds = tag.branches.reduce((count, { values }) => count + values.length, 0);
-    weigh(toValueSync(tag.value.value(context, true)), (amount) => use(amount * rounds));
+    chargeForValue(toValueSync(tag.value.value(context, true)), (amount) => use(amount * rounds));
   }
 }
 
@@ -185,7 +185,7 @@ function watch(context: Context, budget: TemplateBudget): Context {
   context.renderLimit.check = budget.step;
   const read = context.readProperty.bind(context);
   context.readProperty = (holder, key) => {
-    if (key === 'size') weighEntries(holder, budget.work);
+    if (key === 'size') chargeForEntries(holder, budget.work);
     const value: unknown = read(holder, key);
     budget.work(typeof value === 'string' ? value.length : 1);
     return value;
@@ -216,7 +216,7 @@ function createEmitter({ work }: TemplateBudget): Emitter {
   return {
     buffer: '',
     write(value: unknown): void {
-      weigh(value, work);
+      chargeForValue(value, work);
       rejectUnprintable(value, 'the template renders');
       this.buffer += textOf(value);
       if (this.buffer.length > MAX_OUTPUT) throw new Error(`more than ${MAX_OUTPUT} characters`);
@@ -244,7 +244,7 @@ function render(template: string, variables: JsonObject, budget: TemplateBudget)
 
 /** Rendering is deterministic: it does not depend on the machine or the time. */
 export const renderTemplate: RenderTemplate = (variables) => {
-  const budget = openBudget();
+  const budget = newTemplateBudget();
   return (template) => render(template, variables, budget);
 };
 

@@ -6,12 +6,12 @@ import {
   BACKUP,
   BACKUP_CLASS,
   BACKUP_JOB,
-  type Mode,
   RESTORE_JOB,
+  type StrategyMode,
   TEMPLATE_FIELDS,
 } from '#api/backups/resources.ts';
 import { RestoreJobSpec, RestoreOptions, targetOf } from '#api/backups/restore-job.ts';
-import { lookUpType } from '#core/checks/absent-referent.ts';
+import { typeForLookup } from '#core/checks/absent-referent.ts';
 import type { FollowInput } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
@@ -19,12 +19,12 @@ import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { artifactContext, type ContextSource, sourceOf, templateContext } from '#drivers/job/context.ts';
-import { BACKUP_ORDER, type OrderSort, orderOf, RESTORE_ORDER } from '#drivers/job/order.ts';
+import { BACKUP_ORDER, type OrderKindInfo, orderOf, RESTORE_ORDER } from '#drivers/job/order.ts';
 import { parameterSources } from '#drivers/job/parameter-sources.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#drivers/job/resources.ts';
 
-export interface TrialOrder {
-  readonly mode: Mode;
+export interface SampleOrder {
+  readonly mode: StrategyMode;
   /** The order's name in messages. */
   readonly text: string;
   readonly context: JsonObject;
@@ -43,17 +43,17 @@ function findApplication(
   namespace: string,
   { referents }: FollowInput,
 ): KubeObject | undefined {
-  const found = referents.find(lookUpType({ group, kind }), namespace, name);
+  const found = referents.find(typeForLookup({ group, kind }), namespace, name);
   return found.state === 'found' ? found.object : undefined;
 }
 
 /** Returns undefined if the application is not in the manifests. */
 function trialOrder(
   source: SourcedObject,
-  sort: OrderSort,
+  sort: OrderKindInfo,
   parts: Parts,
   input: FollowInput,
-): TrialOrder | undefined {
+): SampleOrder | undefined {
   const { object } = source;
   const application = findApplication(parts.application, object.metadata.namespace ?? '', input);
   if (application === undefined) return undefined;
@@ -85,7 +85,7 @@ function ordersOfBackup(
   source: SourcedObject,
   strategy: KubeObject,
   input: FollowInput,
-): readonly (TrialOrder | undefined)[] {
+): readonly (SampleOrder | undefined)[] {
   const asked = askedOf(withoutNulls(source.object.spec ?? {}));
   if (asked === undefined) return [];
   const { application, className } = asked;
@@ -122,7 +122,7 @@ function ordersOfRestore(
   source: SourcedObject,
   strategy: KubeObject,
   input: FollowInput,
-): readonly (TrialOrder | undefined)[] {
+): readonly (SampleOrder | undefined)[] {
   const order = RestoreJobSpec.safeParse(withoutNulls(source.object.spec ?? {}));
   if (!order.success) return [];
   const { namespace = '' } = source.object.metadata;
@@ -144,7 +144,7 @@ function ordersOfRestore(
 }
 
 /** Returns samples for the Plans and orders that use a strategy and whose application is in the manifests. */
-export function trialOrders(strategy: KubeObject, input: FollowInput): readonly TrialOrder[] {
+export function sampleOrders(strategy: KubeObject, input: FollowInput): readonly SampleOrder[] {
   const apiVersion = apiVersionOf(BACKUP_JOB);
   const found = input.objects
     .filter(({ object }) => object.apiVersion === apiVersion)

@@ -5,7 +5,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { isTemplate, MAX_DEPTH, MAX_TEMPLATES } from './render-template.ts';
-import { type TrialOrder, trialOrders } from './trial-orders.ts';
+import { type SampleOrder, sampleOrders } from './trial-orders.ts';
 
 interface Text {
   readonly path: FieldPath;
@@ -20,7 +20,7 @@ function textsIn(value: Json | undefined, path: FieldPath): readonly Text[] {
   return Object.entries(value).flatMap(([key, member]) => textsIn(member, [...path, key]));
 }
 
-function textsFor(spec: JsonObject, mode: TrialOrder['mode']): readonly Text[] {
+function textsFor(spec: JsonObject, mode: SampleOrder['mode']): readonly Text[] {
   const own = TEMPLATE_FIELDS[mode];
   const fields = mode === 'backup' ? [own, 'artifact'] : [isObject(spec[own]) ? own : 'template'];
   return fields.flatMap((field) => textsIn(spec[field], ['spec', field]));
@@ -38,7 +38,7 @@ function meant(variable: string, context: JsonObject): string | undefined {
   return nearest === undefined ? undefined : [...variable.split('.').slice(0, -1), nearest].join('.');
 }
 
-function undefinedFinding(path: FieldPath, variable: string, order: TrialOrder): Finding {
+function undefinedFinding(path: FieldPath, variable: string, order: SampleOrder): Finding {
   const fix = meant(variable, order.context);
   return {
     code: 'TemplateFails',
@@ -53,7 +53,7 @@ function undefinedFinding(path: FieldPath, variable: string, order: TrialOrder):
 
 function renderFinding(
   { path, text }: Text,
-  order: TrialOrder,
+  order: SampleOrder,
   render: ReturnType<RenderTemplate>,
 ): readonly Finding[] {
   const rendered = render(text);
@@ -86,7 +86,7 @@ export function trialFindings(strategy: KubeObject, input: FollowInput): readonl
   const { spec } = strategy;
   const all = textsIn(spec, ['spec']);
   const unreadable = all.slice(0, MAX_TEMPLATES).flatMap((text) => syntaxFinding(text, input));
-  const tried = trialOrders(strategy, input).flatMap((order) => {
+  const tried = sampleOrders(strategy, input).flatMap((order) => {
     const render = input.render(order.context);
     const texts = textsFor(spec, order.mode).slice(0, MAX_TEMPLATES);
     return texts.flatMap((text) => renderFinding(text, order, render));

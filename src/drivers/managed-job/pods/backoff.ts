@@ -51,7 +51,7 @@ function latest(times: readonly Instant[]): Instant | undefined {
 }
 
 /** Adds newly finished pods to the backoff. A success resets it, and only later failures count. */
-export function continued(before: Backoff, succeeded: readonly Pod[], failed: readonly Pod[]): Backoff {
+export function updatedBackoff(before: Backoff, succeeded: readonly Pod[], failed: readonly Pod[]): Backoff {
   const failures = failed.map(finishTime);
   const { ignored } = before;
   const success = latest(succeeded.map(finishTime));

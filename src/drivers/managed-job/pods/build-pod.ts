@@ -6,7 +6,7 @@ import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { JobSpec } from '#drivers/managed-job/job-spec.ts';
 import {
-  COMPLETION_INDEX,
+  COMPLETION_INDEX_KEY,
   COMPLETION_INDEX_VARIABLE,
   CONTROLLER_UID_LABEL,
   INDEX_FAILURES_ANNOTATION,
@@ -19,7 +19,7 @@ import {
   TRACKING_FINALIZER,
 } from '#drivers/managed-job/resources.ts';
 
-export interface PodPart {
+export interface PodBuildOptions {
   readonly name: string;
   readonly index: number | undefined;
   /** Earlier failures of the index, with backoffLimitPerIndex. */
@@ -42,7 +42,7 @@ function jobLabels({ metadata: { name, uid = '' } }: KubeObject): Readonly<Recor
 
 const INDEX_VARIABLE: JsonObject = {
   name: COMPLETION_INDEX_VARIABLE,
-  valueFrom: { fieldRef: { fieldPath: `metadata.labels['${COMPLETION_INDEX}']` } },
+  valueFrom: { fieldRef: { fieldPath: `metadata.labels['${COMPLETION_INDEX_KEY}']` } },
 };
 
 function withIndexVariable(container: Json): Json {
@@ -62,17 +62,21 @@ function indexedSpec(spec: JsonObject, hostname: string): JsonObject {
   };
 }
 
-function annotationsOf(uid: string, { index, failures }: PodPart): Readonly<Record<string, string>> {
+function annotationsOf(uid: string, { index, failures }: PodBuildOptions): Readonly<Record<string, string>> {
   return {
     [OWNER_UID_ANNOTATION]: uid,
-    ...(index === undefined ? {} : { [COMPLETION_INDEX]: `${index}` }),
+    ...(index === undefined ? {} : { [COMPLETION_INDEX_KEY]: `${index}` }),
     ...(failures === undefined ? {} : { [INDEX_FAILURES_ANNOTATION]: `${failures.counted}` }),
     ...((failures?.ignored ?? 0) > 0 ? { [INDEX_IGNORED_FAILURES_ANNOTATION]: `${failures?.ignored}` } : {}),
   };
 }
 
 /** Builds a pod as the built-in Job controller does, and adds Minutehand's label and annotation. */
-export function buildPod(job: KubeObject, { template, manualSelector }: JobSpec, part: PodPart): KubeObject {
+export function buildPod(
+  job: KubeObject,
+  { template, manualSelector }: JobSpec,
+  part: PodBuildOptions,
+): KubeObject {
   const { name, namespace, uid = '' } = job.metadata;
   const metadata = isObject(template.metadata) ? template.metadata : {};
   const spec = isObject(template.spec) ? template.spec : {};
@@ -87,7 +91,7 @@ export function buildPod(job: KubeObject, { template, manualSelector }: JobSpec,
       labels: {
         ...textMembers(metadata.labels),
         ...(manualSelector ? {} : jobLabels(job)),
-        ...(index === undefined ? {} : { [COMPLETION_INDEX]: `${index}` }),
+        ...(index === undefined ? {} : { [COMPLETION_INDEX_KEY]: `${index}` }),
         [MANAGED_LABEL]: MANAGED_LABEL_VALUE,
       },
       annotations: { ...textMembers(metadata.annotations), ...annotationsOf(uid, part) },

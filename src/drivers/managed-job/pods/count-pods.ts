@@ -1,6 +1,6 @@
 import { isIgnored } from '#drivers/managed-job/failure-policy.ts';
-import { isCountable, isFailed, type Pass } from '#drivers/managed-job/pass.ts';
-import { MOST_PER_PASS } from '#drivers/managed-job/resources.ts';
+import { isCountablePod, isFailedPod, type JobPass } from '#drivers/managed-job/pass.ts';
+import { MAX_PODS_PER_PASS } from '#drivers/managed-job/resources.ts';
 import type { JobStatus } from '#drivers/managed-job/status/job-status.ts';
 import type { Verdict } from '#drivers/managed-job/verdict.ts';
 import type { Backoff } from './backoff.ts';
@@ -11,7 +11,7 @@ import { backoffWith, type Tally } from './tally.ts';
 type Counters = Pick<JobStatus, 'succeeded' | 'failed' | 'completedIndexes' | 'failedIndexes' | 'uncounted'>;
 
 /** The counters and backoff, either before or after finalizers are removed. */
-export interface Account {
+export interface CountersAndBackoff {
   readonly counters: Counters;
   readonly backoff: Backoff;
 }
@@ -20,10 +20,10 @@ export interface Account {
  * Counting is crash-safe: record the uids, remove the finalizers, then increment the counters. Any later pass
  * counts a recorded pod that has no finalizer.
  */
-export interface Count {
-  readonly before: Account;
+export interface PodCountResult {
+  readonly before: CountersAndBackoff;
   readonly releases: readonly Pod[];
-  readonly after: Account;
+  readonly after: CountersAndBackoff;
   /** The per-pass limit was reached; the next pass counts the rest. */
   readonly isFull: boolean;
 }
@@ -31,7 +31,7 @@ export interface Count {
 type Entry = 'index' | 'succeeded' | 'failed' | 'ignored' | 'nothing';
 
 interface CountInput {
-  readonly pass: Pass;
+  readonly pass: JobPass;
   readonly tally: Tally;
   readonly verdict: Verdict | undefined;
   /** Removed in this pass, with their finalizers. */
@@ -40,7 +40,7 @@ interface CountInput {
 
 /** When the Job fails, its unfinished pods count as failed. */
 function countsAsFailed({ pass, verdict }: CountInput, pod: Pod): boolean {
-  return verdict?.ending === 'failure' || isFailed(pass, pod);
+  return verdict?.ending === 'failure' || isFailedPod(pass, pod);
 }
 
 function entryOf(input: CountInput, pod: Pod): Entry {
@@ -48,22 +48,22 @@ function entryOf(input: CountInput, pod: Pod): Entry {
   if (pass.uncountedFailed.has(pod.uid)) return 'nothing';
   if (pod.phase === 'Succeeded') {
     if (!pass.spec.indexed) return pass.uncountedSucceeded.has(pod.uid) ? 'nothing' : 'succeeded';
-    const isNewIndex = isCountable(pass, pod) && !hasIndex(tally.recordedIndexes, pod.index ?? 0);
+    const isNewIndex = isCountablePod(pass, pod) && !hasIndex(tally.recordedIndexes, pod.index ?? 0);
     return isNewIndex ? 'index' : 'nothing';
   }
-  if (!countsAsFailed(input, pod) || !isCountable(pass, pod)) return 'nothing';
+  if (!countsAsFailed(input, pod) || !isCountablePod(pass, pod)) return 'nothing';
   return isIgnored(pass.spec.failureRules, pod) ? 'ignored' : 'failed';
 }
 
 /** A failed pod whose index will be retried keeps its finalizer until it is replaced. */
 function isReleasable({ pass, tally, verdict }: CountInput, pod: Pod): boolean {
   if (pass.deleting || verdict !== undefined || pod.phase === 'Succeeded') return true;
-  if (!isFailed(pass, pod)) return false;
+  if (!isFailedPod(pass, pod)) return false;
   return pod.index === undefined || tally.kept.get(pod.index)?.uid !== pod.uid;
 }
 
 /** Sorts the pods of an Indexed Job by index, so that successes are recorded in that order. */
-function inIndexOrder({ spec }: Pass, pods: readonly Pod[]): readonly Pod[] {
+function inIndexOrder({ spec }: JobPass, pods: readonly Pod[]): readonly Pod[] {
   return spec.indexed ? [...pods].sort((a, b) => (a.index ?? -1) - (b.index ?? -1)) : pods;
 }
 
@@ -80,7 +80,7 @@ function listPods(input: CountInput, tracked: readonly Pod[], waiting: number): 
     const entry = entryOf(input, pod);
     entries.set(pod, entry);
     if (entry === 'index' || entry === 'succeeded' || entry === 'failed') listed++;
-    if (listed >= MOST_PER_PASS) return { entries, isFull: true };
+    if (listed >= MAX_PODS_PER_PASS) return { entries, isFull: true };
   }
   return { entries, isFull: false };
 }
@@ -99,7 +99,7 @@ function countReleased(counters: Counters, tracked: ReadonlySet<string>, indexed
   };
 }
 
-function recordedCounters({ spec, status }: Pass, tally: Tally): Counters {
+function recordedCounters({ spec, status }: JobPass, tally: Tally): Counters {
   const { indexed } = spec;
   return {
     succeeded: indexed ? tally.succeeded : status.succeeded,
@@ -127,7 +127,7 @@ function nextBackoff(
   return { ...series, ignored: [...new Set([...before, ...uidsOf(lists, 'ignored')])] };
 }
 
-export function countPods(input: CountInput): Count {
+export function countPods(input: CountInput): PodCountResult {
   const { pass, tally, removals } = input;
   const { indexed } = pass.spec;
   const removed = new Set(removals);

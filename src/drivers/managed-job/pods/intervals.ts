@@ -64,7 +64,7 @@ export function hasIndex(intervals: Intervals, index: number): boolean {
 }
 
 /** How many indexes two sets have in common. */
-export function commonSize(a: Intervals, b: Intervals): number {
+export function intersectionSize(a: Intervals, b: Intervals): number {
   let common = 0;
   let j = 0;
   for (const { first, last } of a) {
@@ -79,7 +79,7 @@ export function commonSize(a: Intervals, b: Intervals): number {
 }
 
 /** The lowest indexes below the end that are not in the set. */
-export function firstAbsent(intervals: Intervals, count: number, end: number): readonly number[] {
+export function lowestMissingIndexes(intervals: Intervals, count: number, end: number): readonly number[] {
   const absent: number[] = [];
   let candidate = 0;
   for (const { first, last } of intervals) {

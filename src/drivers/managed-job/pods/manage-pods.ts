@@ -1,17 +1,117 @@
+import { textMember } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
+import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import type { Instant } from '#core/time/instant.ts';
 import { isIgnored } from '#drivers/managed-job/failure-policy.ts';
-import { isFailed, type Pass } from '#drivers/managed-job/pass.ts';
-import { MOST_PER_PASS } from '#drivers/managed-job/resources.ts';
+import { isCountablePod, isFailedPod, type JobPass } from '#drivers/managed-job/pass.ts';
+import { MAX_PODS_PER_PASS } from '#drivers/managed-job/resources.ts';
 import { remainingDelay, remainingIndexDelay } from './backoff.ts';
-import { buildPod, type PodPart } from './build-pod.ts';
-import { firstAbsent, intervalsOf, NO_INDEXES, union } from './intervals.ts';
-import { ignoredIndexFailures, indexFailures, type Pod } from './pod.ts';
+import { buildPod, type PodBuildOptions } from './build-pod.ts';
+import { intervalsOf, lowestMissingIndexes, NO_INDEXES, union } from './intervals.ts';
+import {
+  ceilingInstant,
+  ignoredIndexFailures,
+  indexFailures,
+  isAssigned,
+  type Pod,
+  restartCount,
+  sidecarStatuses,
+  statusList,
+} from './pod.ts';
 import { freePodName } from './pod-name.ts';
-import { surplusPods } from './surplus.ts';
 import type { Tally } from './tally.ts';
 
+/** The removal rank of each pod phase, as in Kubernetes. An unrecognized phase ranks with Pending. */
+const PHASES = new Map([
+  ['Pending', 0],
+  ['Unknown', 1],
+  ['Running', 2],
+]);
+
+function readySince({ object, ready }: Pod): Instant | undefined {
+  if (!ready) return undefined;
+  return ceilingInstant(textMember(conditionOf(object.status, 'Ready'), 'lastTransitionTime'));
+}
+
+function created({ object }: Pod): Instant | undefined {
+  return ceilingInstant(object.metadata.creationTimestamp);
+}
+
+/** Sorts missing times first, then the latest. */
+function latestFirst(a: Instant | undefined, b: Instant | undefined): number {
+  return a === b ? 0 : a === undefined ? -1 : b === undefined ? 1 : b - a;
+}
+
+function mostRestarts(pod: Pod): number {
+  return restartCount(statusList(pod, 'containerStatuses'), Math.max);
+}
+
+function mostSidecarRestarts(pod: Pod): number {
+  return restartCount(sidecarStatuses(pod), Math.max);
+}
+
+/** Sorts the pod with the least progress first. */
+function compareForRemoval(a: Pod, b: Pod): number {
+  return (
+    Number(isAssigned(a)) - Number(isAssigned(b)) ||
+    (PHASES.get(a.phase) ?? 0) - (PHASES.get(b.phase) ?? 0) ||
+    Number(a.ready) - Number(b.ready) ||
+    latestFirst(readySince(a), readySince(b)) ||
+    mostRestarts(b) - mostRestarts(a) ||
+    mostSidecarRestarts(b) - mostSidecarRestarts(a) ||
+    latestFirst(created(a), created(b)) ||
+    compareText(a.name, b.name)
+  );
+}
+
+function inRemovalOrder(pods: readonly Pod[]): readonly Pod[] {
+  return [...pods].sort(compareForRemoval);
+}
+
+interface Sorted {
+  readonly unusable: readonly Pod[];
+  readonly usable: readonly Pod[];
+}
+
+/**
+ * Separates pods that can never be counted: those without a valid index, and those whose finalizer an
+ * interrupted tick removed.
+ */
+function sortedByUse(pass: JobPass): Sorted {
+  const isUsable = (pod: Pod): boolean => pod.tracked && isCountablePod(pass, pod);
+  return {
+    unusable: pass.active.filter((pod) => !isUsable(pod)),
+    usable: pass.active.filter(isUsable),
+  };
+}
+
+/** All but the most advanced pod of each index. */
+function duplicates(pods: readonly Pod[]): ReadonlySet<Pod> {
+  const kept = new Map<number | undefined, Pod>();
+  const removed = new Set<Pod>();
+  for (const pod of inRemovalOrder(pods)) {
+    const before = kept.get(pod.index);
+    if (before !== undefined) removed.add(before);
+    kept.set(pod.index, pod);
+  }
+  return removed;
+}
+
+/** Returns the active pods to delete, in order. */
+function surplusPods(pass: JobPass, wanted: number): readonly Pod[] {
+  const surplus = Math.max(0, pass.active.length - wanted);
+  const { unusable, usable } = sortedByUse(pass);
+  const repeated = pass.spec.indexed ? duplicates(usable) : new Set<Pod>();
+  const first = [...unusable, ...repeated];
+  const missing = Math.max(0, surplus - first.length);
+  if (missing === 0) return first.slice(0, MAX_PODS_PER_PASS);
+  const rest = inRemovalOrder(usable.filter((pod) => !repeated.has(pod)));
+  return [...first, ...rest.slice(0, missing)].slice(0, MAX_PODS_PER_PASS);
+}
+
 /** A pass either removes pods, creates pods or waits. */
-export interface Managed {
+export interface PodAdjustments {
   /** These pods lose their finalizer before deletion and are not counted. */
   readonly removals: readonly Pod[];
   readonly creates: readonly KubeObject[];
@@ -19,10 +119,10 @@ export interface Managed {
   readonly delaySeconds?: number;
 }
 
-const NOTHING: Managed = { removals: [], creates: [] };
+const NOTHING: PodAdjustments = { removals: [], creates: [] };
 
 /** The desired number of active pods. */
-function wantedActive({ spec, active }: Pass, { succeeded }: Tally): number {
+function wantedActive({ spec, active }: JobPass, { succeeded }: Tally): number {
   if (spec.suspended) return 0;
   if (spec.completions === undefined) return succeeded > 0 ? active.length : spec.parallelism;
   return Math.max(0, Math.min(spec.completions - succeeded, spec.parallelism));
@@ -33,11 +133,11 @@ function numbersOf(pods: readonly Pod[]): readonly number[] {
 }
 
 /** Returns the lowest indexes that are neither finished nor running, ignoring backoff. */
-function pendingIndexes(pass: Pass, tally: Tally, count: number): readonly number[] {
+function pendingIndexes(pass: JobPass, tally: Tally, count: number): readonly number[] {
   const { spec, active, terminating } = pass;
   const busy = [...numbersOf(active), ...(spec.replacesFailedOnly ? numbersOf(terminating) : [])];
   const done = union(tally.completedIndexes, tally.failedIndexes ?? NO_INDEXES, intervalsOf(busy));
-  return firstAbsent(done, count, spec.completions ?? 0);
+  return lowestMissingIndexes(done, count, spec.completions ?? 0);
 }
 
 interface Startable {
@@ -46,14 +146,14 @@ interface Startable {
 }
 
 /** Returns the indexes that are not in backoff, and the shortest delay. */
-function startable({ now }: Pass, { kept }: Tally, indexes: readonly number[]): Startable {
+function startable({ now }: JobPass, { kept }: Tally, indexes: readonly number[]): Startable {
   const delays = indexes.map((index) => remainingIndexDelay(kept.get(index), now));
   const free = indexes.filter((_index, at) => delays[at] === 0);
   return { indexes: free, delaySeconds: delays.length === 0 ? 0 : Math.min(...delays) };
 }
 
 /** The failure counts that a replacement pod inherits. */
-function failuresFor({ spec }: Pass, { kept }: Tally, index: number): PodPart['failures'] {
+function failuresFor({ spec }: JobPass, { kept }: Tally, index: number): PodBuildOptions['failures'] {
   if (spec.backoffLimitPerIndex === undefined) return undefined;
   const replaced = kept.get(index);
   if (replaced === undefined) return { counted: 0, ignored: 0 };
@@ -68,7 +168,7 @@ function identityOf(job: KubeObject): { readonly name: string; readonly uid: str
   return { name: job.metadata.name, uid: job.metadata.uid ?? '' };
 }
 
-function indexedPod(pass: Pass, tally: Tally, index: number, taken: Set<string>): KubeObject {
+function indexedPod(pass: JobPass, tally: Tally, index: number, taken: Set<string>): KubeObject {
   const failures = failuresFor(pass, tally, index);
   const attempt = (failures?.counted ?? 0) + (failures?.ignored ?? 0);
   const name = freePodName(identityOf(pass.job), { index, ordinal: index, attempt }, taken);
@@ -76,8 +176,8 @@ function indexedPod(pass: Pass, tally: Tally, index: number, taken: Set<string>)
 }
 
 /** Numbers pods by the total created so far, which does not change when a pod finishes. */
-function plainPods(pass: Pass, tally: Tally, count: number, taken: Set<string>): readonly KubeObject[] {
-  const stopping = pass.terminating.filter((pod) => pod.tracked && !isFailed(pass, pod));
+function plainPods(pass: JobPass, tally: Tally, count: number, taken: Set<string>): readonly KubeObject[] {
+  const stopping = pass.terminating.filter((pod) => pod.tracked && !isFailedPod(pass, pod));
   const before = tally.succeeded + tally.failed + pass.active.length + stopping.length;
   return Array.from({ length: count }, (_, at) => {
     const identity = { index: undefined, ordinal: before + at, attempt: 0 };
@@ -86,12 +186,17 @@ function plainPods(pass: Pass, tally: Tally, count: number, taken: Set<string>):
   });
 }
 
-function createPods(pass: Pass, tally: Tally, missing: number, names: ReadonlySet<string>): Managed {
+function createPods(
+  pass: JobPass,
+  tally: Tally,
+  missing: number,
+  names: ReadonlySet<string>,
+): PodAdjustments {
   const { spec, now } = pass;
   const perIndex = spec.backoffLimitPerIndex !== undefined;
   const delaySeconds = perIndex ? 0 : remainingDelay(tally.backoff, now);
   if (delaySeconds > 0) return { ...NOTHING, delaySeconds };
-  const count = Math.min(missing, MOST_PER_PASS);
+  const count = Math.min(missing, MAX_PODS_PER_PASS);
   const taken = new Set([...names, ...pass.pods.map(({ name }) => name)]);
   if (!spec.indexed) return { ...NOTHING, creates: plainPods(pass, tally, count, taken) };
   const pending = pendingIndexes(pass, tally, count);
@@ -104,7 +209,7 @@ function createPods(pass: Pass, tally: Tally, missing: number, names: ReadonlySe
  * Decides which pods to create or delete.
  * @param names names of other pods in the namespace
  */
-export function managePods(pass: Pass, tally: Tally, names: ReadonlySet<string>): Managed {
+export function managePods(pass: JobPass, tally: Tally, names: ReadonlySet<string>): PodAdjustments {
   if (pass.deleting) return NOTHING;
   const wanted = wantedActive(pass, tally);
   const removals = surplusPods(pass, wanted);

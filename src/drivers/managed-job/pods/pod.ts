@@ -3,7 +3,7 @@ import { conditionOf } from '#core/object/condition.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Instant, instant, later, parseInstant } from '#core/time/instant.ts';
 import {
-  COMPLETION_INDEX,
+  COMPLETION_INDEX_KEY,
   INDEX_FAILURES_ANNOTATION,
   INDEX_IGNORED_FAILURES_ANNOTATION,
   LARGEST_INT32,
@@ -40,12 +40,12 @@ export function readPod(object: KubeObject): Pod {
     phase: textMember(status, 'phase') ?? '',
     deleting: metadata.deletionTimestamp !== undefined,
     tracked: metadata.finalizers?.includes(TRACKING_FINALIZER) ?? false,
-    index: annotationNumber(object, COMPLETION_INDEX),
+    index: annotationNumber(object, COMPLETION_INDEX_KEY),
     ready: conditionOf(status, 'Ready')?.status === 'True',
   };
 }
 
-export function isOver({ phase }: Pod): boolean {
+export function isPodFinished({ phase }: Pod): boolean {
   return phase === 'Succeeded' || phase === 'Failed';
 }
 

@@ -1,6 +1,6 @@
 import { isIgnored, matchFailurePolicy } from '#drivers/managed-job/failure-policy.ts';
-import { isCountable, isFailed, isNew, type Pass } from '#drivers/managed-job/pass.ts';
-import { type Backoff, continued, NO_FAILURES } from './backoff.ts';
+import { isCountablePod, isFailedPod, isNew, type JobPass } from '#drivers/managed-job/pass.ts';
+import { type Backoff, NO_FAILURES, updatedBackoff } from './backoff.ts';
 import {
   hasIndex,
   type Intervals,
@@ -27,13 +27,13 @@ export interface Tally {
 }
 
 /** The valid indexes of pods that are not counted yet. */
-function indexesOf(pass: Pass, pods: readonly Pod[]): Intervals {
-  const usable = pods.filter((pod) => pod.tracked && isCountable(pass, pod));
+function indexesOf(pass: JobPass, pods: readonly Pod[]): Intervals {
+  const usable = pods.filter((pod) => pod.tracked && isCountablePod(pass, pod));
   return intervalsOf(usable.flatMap(({ index }) => (index === undefined ? [] : [index])));
 }
 
 /** Whether this failure is final for the pod's index. */
-function endsIndex({ spec }: Pass, pod: Pod): boolean {
+function endsIndex({ spec }: JobPass, pod: Pod): boolean {
   const action = matchFailurePolicy(spec.failureRules, pod)?.action;
   if (action === 'FailIndex') return true;
   return action !== 'Ignore' && indexFailures(pod) >= (spec.backoffLimitPerIndex ?? 0);
@@ -52,12 +52,13 @@ function isLater(pod: Pod, than: Pod): boolean {
   return allIndexFailures(than) <= allIndexFailures(pod) && finishTime(pod) >= finishTime(than);
 }
 
-function keptPods(pass: Pass, over: Intervals): ReadonlyMap<number, Pod> {
+function keptPods(pass: JobPass, over: Intervals): ReadonlyMap<number, Pod> {
   const kept = new Map<number, Pod>();
   const active = new Set(pass.active.map(({ index }) => index));
   for (const pod of pass.pods) {
     const { index } = pod;
-    if (!pod.tracked || index === undefined || !isCountable(pass, pod) || !isFailed(pass, pod)) continue;
+    if (!pod.tracked || index === undefined || !isCountablePod(pass, pod) || !isFailedPod(pass, pod))
+      continue;
     if (active.has(index) || hasIndex(over, index)) continue;
     const before = kept.get(index);
     if (before === undefined || isLater(pod, before)) kept.set(index, pod);
@@ -74,7 +75,7 @@ const NOT_INDEXED: IndexTally = {
   kept: new Map(),
 };
 
-function tallyIndexes(pass: Pass): IndexTally {
+function tallyIndexes(pass: JobPass): IndexTally {
   const { spec, status, pods, uncountedFailed } = pass;
   if (!spec.indexed) return NOT_INDEXED;
   const completions = spec.completions ?? 0;
@@ -88,7 +89,7 @@ function tallyIndexes(pass: Pass): IndexTally {
   const ended = indexesOf(
     pass,
     // A pod in uncountedTerminatedPods was already evaluated when it was added.
-    pods.filter((pod) => !uncountedFailed.has(pod.uid) && isFailed(pass, pod) && endsIndex(pass, pod)),
+    pods.filter((pod) => !uncountedFailed.has(pod.uid) && isFailedPod(pass, pod) && endsIndex(pass, pod)),
   );
   const failed = union(failedBefore, without(ended, completed));
   return {
@@ -100,9 +101,9 @@ function tallyIndexes(pass: Pass): IndexTally {
 }
 
 /** Ensures that a pod counts for the backoff only once, even after a crash. */
-function countsForBackoff(pass: Pass, tally: Pick<Tally, 'recordedIndexes'>, pod: Pod): boolean {
+function countsForBackoff(pass: JobPass, tally: Pick<Tally, 'recordedIndexes'>, pod: Pod): boolean {
   const { spec, backoff } = pass;
-  if (!isNew(pass, pod) || !isCountable(pass, pod) || backoff.ignored.includes(pod.uid)) return false;
+  if (!isNew(pass, pod) || !isCountablePod(pass, pod) || backoff.ignored.includes(pod.uid)) return false;
   const isRecorded =
     spec.indexed && pod.phase === 'Succeeded' && hasIndex(tally.recordedIndexes, pod.index ?? 0);
   return !isRecorded;
@@ -110,26 +111,26 @@ function countsForBackoff(pass: Pass, tally: Pick<Tally, 'recordedIndexes'>, pod
 
 /** Adds these pods to the Job's backoff. With backoffLimitPerIndex there is no Job-wide backoff. */
 export function backoffWith(
-  pass: Pass,
+  pass: JobPass,
   tally: Pick<Tally, 'recordedIndexes'>,
   pods: readonly Pod[],
 ): Backoff {
   const { spec, backoff } = pass;
   if (spec.backoffLimitPerIndex !== undefined) return NO_FAILURES;
   const fresh = pods.filter((pod) => countsForBackoff(pass, tally, pod));
-  return continued(
+  return updatedBackoff(
     backoff,
     fresh.filter(({ phase }) => phase === 'Succeeded'),
-    fresh.filter((pod) => isFailed(pass, pod)),
+    fresh.filter((pod) => isFailedPod(pass, pod)),
   );
 }
 
-export function tallyOf(pass: Pass): Tally {
+export function tallyOf(pass: JobPass): Tally {
   const { spec, status, pods, uncountedSucceeded, uncountedFailed } = pass;
   const indexes = tallyIndexes(pass);
-  const fresh = pods.filter((pod) => isNew(pass, pod) && isCountable(pass, pod));
+  const fresh = pods.filter((pod) => isNew(pass, pod) && isCountablePod(pass, pod));
   const successes = fresh.filter(({ phase }) => phase === 'Succeeded');
-  const failures = fresh.filter((pod) => isFailed(pass, pod) && !isIgnored(spec.failureRules, pod));
+  const failures = fresh.filter((pod) => isFailedPod(pass, pod) && !isIgnored(spec.failureRules, pod));
   return {
     ...indexes,
     succeeded: spec.indexed

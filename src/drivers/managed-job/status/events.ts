@@ -75,7 +75,7 @@ export function failedCreateEvent(message: string): EventDraft {
 const MOST_ALONE = 3;
 
 /** Combines the events for many created or deleted pods into one. */
-export function gatheredEvents(events: readonly EventDraft[]): readonly EventDraft[] {
+export function combinePodEvents(events: readonly EventDraft[]): readonly EventDraft[] {
   return ['SuccessfulCreate', 'SuccessfulDelete'].reduce<readonly EventDraft[]>((all, reason) => {
     const alike = all.filter((event) => event.reason === reason);
     const [first] = alike;

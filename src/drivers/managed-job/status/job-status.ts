@@ -4,22 +4,22 @@ import { timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import {
   type FieldReader,
-  readMoment,
+  readNestedObject,
   readNumber,
-  readPart,
-  readParts,
+  readObjectList,
   readString,
   readStrings,
+  readTimestamp,
 } from '#drivers/managed-job/reading.ts';
 
 /** A time with its original text, because reformatting it would change the status. */
-export interface Moment {
+export interface Timestamp {
   readonly at: Instant;
   readonly text: string;
 }
 
 /** Pods that are finished and not in the counters yet, by their uids. */
-export interface Uncounted {
+export interface UncountedPods {
   readonly succeeded: readonly string[];
   readonly failed: readonly string[];
 }
@@ -33,18 +33,18 @@ export interface JobStatus {
   readonly failed: number;
   readonly completedIndexes: string;
   readonly failedIndexes: string | undefined;
-  readonly uncounted: Uncounted;
-  readonly startTime: Moment | undefined;
-  readonly completionTime: Moment | undefined;
+  readonly uncounted: UncountedPods;
+  readonly startTime: Timestamp | undefined;
+  readonly completionTime: Timestamp | undefined;
   readonly conditions: readonly JsonObject[];
 }
 
-export function momentOf(at: Instant): Moment {
+export function timestampOf(at: Instant): Timestamp {
   return { at, text: formatInstant(at) };
 }
 
-function readTimeField(status: FieldReader, key: string): Moment | undefined {
-  const field = readMoment(status, key);
+function readTimeField(status: FieldReader, key: string): Timestamp | undefined {
+  const field = readTimestamp(status, key);
   const at = timeOf(field);
   return field.state === 'read' && at !== undefined ? { at, text: field.text } : undefined;
 }
@@ -62,8 +62,8 @@ function readCondition(condition: FieldReader): JsonObject {
  */
 export function readJobStatus(job: KubeObject, problems: Finding[]): JobStatus {
   const whole: FieldReader = { value: { status: job.status ?? null }, path: '', problems };
-  const status: FieldReader = { ...readPart(whole, 'status'), path: 'status' };
-  const uncounted = readPart(status, 'uncountedTerminatedPods');
+  const status: FieldReader = { ...readNestedObject(whole, 'status'), path: 'status' };
+  const uncounted = readNestedObject(status, 'uncountedTerminatedPods');
   return {
     active: readNumber(status, 'active') ?? 0,
     ready: readNumber(status, 'ready') ?? 0,
@@ -78,7 +78,7 @@ export function readJobStatus(job: KubeObject, problems: Finding[]): JobStatus {
     },
     startTime: readTimeField(status, 'startTime'),
     completionTime: readTimeField(status, 'completionTime'),
-    conditions: readParts(status, 'conditions').map(readCondition),
+    conditions: readObjectList(status, 'conditions').map(readCondition),
   };
 }
 
@@ -112,7 +112,7 @@ export function statusJson(status: JobStatus): JsonObject {
 }
 
 /** Subtracts pods that could not be created, for example because of a quota, from `status.active`. */
-export function withoutCreated(status: JsonObject, missing: number): JsonObject {
+export function withoutUncreatedPods(status: JsonObject, missing: number): JsonObject {
   const { active, ...others } = status;
   const left = (typeof active === 'number' ? active : 0) - missing;
   return left > 0 ? { ...others, active: left } : others;

@@ -1,13 +1,13 @@
 import { readPath } from '#api/forecast/paths.ts';
 import {
+  type BackupCaveat,
   type BackupRules,
   DATABASE,
-  type Declared,
   isUncertain,
   keyIn,
+  type ManifestLookup,
   type Requirements,
-  type Reservation,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
@@ -27,7 +27,7 @@ function objectStoreOf(cluster: KubeObject): string | undefined {
 }
 
 /** Checks that the Cluster configures the schedule's backup method. Otherwise the operator fails the Backup. */
-function methodCaveat(schedule: KubeObject, cluster: KubeObject): Reservation {
+function methodCaveat(schedule: KubeObject, cluster: KubeObject): BackupCaveat {
   if (cluster.metadata.annotations?.['cnpg.io/hibernation'] === 'on')
     return { obstacle: 'the Cluster is hibernated' };
   const method = String(readPath(schedule, 'spec.method') ?? 'barmanObjectStore');
@@ -44,7 +44,7 @@ function methodCaveat(schedule: KubeObject, cluster: KubeObject): Reservation {
     : {};
 }
 
-function requirements(schedule: KubeObject, { ofKind, program }: Declared): Requirements {
+function requirements(schedule: KubeObject, { ofKind, program }: ManifestLookup): Requirements {
   const named = (kind: string, name: unknown): readonly KubeObject[] =>
     ofKind(kind).filter(
       ({ metadata }) => metadata.namespace === schedule.metadata.namespace && metadata.name === name,
@@ -52,10 +52,14 @@ function requirements(schedule: KubeObject, { ofKind, program }: Declared): Requ
   const [cluster] = named(DATABASE.kind, readPath(schedule, 'spec.cluster.name'));
   if (cluster === undefined) return {};
   const store = readPath(schedule, 'spec.method') === 'plugin' && objectStoreOf(cluster);
-  if (!store) return { settings: { parts: [toPart(cluster, readPath(cluster, 'spec.backup') ?? null)] } };
+  if (!store)
+    return { settings: { parts: [toDependency(cluster, readPath(cluster, 'spec.backup') ?? null)] } };
   return {
     plugin: { what: `the plugin ${BARMAN}`, parts: program('plugin-barman-cloud') },
-    store: { what: `its ObjectStore ${store}`, parts: named('ObjectStore', store).map((one) => toPart(one)) },
+    store: {
+      what: `its ObjectStore ${store}`,
+      parts: named('ObjectStore', store).map((one) => toDependency(one)),
+    },
   };
 }
 

@@ -1,5 +1,5 @@
 import { fieldsAt, readPath } from '#api/forecast/paths.ts';
-import type { Declared, Inventory, Requirements } from '#core/kind/backup-rules.ts';
+import type { Inventory, ManifestLookup, Requirements } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -17,9 +17,9 @@ export function valuesAt(object: KubeObject, path: string): readonly Json[] {
 }
 
 /** Returns a dependency on the Secret that the schedule names at the first of these paths that is set. */
-export function secretAt(
+export function secretRequirement(
   schedule: KubeObject,
-  { secrets }: Declared,
+  { secrets }: ManifestLookup,
   paths: readonly string[],
 ): Requirements {
   const name = paths.map((path) => readPath(schedule, path)).find(Boolean);
@@ -69,7 +69,7 @@ export function findOperator(
 }
 
 /** Go's `strconv.ParseBool`, with an error as false. */
-export function isTrue(text: string): boolean {
+export function parseGoBool(text: string): boolean {
   return /^(?:1|t|T|true|True|TRUE)$/.test(text);
 }
 

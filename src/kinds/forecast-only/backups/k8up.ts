@@ -2,25 +2,25 @@ import { readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { POD } from '#api/resources.ts';
 import {
+  type BackupCaveat,
   type BackupRules,
   CLAIM,
   type Inventory,
   isUncertain,
-  type Reservation,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { findOperator, isTrue, secretAt, valuesAt } from './cluster-facts.ts';
+import { findOperator, parseGoBool, secretRequirement, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';
 const BACKENDS = ['spec.backup.backend', 'spec.backend'];
 const SKIP_SETTING = 'BACKUP_SKIP_WITHOUT_ANNOTATION';
 
 /** Checks whether the operator backs up claims without the annotation, which depends on its environment. */
-function withoutAnnotation(inventory: Inventory): Reservation {
+function withoutAnnotation(inventory: Inventory): BackupCaveat {
   const container = findOperator(inventory, 'k8up', 'operator')?.container;
   const entry = [memberAt(container, 'env')].flat().find((one) => textMember(one, 'name') === SKIP_SETTING);
   const value = entry ? textMember(entry, 'value') : memberAt(container, 'envFrom') ? undefined : 'false';
@@ -28,14 +28,16 @@ function withoutAnnotation(inventory: Inventory): Reservation {
     return {
       doubt: `the operator's ${SKIP_SETTING} is not known; annotate the claim with ${ANNOTATION}: "true"`,
     };
-  return isTrue(value) ? { obstacle: `the operator skips claims without the annotation ${ANNOTATION}` } : {};
+  return parseGoBool(value)
+    ? { obstacle: `the operator skips claims without the annotation ${ANNOTATION}` }
+    : {};
 }
 
-function claimCaveat(claim: KubeObject, fallback: Reservation): Reservation {
+function claimCaveat(claim: KubeObject, fallback: BackupCaveat): BackupCaveat {
   const annotation = claim.metadata.annotations?.[ANNOTATION];
   if (isUncertain(annotation)) return { doubt: `${ANNOTATION} has an unknown variable` };
   if (annotation !== undefined)
-    return isTrue(annotation) ? {} : { obstacle: `the annotation ${ANNOTATION} excludes the claim` };
+    return parseGoBool(annotation) ? {} : { obstacle: `the annotation ${ANNOTATION} excludes the claim` };
   const modes = valuesAt(claim, 'spec.accessModes');
   if (modes.length === 0 || isUncertain(modes))
     return { doubt: 'the access modes of the claim are not known' };
@@ -49,14 +51,14 @@ export const K8UP_RULES: BackupRules = {
   needs: {
     kinds: [],
     of: (schedule, declared) => ({
-      ...secretAt(
+      ...secretRequirement(
         schedule,
         declared,
         BACKENDS.map((path) => `${path}.repoPasswordSecretRef.name`),
       ),
       backend: {
         what: 'its backend',
-        parts: BACKENDS.some((path) => readPath(schedule, path)) ? [toPart(schedule)] : [],
+        parts: BACKENDS.some((path) => readPath(schedule, path)) ? [toDependency(schedule)] : [],
       },
     }),
   },

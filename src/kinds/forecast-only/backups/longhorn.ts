@@ -3,17 +3,17 @@ import {
   type BackupRules,
   type BackupSource,
   CLAIM,
-  type Declared,
   type Inventory,
   isUncertain,
+  type ManifestLookup,
   type Requirements,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { isSelected, VOLUME } from '#kinds/forecast-only/longhorn.ts';
+import { isVolumeInJob, VOLUME } from '#kinds/forecast-only/longhorn.ts';
 import { classText, PERSISTENT_VOLUME, STORAGE_CLASS, type Storage, storageOf } from './cluster-facts.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -72,7 +72,7 @@ function predict(job: KubeObject, claim: KubeObject, inventory: Inventory): Sele
   const labels = own ?? classLabels(storageClass);
   if (labels === undefined || isUncertain([Object.keys(labels), readPath(job, 'spec.groups') ?? null]))
     return { doubt: 'the groups of the job or of the volume are not known' };
-  return judgePrediction(isSelected(withDefaultGroup(labels), job), own !== undefined, storage);
+  return judgePrediction(isVolumeInJob(withDefaultGroup(labels), job), own !== undefined, storage);
 }
 
 function select(job: KubeObject, claim: KubeObject, inventory: Inventory): Selection {
@@ -80,13 +80,13 @@ function select(job: KubeObject, claim: KubeObject, inventory: Inventory): Selec
   const name = (handle && readPath(handle, 'spec.csi.volumeHandle')) ?? textMember(claim.spec, 'volumeName');
   const volume = inventory.find(VOLUME, job.metadata.namespace ?? '', String(name ?? ''));
   if (volume === undefined) return inventory.isLive ? undefined : predict(job, claim, inventory);
-  if (!isSelected(withDefaultGroup(claimLabels(claim) ?? volume.metadata.labels ?? {}), job))
+  if (!isVolumeInJob(withDefaultGroup(claimLabels(claim) ?? volume.metadata.labels ?? {}), job))
     return undefined;
   if (readPath(volume, 'status.robustness') === 'faulted') return { obstacle: 'the volume is faulted' };
   return { lastSuccess: timeAt(volume, 'status.lastBackupAt') ?? null };
 }
 
-function requirements(job: KubeObject, { ofKind, withValue }: Declared): Requirements {
+function requirements(job: KubeObject, { ofKind, withValue }: ManifestLookup): Requirements {
   if (!BACKUP_TASK.test(String(readPath(job, 'spec.task')))) return {};
   const dataOf = (one: KubeObject): Readonly<Record<string, string>> =>
     textMembers(readPath(one, 'data')) ?? {};
@@ -96,7 +96,7 @@ function requirements(job: KubeObject, { ofKind, withValue }: Declared): Require
     ...ofKind('ConfigMap').filter((one) => Object.values(dataOf(one)).some((text) => TARGET_LINE.test(text))),
   ];
   const parts = [
-    ...objects.map((one) => toPart(one, [one.spec ?? null, dataOf(one)])),
+    ...objects.map((one) => toDependency(one, [one.spec ?? null, dataOf(one)])),
     ...withValue(/\.backupTarget$/),
   ];
   return { target: { what: 'its backup target', parts } };

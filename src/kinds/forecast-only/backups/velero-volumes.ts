@@ -1,5 +1,5 @@
 import { readPath } from '#api/forecast/paths.ts';
-import type { Inventory, Reservation } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat, Inventory } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { classText, type Storage, storageOf } from './cluster-facts.ts';
@@ -45,7 +45,7 @@ function copiesFiles({ schedule, mounts, isPodHidden, serverArgs }: Context): bo
   return byDefault ? notOptedOut : optedIn;
 }
 
-function fileBackupCaveat(claim: KubeObject, { className, volume, driver }: Storage): Reservation {
+function fileBackupCaveat(claim: KubeObject, { className, volume, driver }: Storage): BackupCaveat {
   if (readPath(claim, 'spec.volumeMode') === 'Block')
     return { obstacle: 'file system backup skips block volumes' };
   const limit = 'file system backup skips hostPath volumes';
@@ -72,7 +72,7 @@ function hasSnapshotClass(driver: string | undefined, { list }: Inventory): bool
 }
 
 /** Decides whether Velero saves the data of an included claim, as files or else as a snapshot. */
-export function volumeReservation(claim: KubeObject, context: Context): Reservation {
+export function veleroVolumeCaveat(claim: KubeObject, context: Context): BackupCaveat {
   const { schedule, inventory, hasVolumes, serverArgs } = context;
   if (readPath(schedule, 'spec.template.resourcePolicy'))
     return { doubt: 'its volume policies are not evaluated' };
@@ -89,7 +89,7 @@ export function volumeReservation(claim: KubeObject, context: Context): Reservat
           doubt:
             'it takes no snapshots, and file system backup depends on a pod or server setting that is not known',
         };
-  const unless = (missing: string): Reservation => ({
+  const unless = (missing: string): BackupCaveat => ({
     doubt: `${missing} was found; a provider plugin may save the volume`,
   });
   if (!serverArgs?.some((arg) => arg.includes('EnableCSI')))

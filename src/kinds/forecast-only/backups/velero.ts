@@ -2,20 +2,20 @@ import { readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { POD } from '#api/resources.ts';
 import {
+  type BackupCaveat,
   type BackupRules,
   CLAIM,
-  type Declared,
   type Inventory,
   isUncertain,
+  type ManifestLookup,
   type Requirements,
-  type Reservation,
-  toPart,
+  toDependency,
 } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { findOperator, PERSISTENT_VOLUME, STORAGE_CLASS, valuesAt } from './cluster-facts.ts';
-import { SNAPSHOT_CLASS, volumeReservation } from './velero-volumes.ts';
+import { SNAPSHOT_CLASS, veleroVolumeCaveat } from './velero-volumes.ts';
 
 const NAMESPACE = resourceType('', 'v1', 'Namespace', 'namespaces', { namespaced: false });
 const LOCATION = 'BackupStorageLocation';
@@ -60,7 +60,7 @@ function isExcluded(object: KubeObject | undefined): boolean {
 function selectionOf(
   schedule: KubeObject,
   inventory: Inventory,
-): (claim: KubeObject) => Reservation | undefined {
+): (claim: KubeObject) => BackupCaveat | undefined {
   const setting = (name: string) => readPath(schedule, `spec.template.${name}`);
   const includes = (names: readonly string[]): boolean =>
     passes(schedule, 'Resources', names) && passes(schedule, 'NamespaceScopedResources', names);
@@ -98,7 +98,7 @@ function selectionOf(
     if (mounts.length === 0 && !matches(claim))
       return isPodHidden ? { doubt: 'the labels of the pod that mounts the claim are not known' } : undefined;
     if (misplaced) return misplaced;
-    return volumeReservation(claim, {
+    return veleroVolumeCaveat(claim, {
       schedule,
       inventory,
       mounts,
@@ -109,12 +109,12 @@ function selectionOf(
   };
 }
 
-function requirements(schedule: KubeObject, { ofKind, program, withValue }: Declared): Requirements {
+function requirements(schedule: KubeObject, { ofKind, program, withValue }: ManifestLookup): Requirements {
   const setting = (name: string) => readPath(schedule, `spec.template.${name}`);
   const name = setting('storageLocation');
   const locations = ofKind(LOCATION)
     .filter((one) => (!name || one.metadata.name === name) && readPath(one, 'spec.accessMode') !== 'ReadOnly')
-    .map((one) => toPart(one));
+    .map((one) => toDependency(one));
   const usesAgent =
     setting('snapshotMoveData') ||
     setting('defaultVolumesToFsBackup') ||

@@ -1,13 +1,13 @@
 import { readPath } from '#api/forecast/paths.ts';
-import { type BackupRules, CLAIM, keyIn, type Reservation } from '#core/kind/backup-rules.ts';
+import { type BackupCaveat, type BackupRules, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { secretAt } from './cluster-facts.ts';
+import { secretRequirement } from './cluster-facts.ts';
 
 /** A widely used fork adds the mover `kopia`. */
 const VERSIONED_MOVERS = ['restic', 'kopia'];
 const MIRRORS = ['rsync', 'rsyncTLS', 'rclone', 'syncthing'];
 
-function moverCaveat(source: KubeObject): Reservation {
+function moverCaveat(source: KubeObject): BackupCaveat {
   const movers = [...VERSIONED_MOVERS, ...MIRRORS, 'external'].filter((name) =>
     readPath(source, `spec.${name}`),
   );
@@ -26,7 +26,7 @@ export const VOLSYNC_RULES: BackupRules = {
   needs: {
     kinds: [],
     of: (source, declared) =>
-      secretAt(
+      secretRequirement(
         source,
         declared,
         VERSIONED_MOVERS.map((mover) => `spec.${mover}.repository`),

@@ -4,7 +4,7 @@ import {
   type CustomResource,
   celRule,
   customResource,
-  type Note,
+  type FieldNote,
   type Notes,
 } from '#api/custom-resource.ts';
 import {
@@ -26,7 +26,7 @@ import {
 
 const BUCKETS = ['keepLatest', 'keepHourly', 'keepDaily', 'keepWeekly', 'keepMonthly', 'keepAnnual'] as const;
 
-function bucket(what: string): Note {
+function bucket(what: string): FieldNote {
   return { description: `Number of ${what} Snapshots to keep.`, more: INT64 };
 }
 

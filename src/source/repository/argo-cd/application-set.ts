@@ -6,15 +6,15 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { helmTemplate, readInputFile } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
-import type { Delivered, Followed, Output, Scope } from '#source/repository/delivery.ts';
+import { parseAs } from '#source/repository/declare.ts';
 import { parseValue } from '#source/repository/documents.ts';
-import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
-import { at, listAt, mapAt, merged, pick, textAt } from '#source/repository/fields.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
+import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { gitSource } from '#source/repository/git-source.ts';
 import { HELM } from '#source/repository/remote.ts';
+import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
 import { digest } from '#source/repository/workspace.ts';
-import { greedyGlob } from './application.ts';
+import { argoGlobMatcher } from './application.ts';
 import { ApplicationSet, GeneratorOptions, GitGenerator, type PathRule, Selector } from './objects.ts';
 
 const MAX_APPLICATIONS = 10_000;
@@ -94,7 +94,7 @@ async function fill(
   });
   if (!JSON.stringify(simple).includes('{{')) return simple;
   const values = JSON.stringify({ jobs });
-  const output = await recover(
+  const output = await catchUnresolvable(
     () =>
       workspace.cachedRun(HELM, `template ${digest(values)}`, () =>
         helmTemplate(TEMPLATE_CHART, { name: 'template', namespace: '', values: [values] }, workspace),
@@ -139,7 +139,7 @@ function pathParameters(
 function selectPaths(
   paths: readonly string[],
   rules: readonly PathRule[],
-  compile: typeof greedyGlob,
+  compile: typeof argoGlobMatcher,
 ): readonly string[] {
   const matchers = rules.map((rule) => ({
     matches: compile(joinPaths('.', rule.path)),
@@ -152,7 +152,7 @@ function selectPaths(
 }
 
 async function gitParameters(options: JsonObject, context: Context): Promise<readonly JsonObject[]> {
-  const git = read(GitGenerator, options, 'git');
+  const git = parseAs(GitGenerator, options, 'git');
   const scope = await gitSource(git.repoURL, git.revision, context);
   const { checkout } = scope;
   const prefix = git.pathParamPrefix;
@@ -160,14 +160,14 @@ async function gitParameters(options: JsonObject, context: Context): Promise<rea
   const directories = selectPaths(visible, git.directories, (glob) =>
     picomatch(glob, { noglobstar: true, nobrace: true }),
   );
-  const fromFiles = selectPaths(checkout.files, git.files, greedyGlob).flatMap((file) => {
+  const fromFiles = selectPaths(checkout.files, git.files, argoGlobMatcher).flatMap((file) => {
     const value = parseValue(readInputFile('.', file, scope), file);
     const path = pathParameters(posix.dirname(file), posix.basename(file), prefix, context);
     return (Array.isArray(value) ? value : [value]).map((one) => ({ ...mapAt(one), ...path }));
   });
   const sets = [...directories.map((path) => pathParameters(path, undefined, prefix, context)), ...fromFiles];
   const values = await fill(pick(options, 'values'), sets, { ...context, isStrict: false });
-  return sets.map((set, index) => merged(set, values[index] ?? {}));
+  return sets.map((set, index) => deepMerge(set, values[index] ?? {}));
 }
 
 async function matrixParameters(
@@ -179,18 +179,18 @@ async function matrixParameters(
   // `values` may refer to the second generator's own parameters, so it is filled in later.
   const values = at(second, 'git', 'values');
   const inners = await fill(
-    values ? merged(second, { git: { values: null } }) : second,
+    values ? deepMerge(second, { git: { values: null } }) : second,
     outer,
     // The second generator's own parameters do not exist yet.
     { ...context, isStrict: false },
   );
   for (const [index, inner] of inners.entries()) {
-    for (const set of await generate(inner, context)) sets.push(merged(set, outer[index] ?? {}));
+    for (const set of await generate(inner, context)) sets.push(deepMerge(set, outer[index] ?? {}));
     if (sets.length > MAX_APPLICATIONS)
       throw buildFailed(`the matrix has more than ${MAX_APPLICATIONS} combinations`);
   }
   const filled = await fill(values ? { values } : {}, sets, context);
-  return sets.map((set, index) => merged(set, filled[index] ?? {}));
+  return sets.map((set, index) => deepMerge(set, filled[index] ?? {}));
 }
 
 async function mergeParameters(
@@ -201,7 +201,7 @@ async function mergeParameters(
   const [base = [], ...overrides] = await Promise.all(generators.map((one) => generate(one, context)));
   const keyOf = (set: JsonObject): string => JSON.stringify(mergeKeys.map((key) => flattened(set)[key]));
   const byKey = Map.groupBy(overrides.flat(), keyOf);
-  return base.map((set) => (byKey.get(keyOf(set)) ?? []).reduce(merged, set));
+  return base.map((set) => (byKey.get(keyOf(set)) ?? []).reduce(deepMerge, set));
 }
 
 function typeOf(generator: JsonObject): string {
@@ -211,7 +211,7 @@ function typeOf(generator: JsonObject): string {
 async function unfiltered(generator: JsonObject, context: Context): Promise<readonly JsonObject[]> {
   const type = typeOf(generator);
   if (type === 'git') return gitParameters(mapAt(generator, type), context);
-  const { generators, mergeKeys, elements, elementsYaml } = read(GeneratorOptions, generator[type], type);
+  const { generators, mergeKeys, elements, elementsYaml } = parseAs(GeneratorOptions, generator[type], type);
   if (type === 'matrix') return matrixParameters(generators, context);
   if (type === 'merge') return mergeParameters(generators, mergeKeys, context);
   if (type !== 'list')
@@ -220,7 +220,7 @@ async function unfiltered(generator: JsonObject, context: Context): Promise<read
 }
 
 async function generate(generator: JsonObject, context: Context): Promise<readonly JsonObject[]> {
-  const { matchLabels, matchExpressions } = read(Selector, generator['selector'], 'selector');
+  const { matchLabels, matchExpressions } = parseAs(Selector, generator['selector'], 'selector');
   const rules = [
     ...Object.entries(matchLabels).map(([key, value]) => ({ key, operator: 'In', values: [String(value)] })),
     ...matchExpressions,
@@ -237,9 +237,9 @@ async function generate(generator: JsonObject, context: Context): Promise<readon
 async function render(
   generator: JsonObject,
   spec: ApplicationSet,
-  { key }: Delivered,
+  { key }: RenderedObject,
   scope: Scope,
-): Promise<Output> {
+): Promise<RenderOutput> {
   scope.content['spec'] = { generator, template: spec.template, templatePatch: spec.templatePatch };
   const context = {
     ...scope,
@@ -253,11 +253,11 @@ async function render(
     ),
   );
   const template = {
-    application: merged(spec.template, override),
+    application: deepMerge(spec.template, override),
     patch: spec.templatePatch,
   };
   const documents = (await fill(template, await generate(generator, context), context)).map((one) => {
-    const patched = merged(
+    const patched = deepMerge(
       mapAt(one, 'application'),
       mapAt(parseValue(textAt(one, 'patch'), 'templatePatch')),
     );
@@ -269,7 +269,7 @@ async function render(
   return { documents, gaps: [], namespace: key.namespace };
 }
 
-export function applicationSet(object: Delivered): Followed {
-  const spec = read(ApplicationSet, object.value['spec'], 'spec');
+export function planApplicationSetRender(object: RenderedObject): RenderPlan {
+  const spec = parseAs(ApplicationSet, object.value['spec'], 'spec');
   return { renders: spec.generators.map((generator) => (scope) => render(generator, spec, object, scope)) };
 }

@@ -9,26 +9,26 @@ import {
   renderChart,
 } from '#source/repository/builders/helm.ts';
 import {
-  edited,
-  kustomizationIn,
+  applyKustomizationEdits,
+  findKustomizationFile,
   readKustomizationFile,
 } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { ancestors, filesBelow, joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
-import type { Delivered, Followed, Output, Scope } from '#source/repository/delivery.ts';
+import { parseAs } from '#source/repository/declare.ts';
 import {
+  findSyntaxError,
   fingerprints,
-  type Gap,
   parseMap,
-  type Rendering,
-  syntaxError,
-  wantedDocuments,
+  type RenderGap,
+  type RenderResult,
+  relevantDocuments,
 } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { mapAt, merged, pick, textAt } from '#source/repository/fields.ts';
-import { gitSource, placedIn } from '#source/repository/git-source.ts';
+import { deepMerge, mapAt, pick, textAt } from '#source/repository/fields.ts';
+import { dropExternalFilePaths, gitSource } from '#source/repository/git-source.ts';
 import { isRemote, normalizeUrl } from '#source/repository/remote.ts';
+import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
 import { Application, ApplicationSource } from './objects.ts';
 
 const SKIP_FILE = '+argocd:skip-file-rendering';
@@ -41,14 +41,14 @@ interface App extends Pick<Application, 'destination'> {
 }
 
 /** Argo CD's `include`, `exclude` and Git file patterns let `*` match slashes. */
-export function greedyGlob(pattern: string): (path: string) => boolean {
+export function argoGlobMatcher(pattern: string): (path: string) => boolean {
   return pattern === '' ? () => false : picomatch(pattern, { bash: true, dot: true });
 }
 
 /** Matches Argo CD's `include` and `exclude`: `**` equals `*`, `{a}` equals `a`, and a leading `./` never matches. */
 function directoryGlob(pattern: string): (path: string) => boolean {
   const plain = pattern.replace(/\*+/g, '*').replace(/\{([^,{}]*)\}/g, '$1');
-  return greedyGlob(plain.startsWith('./') ? '' : plain);
+  return argoGlobMatcher(plain.startsWith('./') ? '' : plain);
 }
 
 /** Reads the files that match an entry of `valueFiles` or `fileParameters`. */
@@ -83,7 +83,7 @@ async function renderHelm(
   { helm, path }: ApplicationSource,
   app: App,
   scope: Scope,
-): Promise<Rendering> {
+): Promise<RenderResult> {
   const { namespace } = app.destination;
   const environment: JsonObject = { APP_NAME: app.name, APP_NAMESPACE: namespace, APP_SOURCE_PATH: path };
   const expand = (text: string): string =>
@@ -125,7 +125,7 @@ function imageOverride(text: string): JsonObject {
   return pick({ name: old ?? newName, newName, newTag, digest }, 'name', 'newName', 'newTag', 'digest');
 }
 
-function renderKustomize(directory: string, source: ApplicationSource, scope: Scope): Promise<Rendering> {
+function renderKustomize(directory: string, source: ApplicationSource, scope: Scope): Promise<RenderResult> {
   const { images, components, ignoreMissingComponents, ...others } = source.kustomize;
   const edits = {
     ...others,
@@ -134,20 +134,20 @@ function renderKustomize(directory: string, source: ApplicationSource, scope: Sc
       (path) => !ignoreMissingComponents || scope.checkout.has(joinPaths(directory, path)),
     ),
   };
-  return kustomize(directory, edited(readKustomizationFile(directory, scope), edits), scope);
+  return kustomize(directory, applyKustomizationEdits(readKustomizationFile(directory, scope), edits), scope);
 }
 
-export function readPlainFiles(files: readonly string[], scope: Scope): Rendering {
+export function readPlainFiles(files: readonly string[], scope: Scope): RenderResult {
   const documents = files.flatMap((file) => {
     const text = readInputFile('.', file, scope).replace(/^\uFEFF/, '');
-    return text.includes(SKIP_FILE) ? [] : wantedDocuments(text, scope.workspace, () => ({ file }));
+    return text.includes(SKIP_FILE) ? [] : relevantDocuments(text, scope.workspace, () => ({ file }));
   });
   return { documents, gaps: [] };
 }
 
-function renderDirectory(directory: string, source: JsonObject, scope: Scope): Rendering {
+function renderDirectory(directory: string, source: JsonObject, scope: Scope): RenderResult {
   const { checkout, workspace } = scope;
-  const { include, exclude, recurse } = read(ApplicationSource, source).directory;
+  const { include, exclude, recurse } = parseAs(ApplicationSource, source).directory;
   const [isIncluded, isExcluded] = [directoryGlob(include || '*'), directoryGlob(exclude)];
   const all = recurse ? filesBelow(checkout, directory) : checkout.children(directory);
   const files = all.filter((file) => {
@@ -157,7 +157,7 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
   const gaps = files
     .filter((file) => file.endsWith('.jsonnet'))
     .map(
-      (file): Gap => ({
+      (file): RenderGap => ({
         id: file,
         file,
         reason: 'not-rendered',
@@ -179,15 +179,15 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
       ['apiVersion:', 'kind:', 'metadata:'].every((word) => checkout.text(file).includes(word)),
     )
     .filter((file) => !checkout.text(file).includes(SKIP_FILE))
-    .flatMap((file) => syntaxError(file, checkout, workspace) ?? []);
+    .flatMap((file) => findSyntaxError(file, checkout, workspace) ?? []);
   for (const { file } of malformed) scope.inputs.add(file);
   const readable = manifests.filter((file) => !malformed.some((gap) => gap.file === file));
   return { ...readPlainFiles(readable, scope), gaps: [...gaps, ...malformed] };
 }
 
-function renderPath(given: JsonObject, app: App, scope: Scope): Rendering | Promise<Rendering> {
+function renderPath(given: JsonObject, app: App, scope: Scope): RenderResult | Promise<RenderResult> {
   const { checkout, workspace } = scope;
-  const path = joinPaths('.', read(ApplicationSource, given).path);
+  const path = joinPaths('.', parseAs(ApplicationSource, given).path);
   // A missing path is not a build error: Argo CD leaves the application unchanged, and retired environments often have
   // one.
   if (!checkout.has(path) && !path.startsWith('..') && !ancestors(path).some(checkout.isLink))
@@ -198,15 +198,15 @@ function renderPath(given: JsonObject, app: App, scope: Scope): Rendering | Prom
     .map((name) => joinPaths(directory, name))
     .filter(checkout.has)
     .map((file) => parseMap(readInputFile('.', file, scope), file, workspace))
-    .reduce(merged, given);
-  const source = read(ApplicationSource, overridden, 'source');
+    .reduce(deepMerge, given);
+  const source = parseAs(ApplicationSource, overridden, 'source');
   if (source.plugin !== undefined) throw new Unresolvable('plugin', 'config management plugins are not run');
   // Argo CD drops options that are all empty. Without options, a kustomization wins over a chart.
   const tool =
     ['helm', 'kustomize', 'directory'].find((name) =>
       leavesOf(mapAt(overridden, name)).some(({ value }) => value),
     ) ??
-    (kustomizationIn(directory, checkout)
+    (findKustomizationFile(directory, checkout)
       ? 'kustomize'
       : checkout.has(joinPaths(directory, 'Chart.yaml')) && 'helm');
   if (tool === 'helm') return renderHelm(directory, source, app, scope);
@@ -214,7 +214,7 @@ function renderPath(given: JsonObject, app: App, scope: Scope): Rendering | Prom
   return renderDirectory(directory, overridden, scope);
 }
 
-async function render(given: JsonObject, source: ApplicationSource, app: App): Promise<Output> {
+async function render(given: JsonObject, source: ApplicationSource, app: App): Promise<RenderOutput> {
   const { destination, home } = app;
   home.content['spec'] = { source: given, destination: pick(destination, 'name', 'server', 'namespace') };
   // An OCI source names its chart at the end of the URL.
@@ -231,16 +231,16 @@ async function render(given: JsonObject, source: ApplicationSource, app: App): P
     : renderHelm(chart, source, app, scope));
   const cluster = destination.name || normalizeUrl(destination.server);
   return {
-    ...placedIn(scope, rendering),
+    ...dropExternalFilePaths(scope, rendering),
     namespace: destination.namespace,
     cluster: /^(?:in-cluster$|kubernetes\.default\b)/.test(cluster) ? '' : cluster,
   };
 }
 
-export function application({ key: { name }, value }: Delivered): Followed {
-  const { destination, ...spec } = read(Application, value['spec'], 'spec');
+export function planApplicationRender({ key: { name }, value }: RenderedObject): RenderPlan {
+  const { destination, ...spec } = parseAs(Application, value['spec'], 'spec');
   const all = (spec.sources.length > 0 ? spec.sources : [spec.source ?? spec.sourceHydrator.drySource]).map(
-    (given) => ({ given, source: read(ApplicationSource, given, 'source') }),
+    (given) => ({ given, source: parseAs(ApplicationSource, given, 'source') }),
   );
   const sources = all.map(({ source }) => source);
   return {

@@ -1,9 +1,9 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
-import type { Document } from '#source/repository/documents.ts';
+import type { RenderedDocument } from '#source/repository/documents.ts';
 import { at, mapAt, omit, textAt } from '#source/repository/fields.ts';
 
 /** The Argo project's chart that turns its values into Applications and ApplicationSets. */
-export const ARGOCD_APPS = 'argocd-apps';
+export const ARGOCD_APPS_CHART = 'argocd-apps';
 
 const KIND_BY_KEY = { applications: 'Application', applicationsets: 'ApplicationSet' };
 
@@ -21,7 +21,7 @@ function isComplete(item: JsonObject): boolean {
 }
 
 /** Reads the objects from the chart's values, so that they can be followed without the chart. */
-export function declaredApplications(values: Json | undefined, file: string): readonly Document[] {
+export function declaredApplications(values: Json | undefined, file: string): readonly RenderedDocument[] {
   return Object.entries(KIND_BY_KEY).flatMap(([key, kind]) =>
     namedItems(at(values, key))
       .filter(([, item]) => isComplete(item))

@@ -3,7 +3,7 @@
  * See https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/.
  */
 import type * as z from 'zod/mini';
-import { data, fields, flag, ifSet, list, text, texts } from '#source/repository/declare.ts';
+import { fields, flag, ifSet, list, mapField, text, texts } from '#source/repository/declare.ts';
 
 const capabilities = { apiVersions: texts, kubeVersion: text };
 /** The `helmCharts` of a kustomization have these fields too. */
@@ -22,7 +22,7 @@ export const ApplicationSource = fields({
     valueFiles: texts,
     ignoreMissingValueFiles: flag,
     values: text,
-    valuesObject: ifSet(data),
+    valuesObject: ifSet(mapField),
     parameters: list(fields({ name: text, value: text, forceString: flag })),
     fileParameters: list(fields({ name: text, path: text })),
   }),
@@ -30,23 +30,23 @@ export const ApplicationSource = fields({
     namespace: text,
     namePrefix: text,
     nameSuffix: text,
-    patches: list(data),
-    commonLabels: data,
-    commonAnnotations: data,
+    patches: list(mapField),
+    commonLabels: mapField,
+    commonAnnotations: mapField,
     images: texts,
     components: texts,
     ignoreMissingComponents: flag,
   }),
   directory: fields({ recurse: flag, include: text, exclude: text }),
-  plugin: ifSet(data),
+  plugin: ifSet(mapField),
 });
 export type ApplicationSource = z.output<typeof ApplicationSource>;
 
 /** Sources are left unparsed, because `.argocd-source.yaml` is merged into them first. */
 export const Application = fields({
-  source: ifSet(data),
-  sources: list(data),
-  sourceHydrator: fields({ drySource: data }),
+  source: ifSet(mapField),
+  sources: list(mapField),
+  sourceHydrator: fields({ drySource: mapField }),
   destination: fields({ name: text, server: text, namespace: text }),
   syncPolicy: fields({ automated: fields({ enabled: flag, prune: flag }) }),
 });
@@ -54,8 +54,8 @@ export type Application = z.output<typeof Application>;
 
 /** Generators are left unparsed, because a matrix generator fills in their templates first. */
 export const ApplicationSet = fields({
-  generators: list(data),
-  template: data,
+  generators: list(mapField),
+  template: mapField,
   templatePatch: text,
   goTemplate: flag,
   goTemplateOptions: texts,
@@ -76,15 +76,19 @@ export const GitGenerator = fields({
 
 /** The options of the list, matrix and merge generators. */
 export const GeneratorOptions = fields({
-  elements: list(data),
+  elements: list(mapField),
   elementsYaml: text,
-  generators: list(data),
+  generators: list(mapField),
   mergeKeys: texts,
 });
 
 export const Selector = fields({
-  matchLabels: data,
+  matchLabels: mapField,
   matchExpressions: list(fields({ key: text, operator: text, values: texts })),
 });
 
-export const Metadata = fields({ labels: data, annotations: data, finalizers: texts });
+export const Metadata = fields({
+  labels: mapField,
+  annotations: mapField,
+  finalizers: texts,
+});

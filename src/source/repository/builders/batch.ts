@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { documentTexts } from '#source/repository/documents.ts';
-import { recover } from '#source/repository/errors.ts';
+import { catchUnresolvable } from '#source/repository/errors.ts';
 import { listAt, textAt } from '#source/repository/fields.ts';
 import { digest, type Tool, type Workspace } from '#source/repository/workspace.ts';
 import type { Staged } from './stage.ts';
@@ -51,19 +51,19 @@ interface Batch {
   readonly outputs: Promise<readonly string[] | undefined>;
 }
 
-export function withDescendants(staged: Staged): readonly Staged[] {
-  return [staged, ...staged.children.flatMap(withDescendants)];
+export function flattenStagedTree(staged: Staged): readonly Staged[] {
+  return [staged, ...staged.children.flatMap(flattenStagedTree)];
 }
 
 function sizeOf(staged: Staged): number {
-  return withDescendants(staged)
+  return flattenStagedTree(staged)
     .flatMap(({ files }) => [...files.values()])
     .reduce((sum, { length }) => sum + length, 0);
 }
 
 function runAlone(staged: Staged, workspace: Workspace): Promise<string> {
   const write = (): readonly string[] =>
-    withDescendants(staged)
+    flattenStagedTree(staged)
       .map(({ name, files }) => workspace.write(name, files))
       .slice(0, 1);
   return workspace.run(KUSTOMIZE, write, { env: sizeOf(staged) > LARGE_BUILD ? LARGE_ENV : ENV });
@@ -99,7 +99,7 @@ async function runTogether(
 
 function toMember(staged: Staged): Member | undefined {
   if (sizeOf(staged) > MAX_CHARACTERS) return undefined;
-  const all = withDescendants(staged);
+  const all = flattenStagedTree(staged);
   const text = all.flatMap(({ files }) => [...files.values()]).join('\n');
   if (NOT_INDEPENDENT.test(text) || text.includes(ANNOTATION)) return undefined;
   const kustomizations = all.map(({ files }) => JSON.parse(String(files.get('kustomization.yaml'))));
@@ -131,7 +131,7 @@ export async function runKustomize(staged: Staged, workspace: Workspace): Promis
     members: [],
     outputs: setImmediate().then(() => {
       open.delete(batch);
-      return recover(
+      return catchUnresolvable(
         () => runTogether(batch.members, workspace),
         () => undefined,
       );

@@ -2,14 +2,19 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { comparableText } from '#source/comparable.ts';
-import { ARGOCD_APPS, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
+import { parseIfYaml } from '#source/comparable.ts';
+import { ARGOCD_APPS_CHART, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import { type Gap, parseMap, type Rendering, wantedDocuments } from '#source/repository/documents.ts';
-import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
-import { at, listAt, mapAt, merged, pick, textAt } from '#source/repository/fields.ts';
-import { chartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
-import { digest, type Files, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
+import {
+  parseMap,
+  type RenderGap,
+  type RenderResult,
+  relevantDocuments,
+} from '#source/repository/documents.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
+import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
+import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
+import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { apiVersionsOf } from './api-versions.ts';
 
 const MAX_CHART_FILES = 20_000;
@@ -38,7 +43,7 @@ export interface Reader {
 
 interface ChartCopy {
   readonly files: Map<string, string | Uint8Array>;
-  readonly gaps: Gap[];
+  readonly gaps: RenderGap[];
 }
 
 export function readInputFile(directory: string, reference: string, { checkout, inputs }: Reader): string {
@@ -92,12 +97,12 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
     else
       copy.files.set(
         `${target}.tgz`,
-        readFileSync(await chartArchive({ repository, name, version }, workspace)),
+        readFileSync(await fetchChartArchive({ repository, name, version }, workspace)),
       );
   };
   const dependencies: Json[] = [];
   for (const dependency of listAt(chart, 'dependencies')) {
-    const error = await recover<Unresolvable | undefined>(
+    const error = await catchUnresolvable<Unresolvable | undefined>(
       () => provide(dependency),
       (caught) => caught,
     );
@@ -113,7 +118,7 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
 
 /** Runs `helm template` on a chart archive or on the given files. It contacts no cluster and loads no plugin. */
 export function helmTemplate(
-  chart: string | Files,
+  chart: string | FileContents,
   release: Omit<Release, 'chart'>,
   workspace: Workspace,
 ): Promise<string> {
@@ -152,17 +157,21 @@ export function capabilityFlags(options: {
   ];
 }
 
-function chartId(chart: string | Files, workspace: Workspace): string {
+function chartId(chart: string | FileContents, workspace: Workspace): string {
   return typeof chart === 'string'
     ? workspace.once(`archive ${chart}`, () => digest(readFileSync(chart)))
     : digest(...[...chart].flat());
 }
 
 /** Adds the values that each missing dependency would get. */
-function withValues(gaps: readonly Gap[], release: Release, { checkout }: Reader): readonly Gap[] {
+function withValues(
+  gaps: readonly RenderGap[],
+  release: Release,
+  { checkout }: Reader,
+): readonly RenderGap[] {
   return gaps.map((gap) => {
     const defaults = checkout.text(joinPaths(posix.dirname(gap.file), 'values.yaml'));
-    const all = [defaults, ...release.values].map((text) => mapAt(comparableText(text))).reduce(merged, {});
+    const all = [defaults, ...release.values].map((text) => mapAt(parseIfYaml(text))).reduce(deepMerge, {});
     const conditions = textAt(gap.content, 'dependency', 'condition').split(/[.,]/);
     const isDirect = posix.dirname(gap.file) === release.chart;
     const values = isDirect ? pick(all, gap.id, 'global', 'tags', ...conditions) : all;
@@ -183,20 +192,20 @@ async function render<T>(
   reader: Reader,
   use: string,
   select: (stream: string) => T,
-): Promise<readonly [T, readonly Gap[]]> {
+): Promise<readonly [T, readonly RenderGap[]]> {
   const { chart } = release;
   const { workspace } = reader;
   const copy: ChartCopy = { files: new Map(), gaps: [] };
   if (typeof chart === 'string') await copyChart(chart, '.', copy, reader);
   if (release.withoutDefaults) copy.files.delete('values.yaml');
-  const source = typeof chart === 'string' ? copy.files : await chartArchive(chart, workspace);
+  const source = typeof chart === 'string' ? copy.files : await fetchChartArchive(chart, workspace);
   const cluster = {
     apiVersions: [...apiVersionsOf(reader.home ?? reader.checkout), ...(workspace.apiVersions ?? [])],
     kubeVersion: workspace.kubeVersion ?? '',
   };
   const flagged = { ...release, flags: [...capabilityFlags(cluster), ...(release.flags ?? [])] };
   const key = `helm ${use} ${digest(chartId(source, workspace), JSON.stringify(flagged))}`;
-  const output = await recover(
+  const output = await catchUnresolvable(
     () => workspace.cachedRun(HELM, key, async () => select(await helmTemplate(source, flagged, workspace))),
     (error) => {
       const [gap] = copy.gaps;
@@ -210,21 +219,21 @@ async function render<T>(
 export function renderChartText(
   release: Release,
   reader: Reader,
-): Promise<readonly [string, readonly Gap[]]> {
+): Promise<readonly [string, readonly RenderGap[]]> {
   return render(release, reader, 'text', (stream) => stream);
 }
 
-export async function renderChart(release: Release, reader: Reader): Promise<Rendering> {
+export async function renderChart(release: Release, reader: Reader): Promise<RenderResult> {
   const { chart } = release;
   const [documents, gaps] = await render(release, reader, 'documents', (stream) =>
-    wantedDocuments(stream, reader.workspace, (text) => {
+    relevantDocuments(stream, reader.workspace, (text) => {
       const [, path = '', part] = /^# Source: [^/]+\/((?:charts\/([^/]+))?.*)$/m.exec(text) ?? [];
       const file = typeof chart === 'string' && path !== '' ? joinPaths(chart, path) : '';
       return { file: reader.checkout.has(file) ? file : undefined, part };
     }),
   );
   const declared = gaps
-    .filter(({ content }) => textAt(content, 'dependency', 'name') === ARGOCD_APPS)
+    .filter(({ content }) => textAt(content, 'dependency', 'name') === ARGOCD_APPS_CHART)
     .filter(
       ({ content }) =>
         at(content, 'values', ...textAt(content, 'dependency', 'condition').split('.')) !== false,

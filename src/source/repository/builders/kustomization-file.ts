@@ -40,7 +40,7 @@ export function isKustomizationFile(path: string): boolean {
   return NAMES.includes(posix.basename(path));
 }
 
-export function kustomizationIn(directory: string, checkout: Checkout): string | undefined {
+export function findKustomizationFile(directory: string, checkout: Checkout): string | undefined {
   return NAMES.map((name) => joinPaths(directory, name)).find(checkout.has);
 }
 
@@ -55,7 +55,7 @@ export function readKustomizationFile(
   directory: string,
   { checkout, workspace }: Omit<Reader, 'inputs'>,
 ): JsonObject {
-  const file = kustomizationIn(directory, checkout);
+  const file = findKustomizationFile(directory, checkout);
   if (file === undefined) throw buildFailed(`${directory} has no kustomization file`);
   const value = withCanonicalKeys(parseMap(checkout.bytes(file).toString(), file, workspace));
   for (const field of ['resources', 'bases', 'components', 'patches'])
@@ -67,7 +67,7 @@ export function readKustomizationFile(
  * Edits a kustomization as Flux and Argo CD do: scalars are replaced, lists appended, and images replaced by name.
  * Empty edits change nothing.
  */
-export function edited(kustomization: JsonObject, edits: JsonObject): JsonObject {
+export function applyKustomizationEdits(kustomization: JsonObject, edits: JsonObject): JsonObject {
   const given = Object.entries(edits).filter(([, value]) =>
     leavesOf(value).some((leaf) => leaf.value !== ''),
   );

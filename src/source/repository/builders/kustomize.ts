@@ -1,17 +1,17 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { type Document, type Rendering, wantedDocuments } from '#source/repository/documents.ts';
-import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
+import { type RenderedDocument, type RenderResult, relevantDocuments } from '#source/repository/documents.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import type { Workspace } from '#source/repository/workspace.ts';
-import { KUSTOMIZE, runKustomize, withDescendants } from './batch.ts';
+import { flattenStagedTree, KUSTOMIZE, runKustomize } from './batch.ts';
 import type { Reader } from './helm.ts';
-import { kustomizationIn } from './kustomization-file.ts';
+import { findKustomizationFile } from './kustomization-file.ts';
 import { type Staged, stage, stagedOrigins } from './stage.ts';
 
 const ORIGIN = /^ {4}config\.kubernetes\.io\/origin: \|\n((?: {6}.*\n)+)/m;
 
-async function run(staged: Staged, workspace: Workspace): Promise<readonly Document[]> {
+async function run(staged: Staged, workspace: Workspace): Promise<readonly RenderedDocument[]> {
   const stream = await runKustomize(staged, workspace);
-  const documents = wantedDocuments(stream, workspace, (text) => {
+  const documents = relevantDocuments(stream, workspace, (text) => {
     const [, name = ''] = /path: .*([\da-f]{32})/.exec(ORIGIN.exec(text)?.[1] ?? '') ?? [];
     return stagedOrigins(workspace).get(name) ?? {};
   });
@@ -22,7 +22,7 @@ async function run(staged: Staged, workspace: Workspace): Promise<readonly Docum
 }
 
 function someFile(staged: Staged, test: (text: string) => boolean): boolean {
-  return withDescendants(staged).some(({ files }) =>
+  return flattenStagedTree(staged).some(({ files }) =>
     [...files.values()].some((content) => test(String(content))),
   );
 }
@@ -41,11 +41,11 @@ export async function kustomize(
   kustomization: JsonObject,
   reader: Reader,
   options: BuildOptions = {},
-): Promise<Rendering> {
+): Promise<RenderResult> {
   const { manifests, onlyIf, keepsCrds } = options;
   const slimmed = keepsCrds ? undefined : new Set<string>();
   const { checkout, home, workspace, inputs } = reader;
-  const file = kustomizationIn(directory, checkout);
+  const file = findKustomizationFile(directory, checkout);
   if (file !== undefined && manifests === undefined) inputs.add(file);
   const staged = await stage(
     directory,
@@ -55,7 +55,7 @@ export async function kustomize(
   );
   const { name, gaps } = staged;
   if (onlyIf !== undefined && !someFile(staged, onlyIf)) return { documents: [], gaps };
-  return recover<Rendering | Promise<Rendering>>(
+  return catchUnresolvable<RenderResult | Promise<RenderResult>>(
     async () => ({
       documents: await workspace.cachedRun(KUSTOMIZE, `kustomize ${name}`, () => run(staged, workspace)),
       gaps,

@@ -6,23 +6,23 @@
 import { posix } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { withEmbeddedYaml } from '#source/comparable.ts';
+import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { Capabilities } from '#source/repository/argo-cd/objects.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
+import { parseAs } from '#source/repository/declare.ts';
 import {
+  type DocumentOrigin,
   documentTexts,
   fingerprints,
-  type Gap,
-  type Origin,
   parseValue,
+  type RenderGap,
 } from '#source/repository/documents.ts';
-import { buildFailed, recover, Unresolvable } from '#source/repository/errors.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/repository/fields.ts';
-import { isRemote, isRemoteFile, remoteBase, remoteFile } from '#source/repository/remote.ts';
+import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#source/repository/remote.ts';
 import { digest, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { capabilityFlags, type Reader, readInputFile, renderChartText } from './helm.ts';
-import { kustomizationIn, readKustomizationFile, withCanonicalKeys } from './kustomization-file.ts';
+import { findKustomizationFile, readKustomizationFile, withCanonicalKeys } from './kustomization-file.ts';
 
 const MAX_KUSTOMIZATIONS = 20_000;
 const LARGE_FILE_BYTES = 1_000_000;
@@ -31,7 +31,7 @@ export interface Staged {
   readonly name: string;
   readonly files: ReadonlyMap<string, string | Uint8Array>;
   readonly children: readonly Staged[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly RenderGap[];
 }
 
 export interface StageContext extends Reader {
@@ -51,17 +51,17 @@ interface Draft extends StageContext {
   readonly file: string;
   readonly files: Map<string, string | Uint8Array>;
   readonly children: Staged[];
-  readonly gaps: Gap[];
+  readonly gaps: RenderGap[];
   /** Patches and other files that can change what a missing resource would contain. */
   readonly modifiers: Set<string>;
 }
 
 /** Maps staged file and directory names back to the repository. */
-export function stagedOrigins(workspace: Workspace): Map<string, Origin> {
+export function stagedOrigins(workspace: Workspace): Map<string, DocumentOrigin> {
   return workspace.once('origins', () => new Map());
 }
 
-function addFile(content: string | Uint8Array, origin: Origin, draft: Draft): string {
+function addFile(content: string | Uint8Array, origin: DocumentOrigin, draft: Draft): string {
   const name = digest(JSON.stringify(origin), content);
   stagedOrigins(draft.workspace).set(name, origin);
   draft.files.set(name, content);
@@ -95,7 +95,7 @@ function partId(name: string, { file }: Draft): string {
 
 async function stageResource(reference: string, draft: Draft, inputs = draft.inputs): Promise<string> {
   if (isRemoteFile(reference)) return stageFile(reference, draft);
-  const remote = isRemote(reference) ? await remoteBase(reference, draft.workspace) : undefined;
+  const remote = isRemote(reference) ? await fetchRemoteBase(reference, draft.workspace) : undefined;
   const context: StageContext = remote
     ? {
         ...draft,
@@ -109,7 +109,7 @@ async function stageResource(reference: string, draft: Draft, inputs = draft.inp
     ? remote.checkout.resolve('.', remote.path)
     : draft.checkout.resolve(draft.directory, reference);
   if (!remote && !draft.checkout.isDirectory(path)) return stageFile(reference, draft, false);
-  context.inputs.add(kustomizationIn(path, context.checkout) ?? path);
+  context.inputs.add(findKustomizationFile(path, context.checkout) ?? path);
   const child = await stage(path, readKustomizationFile(path, context), context);
   draft.children.push(child);
   draft.gaps.push(...child.gaps.map((gap) => (remote ? { ...gap, file: draft.file, line: 1 } : gap)));
@@ -123,7 +123,7 @@ function optional(
   draft: Draft,
   work: () => Promise<string>,
 ): Promise<readonly string[]> {
-  return recover(
+  return catchUnresolvable(
     async () => [await work()],
     (error) => {
       if (error.reason === 'build-failed') throw error;
@@ -181,7 +181,7 @@ function stageChart(chart: JsonObject, kustomization: JsonObject, draft: Draft):
       name: textAt(chart, 'releaseName') || 'release-name',
       namespace: textAt(chart, 'namespace') || textAt(kustomization, 'namespace'),
       values: [...(orders.get(textAt(chart, 'valuesMerge')) ?? [...file, inline]), ...(await readAll(more))],
-      flags: capabilityFlags(read(Capabilities, chart, 'helmCharts')),
+      flags: capabilityFlags(parseAs(Capabilities, chart, 'helmCharts')),
     };
     const [text, gaps] = await renderChartText(release, draft);
     draft.gaps.push(...gaps);
@@ -244,7 +244,7 @@ function pluginConfigs(reference: string, directory: string, draft: Draft): read
   if (isInline(reference)) return parse(reference);
   if (isRemote(reference)) throw new Unresolvable('plugin', 'remote plugin configurations are not loaded');
   const path = draft.checkout.resolve(directory, reference);
-  const file = kustomizationIn(path, draft.checkout) ?? path;
+  const file = findKustomizationFile(path, draft.checkout) ?? path;
   const text = readInputFile('.', file, draft);
   draft.modifiers.add(file);
   if (file === path) return parse(text);
@@ -336,7 +336,7 @@ export async function stage(
   budget.count += 1;
   if (trail.length >= MAX_DEPTH || budget.count > MAX_KUSTOMIZATIONS)
     throw buildFailed(`the build has more than ${MAX_DEPTH} levels or ${MAX_KUSTOMIZATIONS} kustomizations`);
-  const file = kustomizationIn(directory, checkout) ?? directory;
+  const file = findKustomizationFile(directory, checkout) ?? directory;
   const draft: Draft = {
     ...context,
     trail: [...trail, [checkout, directory]],
@@ -359,8 +359,8 @@ export async function stage(
   files.set('kustomization.yaml', text);
   const name = digest(directory, text);
   stagedOrigins(workspace).set(name, { file: directory });
-  const withEdits = (gap: Gap): Gap => {
-    const edits = withEmbeddedYaml(omit(kustomization, 'resources', 'helmCharts'));
+  const withEdits = (gap: RenderGap): RenderGap => {
+    const edits = parseEmbeddedYaml(omit(kustomization, 'resources', 'helmCharts'));
     return {
       ...gap,
       content: { ...gap.content, [file]: edits, ...fingerprints(modifiers, checkout, workspace) },

@@ -1,32 +1,38 @@
 import { createHash } from 'node:crypto';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
-import { comparableText } from '#source/comparable.ts';
+import { parseIfYaml } from '#source/comparable.ts';
 import {
   type Release,
   readInputFile,
   renderChart,
   renderChartText,
 } from '#source/repository/builders/helm.ts';
-import { edited } from '#source/repository/builders/kustomization-file.ts';
+import { applyKustomizationEdits } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
-import type { Delivered, Followed, Output, PackagedChart, Scope } from '#source/repository/delivery.ts';
-import { parseMap, type Rendering } from '#source/repository/documents.ts';
+import { parseAs } from '#source/repository/declare.ts';
+import { parseMap, type RenderResult } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
 import { mapAt, pick, textAt } from '#source/repository/fields.ts';
-import { placedIn } from '#source/repository/git-source.ts';
+import { dropExternalFilePaths } from '#source/repository/git-source.ts';
+import type {
+  PackagedChart,
+  RenderedObject,
+  RenderOutput,
+  RenderPlan,
+  Scope,
+} from '#source/repository/rendered-object.ts';
 import { digest } from '#source/repository/workspace.ts';
 import { HelmChart, HelmRelease, type Reference, Source } from './objects.ts';
 import {
   countMissing,
-  dataOf,
   lookUp,
-  referenceOf,
   referenceText,
-  remoteCluster,
+  remoteClusterName,
   sourcePath,
+  variablesFromConfigMapOrSecret,
+  withDefaultNamespace,
 } from './sources.ts';
 
 const MAX_RELEASE_NAME = 53;
@@ -44,8 +50,8 @@ function releaseName(spec: HelmRelease, name: string): string {
   return `${full.slice(0, 40)}-${createHash('sha256').update(full).digest('hex').slice(0, 12)}`;
 }
 
-function requireSource(sourceRef: Reference, object: Delivered, scope: Scope): Delivered {
-  const reference = referenceOf(sourceRef, object);
+function requireSource(sourceRef: Reference, object: RenderedObject, scope: Scope): RenderedObject {
+  const reference = withDefaultNamespace(sourceRef, object);
   const source = lookUp(reference, scope.find);
   if (source === undefined)
     throw new Unresolvable(
@@ -56,7 +62,11 @@ function requireSource(sourceRef: Reference, object: Delivered, scope: Scope): D
   return source;
 }
 
-async function chartOfTemplate(template: HelmChart, object: Delivered, home: Scope): Promise<ChartSource> {
+async function chartOfTemplate(
+  template: HelmChart,
+  object: RenderedObject,
+  home: Scope,
+): Promise<ChartSource> {
   const { sourceRef, chart: name, version, valuesFiles } = template;
   home.content['chart'] = pick({ chart: name, version, valuesFiles }, 'chart', 'version', 'valuesFiles');
   if (sourceRef.kind !== 'HelmRepository') {
@@ -72,7 +82,11 @@ async function chartOfTemplate(template: HelmChart, object: Delivered, home: Sco
       followsVersion: template.reconcileStrategy !== 'Revision' && scope === home,
     };
   }
-  const { url } = read(Source, requireSource(sourceRef, object, home).value['spec'], 'HelmRepository: spec');
+  const { url } = parseAs(
+    Source,
+    requireSource(sourceRef, object, home).value['spec'],
+    'HelmRepository: spec',
+  );
   if (valuesFiles.some((file) => file !== 'values.yaml'))
     throw new Unresolvable('unknown-values', 'values files inside a remote chart are not read');
   return { chart: { repository: url, name, version }, values: [], scope: home };
@@ -80,7 +94,7 @@ async function chartOfTemplate(template: HelmChart, object: Delivered, home: Sco
 
 async function chartOf(
   { chartRef, chart }: HelmRelease,
-  object: Delivered,
+  object: RenderedObject,
   home: Scope,
 ): Promise<ChartSource> {
   if (chartRef === undefined) return chartOfTemplate(chart.spec, object, home);
@@ -90,8 +104,8 @@ async function chartOf(
   }
   const source = requireSource(chartRef, object, home);
   const [spec, label] = [source.value['spec'], `${chartRef.kind}: spec`];
-  if (chartRef.kind === 'HelmChart') return chartOfTemplate(read(HelmChart, spec, label), source, home);
-  const { url, ref } = read(Source, spec, label);
+  if (chartRef.kind === 'HelmChart') return chartOfTemplate(parseAs(HelmChart, spec, label), source, home);
+  const { url, ref } = parseAs(Source, spec, label);
   const [, repository = '', name = ''] = /^(.*)\/([^/]+)\/?$/.exec(url) ?? [];
   return {
     chart: { repository, name, version: ref.digest || ref.semver || ref.tag },
@@ -110,15 +124,15 @@ function setFlag(path: string, value: string, isLiteral: boolean): string {
 
 function valuesFrom(
   spec: HelmRelease,
-  object: Delivered,
+  object: RenderedObject,
   scope: Scope,
 ): { values: string[]; flags: string[]; doubts: string[] } {
   const result: ReturnType<typeof valuesFrom> = { values: [], flags: [], doubts: [] };
   scope.content['valuesFrom'] = spec.valuesFrom.map((entry): Json => {
-    const reference = referenceOf(entry, object);
+    const reference = withDefaultNamespace(entry, object);
     const { targetPath, literal = false } = entry;
     const key = entry.valuesKey || 'values.yaml';
-    const { value, doubt } = dataOf(reference, scope.find, new Set())(key);
+    const { value, doubt } = variablesFromConfigMapOrSecret(reference, scope.find, new Set())(key);
     if (targetPath !== '' && (value ?? doubt) !== undefined)
       result.flags.push(setFlag(targetPath, value ?? `${PLACEHOLDER_PREFIX}values-from`, literal));
     else if (doubt !== undefined) result.doubts.push(`${key} ${doubt}`);
@@ -126,14 +140,14 @@ function valuesFrom(
     const hidden = (): string =>
       digest(referenceText(reference), lookUp(reference, scope.find)?.document.text ?? '');
     const required = reference.kind === 'Secret' && !entry.optional && { secret: reference.name };
-    return { targetPath, ...required, data: value === undefined ? hidden() : comparableText(value) };
+    return { targetPath, ...required, data: value === undefined ? hidden() : parseIfYaml(value) };
   });
   return result;
 }
 
-async function postRender(release: Release, spec: HelmRelease, scope: Scope): Promise<Rendering> {
+async function postRender(release: Release, spec: HelmRelease, scope: Scope): Promise<RenderResult> {
   const [manifests, gaps] = await renderChartText(release, scope);
-  const edits = spec.postRenderers.reduce((all, one) => edited(all, one.kustomize), {});
+  const edits = spec.postRenderers.reduce((all, one) => applyKustomizationEdits(all, one.kustomize), {});
   return { ...(await kustomize('.', edits, scope, { manifests })), gaps };
 }
 
@@ -151,7 +165,7 @@ function packagedChart(chart: string, { checkout, workspace, inputs, content }: 
   };
 }
 
-async function render(spec: HelmRelease, object: Delivered, home: Scope): Promise<Output> {
+async function render(spec: HelmRelease, object: RenderedObject, home: Scope): Promise<RenderOutput> {
   home.content['spec'] = pick(
     mapAt(object.value, 'spec'),
     'values',
@@ -179,16 +193,16 @@ async function render(spec: HelmRelease, object: Delivered, home: Scope): Promis
     ? renderChart(release, scope)
     : postRender(release, spec, scope));
   return {
-    ...placedIn(scope, rendering),
+    ...dropExternalFilePaths(scope, rendering),
     namespace,
     metadata: spec.commonMetadata,
-    cluster: remoteCluster(spec),
+    cluster: remoteClusterName(spec),
     packaged: followsVersion && local !== undefined ? packagedChart(local, scope) : undefined,
   };
 }
 
-export function helmRelease(object: Delivered): Followed {
-  const spec = read(HelmRelease, object.value['spec'], 'spec');
+export function planHelmReleaseRender(object: RenderedObject): RenderPlan {
+  const spec = parseAs(HelmRelease, object.value['spec'], 'spec');
   const references = [spec.chartRef ?? spec.chart.spec.sourceRef, ...spec.valuesFrom];
   return {
     // If a reference is missing, render this release after all Kustomizations, because any of them may provide it.

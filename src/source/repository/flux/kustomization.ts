@@ -2,20 +2,33 @@ import { posix } from 'node:path';
 import ignore from 'ignore';
 import type { JsonObject } from '#core/object/object.ts';
 import {
-  edited,
-  kustomizationIn,
+  applyKustomizationEdits,
+  findKustomizationFile,
   readKustomizationFile,
 } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { ancestors, type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
-import type { Delivered, Find, Followed, Output, Scope } from '#source/repository/delivery.ts';
+import { parseAs } from '#source/repository/declare.ts';
 import { buildFailed, Unresolvable } from '#source/repository/errors.ts';
 import { mapAt, omit, pick, textAt } from '#source/repository/fields.ts';
-import { placedIn } from '#source/repository/git-source.ts';
+import { dropExternalFilePaths } from '#source/repository/git-source.ts';
+import type {
+  FindRendered,
+  RenderedObject,
+  RenderOutput,
+  RenderPlan,
+  Scope,
+} from '#source/repository/rendered-object.ts';
 import { Kustomization, ResourceSet, Source } from './objects.ts';
-import { countMissing, dataOf, lookUp, referenceOf, remoteCluster, sourcePath } from './sources.ts';
-import type { Variable, Variables } from './substitute.ts';
+import {
+  countMissing,
+  lookUp,
+  remoteClusterName,
+  sourcePath,
+  variablesFromConfigMapOrSecret,
+  withDefaultNamespace,
+} from './sources.ts';
+import type { Variable, VariableLookup } from './substitute.ts';
 
 /** The YAML files that source-controller leaves out by default. */
 const DEFAULT_IGNORE = [
@@ -63,7 +76,7 @@ function isIgnored(path: string, sourceRules: string, { checkout, workspace }: S
 function scan(directory: string, checkout: Checkout): readonly string[] {
   return checkout.children(directory).flatMap((path) => {
     if (!checkout.isDirectory(path)) return /\.ya?ml$/.test(path) ? [path] : [];
-    return kustomizationIn(path, checkout) === undefined ? scan(path, checkout) : [path];
+    return findKustomizationFile(path, checkout) === undefined ? scan(path, checkout) : [path];
   });
 }
 
@@ -73,26 +86,32 @@ export function buildDirectory(
   scope: Scope,
   edits: JsonObject = {},
   ignoreRules = '',
-): Promise<Output> {
+): Promise<RenderOutput> {
   const { checkout } = scope;
   if (!checkout.isDirectory(directory)) throw buildFailed(`${directory} is not a directory`);
   scope.deployed.add(directory);
-  if (kustomizationIn(directory, checkout) !== undefined)
-    return kustomize(directory, edited(readKustomizationFile(directory, scope), edits), scope);
+  if (findKustomizationFile(directory, checkout) !== undefined)
+    return kustomize(
+      directory,
+      applyKustomizationEdits(readKustomizationFile(directory, scope), edits),
+      scope,
+    );
   const resources = scan(directory, checkout)
-    .filter((path) => !isIgnored(kustomizationIn(path, checkout) ?? path, ignoreRules, scope))
+    .filter((path) => !isIgnored(findKustomizationFile(path, checkout) ?? path, ignoreRules, scope))
     .map((path) => `./${posix.relative(directory, path)}`);
-  return kustomize(directory, edited({ resources }, edits), scope);
+  return kustomize(directory, applyKustomizationEdits({ resources }, edits), scope);
 }
 
 function variablesOf(
   { postBuild }: Kustomization,
-  object: Delivered,
-  find: Find,
+  object: RenderedObject,
+  find: FindRendered,
   inputs: Set<string>,
-): Variables | undefined {
+): VariableLookup | undefined {
   const inline = postBuild.substitute;
-  const sources = postBuild.substituteFrom.map((one) => dataOf(referenceOf(one, object), find, inputs));
+  const sources = postBuild.substituteFrom.map((one) =>
+    variablesFromConfigMapOrSecret(withDefaultNamespace(one, object), find, inputs),
+  );
   if (sources.length + Object.keys(inline).length === 0 && postBuild.substituteStrategy !== 'Always')
     return undefined;
   sources.push((name) => (Object.hasOwn(inline, name) ? { value: textAt(inline, name) } : {}));
@@ -107,7 +126,7 @@ function variablesOf(
   };
 }
 
-async function render(spec: Kustomization, object: Delivered, home: Scope): Promise<Output> {
+async function render(spec: Kustomization, object: RenderedObject, home: Scope): Promise<RenderOutput> {
   home.content['spec'] = omit(
     mapAt(object.value, 'spec'),
     'interval',
@@ -123,26 +142,26 @@ async function render(spec: Kustomization, object: Delivered, home: Scope): Prom
     (path) => !spec.ignoreMissingComponents || scope.checkout.has(joinPaths(directory, path)),
   );
   scope.deployed.add(directory);
-  const source = lookUp(referenceOf(spec.sourceRef, object), scope.find);
-  const { ignore: rules } = read(Source, source?.value['spec'], `${spec.sourceRef.kind}: spec`);
+  const source = lookUp(withDefaultNamespace(spec.sourceRef, object), scope.find);
+  const { ignore: rules } = parseAs(Source, source?.value['spec'], `${spec.sourceRef.kind}: spec`);
   const edits = { namespace, namePrefix, nameSuffix, patches, images, components };
-  const output = placedIn(scope, await buildDirectory(directory, scope, edits, rules));
+  const output = dropExternalFilePaths(scope, await buildDirectory(directory, scope, edits, rules));
   const ignored =
     spec.sourceRef.kind === 'GitRepository' &&
     [...scope.inputs].find((file) => isIgnored(file, rules, scope));
   if (ignored) throw buildFailed(`${ignored} is left out of the source by .sourceignore or spec.ignore`);
   const own = scope.findIn(output);
-  const find: Find = (...reference) => [...scope.find(...reference), ...own(...reference)];
+  const find: FindRendered = (...reference) => [...scope.find(...reference), ...own(...reference)];
   return {
     ...output,
     variables: variablesOf(spec, object, find, home.inputs),
     metadata: spec.commonMetadata,
-    cluster: remoteCluster(spec),
+    cluster: remoteClusterName(spec),
   };
 }
 
-export function fluxKustomization(object: Delivered): Followed {
-  const spec = read(Kustomization, object.value['spec'], 'spec');
+export function planKustomizationRender(object: RenderedObject): RenderPlan {
+  const spec = parseAs(Kustomization, object.value['spec'], 'spec');
   return {
     missing: (find) => countMissing([spec.sourceRef, ...spec.postBuild.substituteFrom], object, find),
     renders: [(scope) => render(spec, object, scope)],
@@ -150,12 +169,12 @@ export function fluxKustomization(object: Delivered): Followed {
 }
 
 /** Prefers the provider's file path as its key in `content`, so that a diff can point to the edited line. */
-function providerLabel({ document: { file }, key }: Delivered, content: JsonObject): string {
+function providerLabel({ document: { file }, key }: RenderedObject, content: JsonObject): string {
   return file === undefined || file in content ? key.name : file;
 }
 
-export function resourceSet({ key, value }: Delivered): Followed {
-  const { inputsFrom } = read(ResourceSet, value['spec'], 'spec');
+export function planResourceSetRender({ key, value }: RenderedObject): RenderPlan {
+  const { inputsFrom } = parseAs(ResourceSet, value['spec'], 'spec');
   const describe = ({ content, find }: Scope): never => {
     content['spec'] = pick(
       mapAt(value, 'spec'),

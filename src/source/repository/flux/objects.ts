@@ -1,6 +1,6 @@
 /** The fields of Flux objects that decide what is deployed. See https://fluxcd.io/flux/components/. */
 import type * as z from 'zod/mini';
-import { data, fields, flag, ifSet, list, text, texts } from '#source/repository/declare.ts';
+import { fields, flag, ifSet, list, mapField, text, texts } from '#source/repository/declare.ts';
 
 const reference = { kind: text, namespace: text, name: text };
 const Reference = fields(reference);
@@ -10,10 +10,10 @@ const named = fields({ name: text });
 const applied = {
   suspend: flag,
   targetNamespace: text,
-  commonMetadata: data,
+  commonMetadata: mapField,
   kubeConfig: fields({ secretRef: named, configMapRef: named }),
 };
-const edits = { patches: list(data), images: list(data) };
+const edits = { patches: list(mapField), images: list(mapField) };
 
 export const Kustomization = fields({
   ...applied,
@@ -26,12 +26,16 @@ export const Kustomization = fields({
   nameSuffix: text,
   components: texts,
   ignoreMissingComponents: flag,
-  postBuild: fields({ substitute: data, substituteFrom: list(Reference), substituteStrategy: text }),
+  postBuild: fields({
+    substitute: mapField,
+    substituteFrom: list(Reference),
+    substituteStrategy: text,
+  }),
 });
 export type Kustomization = z.output<typeof Kustomization>;
 
 /** The dependencies of a Kustomization or HelmRelease. */
-export const Dependent = fields({
+export const FluxDependencies = fields({
   dependsOn: list(fields({ namespace: text, name: text })),
   sourceRef: Reference,
 });
@@ -51,9 +55,15 @@ export const HelmRelease = fields({
   chart: fields({ spec: HelmChart }),
   chartRef: ifSet(Reference),
   releaseName: text,
-  values: data,
+  values: mapField,
   valuesFrom: list(
-    fields({ ...reference, valuesKey: text, targetPath: text, literal: flag, optional: flag }),
+    fields({
+      ...reference,
+      valuesKey: text,
+      targetPath: text,
+      literal: flag,
+      optional: flag,
+    }),
   ),
   postRenderers: list(fields({ kustomize: fields(edits) })),
 });
@@ -63,10 +73,20 @@ export type HelmRelease = z.output<typeof HelmRelease>;
 export const Source = fields({
   url: text,
   ignore: text,
-  ref: fields({ commit: text, digest: text, name: text, semver: text, tag: text, branch: text }),
+  ref: fields({
+    commit: text,
+    digest: text,
+    name: text,
+    semver: text,
+    tag: text,
+    branch: text,
+  }),
 });
 
-const Artifact = fields({ name: text, copy: list(fields({ from: text, to: text, exclude: texts })) });
+const Artifact = fields({
+  name: text,
+  copy: list(fields({ from: text, to: text, exclude: texts })),
+});
 export type Artifact = z.output<typeof Artifact>;
 
 export const ArtifactGenerator = fields({
@@ -77,10 +97,21 @@ export const ArtifactGenerator = fields({
 export const ResourceSet = fields({ inputsFrom: list(named) });
 
 /** A ConfigMap, a Secret or a SealedSecret. */
-export const KeyedData = fields({ data, stringData: data, spec: fields({ encryptedData: data }) });
+export const ConfigMapOrSecret = fields({
+  data: mapField,
+  stringData: mapField,
+  spec: fields({ encryptedData: mapField }),
+});
 
 export const ExternalSecret = fields({
-  target: fields({ name: text, template: fields({ data, templateFrom: list(data), mergePolicy: text }) }),
+  target: fields({
+    name: text,
+    template: fields({
+      data: mapField,
+      templateFrom: list(mapField),
+      mergePolicy: text,
+    }),
+  }),
   data: list(fields({ secretKey: text })),
-  dataFrom: list(data),
+  dataFrom: list(mapField),
 });

@@ -3,7 +3,7 @@
  * See https://github.com/opencontainers/distribution-spec/blob/main/spec.md#pull.
  */
 import { parseJson } from '#core/object/parse-json.ts';
-import { fields, list, read, text } from '#source/repository/declare.ts';
+import { fields, list, parseAs, text } from '#source/repository/declare.ts';
 import { buildFailed } from '#source/repository/errors.ts';
 
 const Token = fields({ token: text, access_token: text });
@@ -20,7 +20,7 @@ async function authorization(url: string, curl: Curl): Promise<readonly string[]
     [...challenge.matchAll(/(\w+)="([^"]*)"/g)].map(([, name = '', value = '']) => [name, value]),
   );
   if (realm === undefined) return [];
-  const answer = read(Token, parseJson(await curl(`${realm}?${new URLSearchParams(query)}`)));
+  const answer = parseAs(Token, parseJson(await curl(`${realm}?${new URLSearchParams(query)}`)));
   return ['--header', `Authorization: Bearer ${answer.token || answer.access_token}`];
 }
 
@@ -30,7 +30,7 @@ export async function pullChart(address: string, reference: string, file: string
   const url = `${base}/manifests/${reference}`;
   const headers = await authorization(url, curl);
   const accept = ['--header', 'Accept: application/vnd.oci.image.manifest.v1+json'];
-  const { layers } = read(Manifest, parseJson(await curl(url, ...headers, ...accept)));
+  const { layers } = parseAs(Manifest, parseJson(await curl(url, ...headers, ...accept)));
   const chart = layers.find(({ mediaType }) => mediaType.includes('helm.chart.content'));
   if (chart === undefined) throw buildFailed('the artifact holds no Helm chart');
   await curl(`${base}/blobs/${chart.digest}`, ...headers, '--output', file);

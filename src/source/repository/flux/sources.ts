@@ -1,24 +1,27 @@
 import { posix } from 'node:path';
-import { CIPHERTEXT } from '#source/objects/encrypted.ts';
+import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import { ancestors, type Checkout, isWithin, joinPaths } from '#source/repository/checkout.ts';
-import { read } from '#source/repository/declare.ts';
-import type { Delivered, Find, Scope } from '#source/repository/delivery.ts';
+import { parseAs } from '#source/repository/declare.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
 import { mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { gitSource } from '#source/repository/git-source.ts';
+import type { FindRendered, RenderedObject, Scope } from '#source/repository/rendered-object.ts';
 import {
   type Artifact,
   ArtifactGenerator,
+  ConfigMapOrSecret,
   ExternalSecret,
-  KeyedData,
   type Kustomization,
   type Reference,
   Source,
 } from './objects.ts';
-import type { Variable, Variables } from './substitute.ts';
+import type { Variable, VariableLookup } from './substitute.ts';
 
 /** Fills in the namespace of the object that holds the reference. */
-export function referenceOf({ kind, namespace, name }: Reference, { key }: Delivered): Reference {
+export function withDefaultNamespace(
+  { kind, namespace, name }: Reference,
+  { key }: RenderedObject,
+): Reference {
   return { kind, namespace: namespace || key.namespace, name };
 }
 
@@ -26,12 +29,12 @@ export function referenceText({ kind, namespace, name }: Reference): string {
   return `${kind} ${namespace}/${name}`;
 }
 
-export function lookUp({ kind, namespace, name }: Reference, find: Find): Delivered | undefined {
+export function lookUp({ kind, namespace, name }: Reference, find: FindRendered): RenderedObject | undefined {
   return find(kind, namespace, name)[0];
 }
 
 /** Whether this is the source that `flux bootstrap` creates. It is usually not in Git. */
-function isBootstrapSource(reference: Reference, object: Delivered): boolean {
+function isBootstrapSource(reference: Reference, object: RenderedObject): boolean {
   if (object.parent !== undefined) return isBootstrapSource(reference, object.parent);
   const { kind, name } = reference;
   return (
@@ -41,11 +44,11 @@ function isBootstrapSource(reference: Reference, object: Delivered): boolean {
 }
 
 interface Generated {
-  readonly generator: Delivered;
+  readonly generator: RenderedObject;
   readonly artifact: Artifact;
 }
 
-function artifactOf({ namespace, name }: Reference, find: Find): Generated | undefined {
+function artifactOf({ namespace, name }: Reference, find: FindRendered): Generated | undefined {
   for (const generator of find('ArtifactGenerator', namespace)) {
     const { data } = ArtifactGenerator.safeParse(generator.value['spec']);
     const artifact = data?.artifacts.find((one) => one.name === name);
@@ -54,9 +57,13 @@ function artifactOf({ namespace, name }: Reference, find: Find): Generated | und
   return undefined;
 }
 
-export function countMissing(references: readonly Reference[], object: Delivered, find: Find): number {
+export function countMissing(
+  references: readonly Reference[],
+  object: RenderedObject,
+  find: FindRendered,
+): number {
   return references
-    .map((one) => referenceOf(one, object))
+    .map((one) => withDefaultNamespace(one, object))
     .filter((one) =>
       one.kind === 'ExternalArtifact'
         ? !artifactOf(one, find)
@@ -65,17 +72,19 @@ export function countMissing(references: readonly Reference[], object: Delivered
 }
 
 /** A path, and the scope of the repository that holds it. */
-export type Located = readonly [path: string, scope: Scope];
+export type ScopedPath = readonly [path: string, scope: Scope];
 
 /** Follows an ArtifactGenerator if exactly one of its steps copies a whole directory to the path. */
-function artifactPath(reference: Reference, path: string, scope: Scope): Promise<Located> {
+function artifactPath(reference: Reference, path: string, scope: Scope): Promise<ScopedPath> {
   const { generator, artifact } = artifactOf(reference, scope.find) ?? {};
   scope.content['artifact'] = artifact ?? null;
   const [step, ...more] = (artifact?.copy ?? [])
     .map((one) => ({ ...one, to: joinPaths('.', one.to.replace('@artifact', '.')) }))
     .filter(({ to }) => isWithin(to, path) || isWithin(path, to));
   const [, alias, from] = /^@([^/]+)\/([^*]*?)(?:\*\*|\/)$/.exec(step?.from ?? '') ?? [];
-  const source = read(ArtifactGenerator, generator?.value['spec']).sources.find((one) => one.alias === alias);
+  const source = parseAs(ArtifactGenerator, generator?.value['spec']).sources.find(
+    (one) => one.alias === alias,
+  );
   const isPlainCopy = step && more.length + step.exclude.length === 0 && isWithin(step.to, path);
   if (!generator || !source || from === undefined || !isPlainCopy || source.kind === 'ExternalArtifact')
     throw new Unresolvable(
@@ -86,7 +95,7 @@ function artifactPath(reference: Reference, path: string, scope: Scope): Promise
 }
 
 /** Resolves a path in an OCI or Bucket bootstrap source. Its root may be any ancestor of the referring file. */
-export function inArtifact(path: string, file: string | undefined, { has }: Checkout): string {
+export function pathInBootstrapArtifact(path: string, file: string | undefined, { has }: Checkout): string {
   return (
     ancestors(file ?? '.')
       .map((root) => joinPaths(root, path))
@@ -98,19 +107,19 @@ export function inArtifact(path: string, file: string | undefined, { has }: Chec
 export async function sourcePath(
   sourceRef: Reference,
   given: string,
-  object: Delivered,
+  object: RenderedObject,
   scope: Scope,
-): Promise<Located> {
-  const reference = referenceOf(sourceRef, object);
+): Promise<ScopedPath> {
+  const reference = withDefaultNamespace(sourceRef, object);
   const { kind, name } = reference;
   let path = joinPaths('.', given);
   if (kind === 'ExternalArtifact') return artifactPath(reference, path, scope);
   const source = lookUp(reference, scope.find);
   if (kind !== 'GitRepository' && name === 'flux-system')
-    path = inArtifact(path, object.document.file, scope.checkout);
+    path = pathInBootstrapArtifact(path, object.document.file, scope.checkout);
   scope.content['source'] = pick(mapAt(source?.value, 'spec'), 'url', 'ref', 'bucketName');
   if (kind === 'GitRepository' && source !== undefined && name !== 'flux-system') {
-    const { url, ref } = read(Source, source.value['spec'], `${referenceText(reference)}: spec`);
+    const { url, ref } = parseAs(Source, source.value['spec'], `${referenceText(reference)}: spec`);
     const other = await gitSource(url, ref.commit || ref.name || ref.semver || ref.tag || ref.branch, scope);
     return [other.checkout.resolve('.', path), other];
   }
@@ -126,10 +135,10 @@ export async function sourcePath(
 }
 
 /** The keys of a Secret, if its manifest or the object that generates it lists them all. */
-function secretKeys({ namespace, name }: Reference, find: Find): readonly string[] | undefined {
+function secretKeys({ namespace, name }: Reference, find: FindRendered): readonly string[] | undefined {
   const [manifest] = [...find('Secret', namespace, name), ...find('SealedSecret', namespace, name)];
   if (manifest !== undefined) {
-    const { data: secret } = KeyedData.safeParse(manifest.value);
+    const { data: secret } = ConfigMapOrSecret.safeParse(manifest.value);
     return secret && Object.keys({ ...secret.data, ...secret.stringData, ...secret.spec.encryptedData });
   }
   const external = find('ExternalSecret', namespace)
@@ -145,7 +154,11 @@ function secretKeys({ namespace, name }: Reference, find: Find): readonly string
 }
 
 /** Looks up the keys of a ConfigMap or Secret. The values of Secrets are never read. */
-export function dataOf(reference: Reference, find: Find, inputs: Set<string>): Variables {
+export function variablesFromConfigMapOrSecret(
+  reference: Reference,
+  find: FindRendered,
+  inputs: Set<string>,
+): VariableLookup {
   const label = referenceText(reference);
   const absent: Variable = { doubt: `may come from ${label}, which is not in the repository` };
   if (reference.kind === 'Secret') {
@@ -157,14 +170,14 @@ export function dataOf(reference: Reference, find: Find, inputs: Set<string>): V
   if (found === undefined) return () => absent;
   for (const file of found.document.file === undefined ? found.inputs : [found.document.file])
     inputs.add(file);
-  const { data } = read(KeyedData, found.value, label);
+  const { data } = parseAs(ConfigMapOrSecret, found.value, label);
   return (name) => {
     if (!Object.hasOwn(data, name) || data[name] === null) return {};
     const value = textAt(data, name);
-    return value.startsWith(CIPHERTEXT) ? { doubt: `is encrypted in ${label}` } : { value };
+    return value.startsWith(SOPS_VALUE_PREFIX) ? { doubt: `is encrypted in ${label}` } : { value };
   };
 }
 
-export function remoteCluster({ kubeConfig }: Pick<Kustomization, 'kubeConfig'>): string {
+export function remoteClusterName({ kubeConfig }: Pick<Kustomization, 'kubeConfig'>): string {
   return kubeConfig.secretRef.name || kubeConfig.configMapRef.name;
 }

@@ -9,9 +9,9 @@ export interface Variable {
   readonly doubt?: string;
 }
 
-export type Variables = (name: string) => Variable;
+export type VariableLookup = (name: string) => Variable;
 
-export interface Substituted {
+export interface SubstitutionResult {
   /** Every uncertain value is replaced with a marker. */
   readonly marked: string;
   /** Uncertain values fall back to their default where there is one. */
@@ -23,7 +23,7 @@ export interface Substituted {
 }
 
 /** Our marker, a variable that nothing substituted, or flate's placeholder for a Secret value. */
-export const UNKNOWN_VALUE = /unknown-variable-[a-z\d-]+|\$\{\w[^}]*\}|\.\.PLACEHOLDER_\w+/;
+export const UNKNOWN_VALUE_PATTERN = /unknown-variable-[a-z\d-]+|\$\{\w[^}]*\}|\.\.PLACEHOLDER_\w+/;
 
 const START = /(#?)([A-Za-z_\d]+)(:[-=+?]|=|\^\^?|,,?|##?|%%?|\/[/#%]?|:|(?=\}))/y;
 const DEFAULTS = ['=', ':=', ':-', ':+', ':?'];
@@ -83,7 +83,7 @@ function apply(value: string, operator: string, argument: string): string {
 
 function expand(
   text: string,
-  variables: Variables,
+  variables: VariableLookup,
   { doubts, unset }: { readonly doubts: Map<string, string>; readonly unset: Set<string> },
   marksDoubts: boolean,
 ): string {
@@ -132,7 +132,7 @@ function expand(
 }
 
 /** Flux's post-build substitution, in one pass over the YAML text of an object. */
-export function substitute(text: string, variables: Variables | undefined): Substituted {
+export function substitute(text: string, variables: VariableLookup | undefined): SubstitutionResult {
   const notes = { doubts: new Map<string, string>(), unset: new Set<string>() };
   if (variables === undefined || /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: ["']?disabled/m.test(text))
     return { marked: text, likely: text, ...notes };

@@ -76,7 +76,7 @@ function placeOf(path: readonly PropertyKey[]): string {
 }
 
 /** Describes an issue without its value, which may be secret. */
-export function kubeconfigFault({ path, ...issue }: Issue): string {
+export function describeKubeconfigIssue({ path, ...issue }: Issue): string {
   const place = placeOf(path).replace(/^\./, '') || 'it';
   if (issue.code === 'invalid_type') return `${place} must be ${EXPECTED[issue.expected] ?? issue.expected}`;
   if (issue.code === 'invalid_value') return `${place} must be one of ${issue.values.map(String).join(', ')}`;

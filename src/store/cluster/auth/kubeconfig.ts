@@ -1,13 +1,43 @@
 import { isProxyUrl, proxyAgent, proxyFromEnvironment } from '#net/proxy.ts';
-import { type Connection, ConnectionError, type Credentials } from '#store/cluster/http/connection.ts';
+import {
+  type Connection,
+  ConnectionError,
+  type Credentials,
+  type IdentityHeaders,
+} from '#store/cluster/http/connection.ts';
+import { headerText } from '#store/cluster/http/header-text.ts';
 import { POOL } from '#store/cluster/http/http.ts';
 import type { KubeConfigLike } from '#store/port.ts';
 import type { ConnectContext } from './connect-context.ts';
-import { impersonationHeaders } from './impersonation.ts';
 import { type KubeconfigRequest, kubeconfigFiles } from './kubeconfig-files.ts';
+import type { User } from './kubeconfig-schema.ts';
 import { describeEntry, selectContext } from './read-kubeconfig.ts';
 import { applyKubeConfig, userCredentials } from './user-credentials.ts';
-import { withoutSecrets } from './without-secrets.ts';
+import { redactSecrets } from './without-secrets.ts';
+
+/** Node sends headers as Latin-1, and the server reads them as UTF-8. */
+function encode(value: string): string {
+  return headerText(Buffer.from(value).toString('latin1'), 'the name to impersonate');
+}
+
+/**
+ * Builds the impersonation headers of a kubeconfig user. `--as` replaces only the user name, as in kubectl.
+ * @throws ConnectionError
+ */
+function impersonationHeaders(user: User, asFlag: string | undefined): IdentityHeaders {
+  const headers: Record<string, string | string[]> = {};
+  if (user['as-uid']) headers['Impersonate-Uid'] = encode(user['as-uid']);
+  if (user['as-groups']?.length) headers['Impersonate-Group'] = user['as-groups'].map(encode);
+  for (const [key, values] of Object.entries(user['as-user-extra'] ?? {})) {
+    headers[`Impersonate-Extra-${encodeURIComponent(key)}`] = values.map(encode);
+  }
+  const name = asFlag ?? user.as;
+  if (name) return { 'Impersonate-User': encode(name), ...headers };
+  if (Object.keys(headers).length === 0) return {};
+  throw new ConnectionError(
+    'the kubeconfig sets as-groups, as-uid or as-user-extra without a user to impersonate; set `as` or pass --as',
+  );
+}
 
 function fromFiles(request: KubeconfigRequest, context: ConnectContext) {
   const { cluster, user, namespace } = selectContext(kubeconfigFiles(request, context.env), request);
@@ -33,7 +63,7 @@ function fromObject(config: KubeConfigLike, request: KubeconfigRequest, { clock 
     async authenticate(): Promise<Credentials> {
       // A SyntaxError quotes the output of a plugin.
       const describe = ({ name, message = '' }: Error): string =>
-        `the KubeConfig cannot authenticate: ${name === 'SyntaxError' ? 'invalid JSON' : withoutSecrets(message, [])}`;
+        `the KubeConfig cannot authenticate: ${name === 'SyntaxError' ? 'invalid JSON' : redactSecrets(message, [])}`;
       return { ...(await applyKubeConfig(config, describe)), expires: clock() + REAPPLY_MS };
     },
   };

@@ -1,10 +1,10 @@
 import { dirname, resolve } from 'node:path';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
 import { type KubeconfigRequest, readText } from './kubeconfig-files.ts';
-import { type Cluster, Kubeconfig, kubeconfigFault, type User } from './kubeconfig-schema.ts';
+import { type Cluster, describeKubeconfigIssue, Kubeconfig, type User } from './kubeconfig-schema.ts';
 import { parseKubeconfig } from './kubeconfig-yaml.ts';
 
-export interface Entry<T> {
+export interface KubeconfigEntry<T> {
   readonly name: string;
   /** The kubeconfig that defines the entry. The entry's paths are relative to its directory. */
   readonly file: string;
@@ -15,14 +15,15 @@ export function describeEntry(type: 'cluster' | 'user', { name }: { readonly nam
   return `the kubeconfig's ${type} ${JSON.stringify(name)}`;
 }
 
-export function resolvePath({ file }: Entry<unknown>, path: string | null | undefined): string {
+export function resolvePath({ file }: KubeconfigEntry<unknown>, path: string | null | undefined): string {
   return path ? resolve(dirname(file), path) : '';
 }
 
 function readKubeconfig(file: string): Kubeconfig {
   const what = `the kubeconfig ${file}`;
   const { data, error } = Kubeconfig.safeParse(parseKubeconfig(readText(file, what), what) ?? {});
-  if (error) throw new ConnectionError(`${what} cannot be used: ${error.issues.map(kubeconfigFault)[0]}`);
+  if (error)
+    throw new ConnectionError(`${what} cannot be used: ${error.issues.map(describeKubeconfigIssue)[0]}`);
   return data;
 }
 
@@ -46,7 +47,7 @@ function find<T extends { name: string }>(entries: readonly T[], name: string, t
 export function selectContext(
   files: readonly string[],
   request: KubeconfigRequest,
-): { cluster: Entry<Cluster>; user: Entry<User>; namespace: string | undefined } {
+): { cluster: KubeconfigEntry<Cluster>; user: KubeconfigEntry<User>; namespace: string | undefined } {
   const configs = files.map((file) => ({ file, ...readKubeconfig(file) }));
   const merge = <T>(listIn: (config: Kubeconfig) => T[] | null | undefined) =>
     configs.flatMap((config) => listIn(config)?.map((entry) => ({ ...entry, file: config.file })) ?? []);

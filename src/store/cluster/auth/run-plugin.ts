@@ -5,7 +5,7 @@ import { isatty } from 'node:tty';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
 import type { ConnectContext } from './connect-context.ts';
 import type { Exec } from './kubeconfig-schema.ts';
-import { withoutSecrets } from './without-secrets.ts';
+import { redactSecrets } from './without-secrets.ts';
 
 interface Plugin extends Exec {
   readonly command: string;
@@ -52,7 +52,7 @@ export function runPlugin(
   const detached = !interactive && !isatty(STDERR);
   const own = Object.fromEntries((plugin.env ?? []).map(({ name, value }) => [name, value]));
   const output = { stdout: '', stderr: '' };
-  const redact = (text: string): string => withoutSecrets(text, [output.stdout, ...Object.values(own)]);
+  const redact = (text: string): string => redactSecrets(text, [output.stdout, ...Object.values(own)]);
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const fail = (problem: string): void => reject(new ConnectionError(`${what} ${problem}`));
   let child: ChildProcess | undefined;

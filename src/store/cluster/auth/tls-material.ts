@@ -1,11 +1,11 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import { ConnectionError, type TlsOptions } from '#store/cluster/http/connection.ts';
-import { type Entry, resolvePath } from './read-kubeconfig.ts';
+import { type KubeconfigEntry, resolvePath } from './read-kubeconfig.ts';
 
 /** Selects `FIELD-data` or else the file `FIELD`, as kubectl does. `what` names the choice in messages. */
 export function pemSource<Field extends string>(
-  entry: Entry<{ readonly [Key in NoInfer<Field | `${Field}-data`>]?: string | null | undefined }>,
+  entry: KubeconfigEntry<{ readonly [Key in NoInfer<Field | `${Field}-data`>]?: string | null | undefined }>,
   field: Field,
   owner: string,
 ): { data: string; file: string; what: string; field?: string } {

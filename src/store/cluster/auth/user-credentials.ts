@@ -7,7 +7,7 @@ import { execCredential } from './exec-credential.ts';
 import { readText } from './kubeconfig-files.ts';
 import { type Cluster, User } from './kubeconfig-schema.ts';
 import { currentIdToken, refreshTimeOf } from './oidc-refresh.ts';
-import { describeEntry, type Entry, resolvePath } from './read-kubeconfig.ts';
+import { describeEntry, type KubeconfigEntry, resolvePath } from './read-kubeconfig.ts';
 import { checkCertificate, checkKeyPair, pemSource } from './tls-material.ts';
 
 const PROVIDERS = ['oidc', 'azure', 'gcp'];
@@ -43,13 +43,13 @@ function problemOf(user: User): string | undefined {
   return `no credentials: ${known.length === 0 ? 'its fields are not known' : `${known.join(', ')} has no value`}`;
 }
 
-function noValidToken(user: Entry<User>): string {
+function noValidToken(user: KubeconfigEntry<User>): string {
   const provider = `the auth-provider ${user.value['auth-provider']?.name} of ${describeEntry('user', user)}`;
   return `${provider} returned no valid token; log in again, or use the exec plugin of your provider`;
 }
 
 /** Selects the source of the Authorization header, in kubectl's order, as fields of a `KubeConfig` user. */
-async function loginOf(user: Entry<User>, owner: string, context: ConnectContext) {
+async function loginOf(user: KubeconfigEntry<User>, owner: string, context: ConnectContext) {
   const { token, tokenFile, username, password, 'auth-provider': provider } = user.value;
   if (tokenFile) {
     const file = resolvePath(user, tokenFile);
@@ -80,8 +80,8 @@ async function loginOf(user: Entry<User>, owner: string, context: ConnectContext
  */
 export async function userCredentials(
   server: string,
-  cluster: Entry<Cluster>,
-  user: Entry<User>,
+  cluster: KubeconfigEntry<Cluster>,
+  user: KubeconfigEntry<User>,
   context: ConnectContext,
 ): Promise<Credentials> {
   const owner = describeEntry('user', user);

@@ -15,7 +15,7 @@ function sharesFragment(word: string, secret: string): boolean {
 }
 
 /** Joins program output into one line, redacting likely keys and fragments of known secrets. */
-export function withoutSecrets(text: string, secrets: readonly string[]): string {
+export function redactSecrets(text: string, secrets: readonly string[]): string {
   const words = text.split(/\s+/).filter((word) => word !== '');
   const masked = words.map((word) => {
     if (secrets.some((secret) => sharesFragment(word, secret))) return MASK;

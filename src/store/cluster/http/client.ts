@@ -1,9 +1,9 @@
 import type { Requests } from '#core/model/requests.ts';
-import { type Answer, readReply } from './answer.ts';
+import { type ApiResponse, parseApiResponse } from './api-response.ts';
 import type { Connection, IdentityHeaders } from './connection.ts';
 import { type HttpReply, type HttpRequest, httpClient } from './http.ts';
-import { isRepeatable, MOST_TRIES, pauseMs, type RetryBudget, spend } from './retry.ts';
-import { newTally } from './tally.ts';
+import { createRequestCounter } from './request-counter.ts';
+import { chargeRetryBudget, isRetryable, MAX_ATTEMPTS, type RetryBudget, retryDelayMs } from './retry.ts';
 
 export interface ClientOptions {
   readonly connection: Connection;
@@ -23,11 +23,11 @@ export interface ClientOptions {
 }
 
 /** The final response after retries. If `mayHaveArrived` is set, an earlier attempt may have succeeded. */
-export type Attempted = Answer & { readonly mayHaveArrived: boolean };
+export type RetriedResponse = ApiResponse & { readonly mayHaveArrived: boolean };
 
-export interface Client {
+export interface ApiClient {
   /** @param onText receives a successful body before the potentially slow parsing */
-  readonly send: (request: HttpRequest, onText?: (text: string) => Promise<void>) => Promise<Attempted>;
+  readonly send: (request: HttpRequest, onText?: (text: string) => Promise<void>) => Promise<RetriedResponse>;
   /** Request statistics so far. */
   readonly requests: () => Requests;
   readonly close: () => void;
@@ -45,14 +45,14 @@ function warningsOf(reply: HttpReply): readonly string[] {
 }
 
 /** A client for one API server that retries transient failures within a shared budget. Only `credentials` can throw. */
-export function apiClient(options: ClientOptions): Client {
+export function apiClient(options: ClientOptions): ApiClient {
   const { connection, clock, sleep, stop, onWarning } = options;
   const http = httpClient(connection, options.timeoutMs, stop);
   const stopped = new Promise<void>((resolve) => {
     stop.addEventListener('abort', () => resolve(), { once: true });
   });
   const budget: RetryBudget = { leftMs: options.retryBudgetMs, spentUntil: 0 };
-  const tally = newTally();
+  const tally = createRequestCounter();
 
   async function sendOnce(request: HttpRequest, credentials: IdentityHeaders): Promise<HttpReply> {
     const reply = await http.send(request, credentials);
@@ -74,8 +74,9 @@ export function apiClient(options: ClientOptions): Client {
   /** Waits before a retry. Returns false if the budget is exhausted. */
   async function waitFor(reply: HttpReply, attempt: number, started: number): Promise<boolean> {
     const now = clock();
-    const pause = pauseMs(reply, attempt, now);
-    if (!spend(budget, started, now + pause) || attempt + 1 >= MOST_TRIES || stop.aborted) return false;
+    const pause = retryDelayMs(reply, attempt, now);
+    if (!chargeRetryBudget(budget, started, now + pause) || attempt + 1 >= MAX_ATTEMPTS || stop.aborted)
+      return false;
     reportUnanswered(reply);
     await Promise.race([sleep(pause), stopped]);
     return !stop.aborted;
@@ -94,15 +95,18 @@ export function apiClient(options: ClientOptions): Client {
     for (const text of warningsOf(reply)) onWarning(text);
   }
 
-  async function send(request: HttpRequest, onText?: (text: string) => Promise<void>): Promise<Attempted> {
+  async function send(
+    request: HttpRequest,
+    onText?: (text: string) => Promise<void>,
+  ): Promise<RetriedResponse> {
     let mayHaveArrived = false;
     for (let attempt = 0; ; attempt += 1) {
       const started = clock();
       const reply = await once(request);
       warn(reply);
       if (reply.state === 'reply' && reply.status === 200) await onText?.(reply.text);
-      const answer = readReply(reply);
-      if (!isRepeatable(reply, answer)) return { ...answer, mayHaveArrived };
+      const answer = parseApiResponse(reply);
+      if (!isRetryable(reply, answer)) return { ...answer, mayHaveArrived };
       if (!(await waitFor(reply, attempt, started))) return { ...answer, mayHaveArrived };
       tally.repeated();
       mayHaveArrived ||= reply.state === 'reply' ? reply.status !== 429 : reply.mayHaveArrived;

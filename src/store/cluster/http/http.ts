@@ -45,9 +45,9 @@ export interface HttpClient {
 }
 
 /** The connection limit. The API server would queue more requests anyway. */
-export const CONNECTIONS = 16;
+export const MAX_CONNECTIONS = 16;
 
-export const POOL = { keepAlive: true, maxSockets: CONNECTIONS } as const;
+export const POOL = { keepAlive: true, maxSockets: MAX_CONNECTIONS } as const;
 
 /** Errors that occur before anything is sent. */
 const UNREACHED = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);

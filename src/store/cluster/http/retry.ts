@@ -1,4 +1,4 @@
-import type { Answer } from './answer.ts';
+import type { ApiResponse } from './api-response.ts';
 import type { HttpReply } from './http.ts';
 
 /** Shared by all requests of a tick. */
@@ -10,14 +10,14 @@ export interface RetryBudget {
 }
 
 /** Charges an interval, given in Unix milliseconds. Returns whether the budget covered it. */
-export function spend(budget: RetryBudget, from: number, until: number): boolean {
+export function chargeRetryBudget(budget: RetryBudget, from: number, until: number): boolean {
   budget.leftMs -= Math.max(0, until - Math.max(from, budget.spentUntil));
   budget.spentUntil = Math.max(budget.spentUntil, until);
   return budget.leftMs >= 0;
 }
 
 /** The limit per request, so that one persistent error cannot use up the budget. */
-export const MOST_TRIES = 6;
+export const MAX_ATTEMPTS = 6;
 
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 3_000;
@@ -31,19 +31,19 @@ function retryAfterMs(value: string | undefined, now: number): number | undefine
 }
 
 /** The server reports a field that an older CRD lacks as an internal error. Retrying does not help. */
-function isLasting(answer: Answer): boolean {
+function isLasting(answer: ApiResponse): boolean {
   return answer.state === 'refused' && answer.message.includes('field not declared in schema');
 }
 
 /** Throttling, server errors and transient network failures are retried. */
-export function isRepeatable(reply: HttpReply, answer: Answer): boolean {
+export function isRetryable(reply: HttpReply, answer: ApiResponse): boolean {
   if (reply.state === 'failed') return reply.cause === 'network' || reply.cause === 'slow';
   if (answer.state === 'ok' || isLasting(answer)) return false;
   return answer.state === 'failed' || reply.status === 429 || reply.status >= 500;
 }
 
 /** How long to wait before the next try, in milliseconds; `attempt` counts from 0. */
-export function pauseMs(reply: HttpReply, attempt: number, now: number): number {
+export function retryDelayMs(reply: HttpReply, attempt: number, now: number): number {
   const own = Math.min(FIRST_PAUSE_MS * 2 ** attempt, LONGEST_PAUSE_MS);
   const header = reply.state === 'reply' ? reply.headers['retry-after'] : undefined;
   return retryAfterMs(header, now) ?? own;

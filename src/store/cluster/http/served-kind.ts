@@ -1,16 +1,15 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
-import type { Discovered, Session } from './session.ts';
+import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
+import type { DiscoveryResponse, Session } from './session.ts';
 
 /** The result of discovering a kind. */
-export type Served =
+export type KindDiscoveryResult =
   | { readonly state: 'served'; readonly type: ResourceType }
   | { readonly state: 'unserved' }
   | { readonly state: 'failed'; readonly reason: string };
 
-async function ask({ client }: Session, path: string): Promise<Discovered> {
+async function ask({ client }: Session, path: string): Promise<DiscoveryResponse> {
   const answer = await client.send({ method: 'GET', path });
   if (answer.state === 'ok') return { state: 'read', body: answer.body };
   if (answer.state === 'refused' && answer.status === 404) return { state: 'absent' };
@@ -18,7 +17,7 @@ async function ask({ client }: Session, path: string): Promise<Discovered> {
 }
 
 /** Caches failures too, so that an unavailable API delays a tick only once. */
-function discover(session: Session, path: string): Promise<Discovered> {
+function discover(session: Session, path: string): Promise<DiscoveryResponse> {
   const known = session.discovered.get(path) ?? ask(session, path);
   session.discovered.set(path, known);
   return known;
@@ -55,7 +54,7 @@ interface Versions {
 async function versionsServed(
   session: Session,
   group: string,
-): Promise<Versions | Exclude<Served, { state: 'served' }>> {
+): Promise<Versions | Exclude<KindDiscoveryResult, { state: 'served' }>> {
   // The core group has its own path and only one version.
   if (group === '') return { root: '/api', versions: ['v1'] };
   const root = `/apis/${encodeURIComponent(group)}`;
@@ -68,7 +67,11 @@ async function versionsServed(
  * Discovers a namespaced kind, trying the preferred version first. A failed lookup is an error, because that
  * version may have the kind.
  */
-export async function servedKind(session: Session, group: string, kind: string): Promise<Served> {
+export async function discoverKind(
+  session: Session,
+  group: string,
+  kind: string,
+): Promise<KindDiscoveryResult> {
   const found = await versionsServed(session, group);
   if ('state' in found) return found;
   for (const version of found.versions) {

@@ -2,14 +2,14 @@ import { preconditionOf } from '#core/model/change.ts';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { pointerOf } from '#core/object/pointer.ts';
-import { holderText } from '#core/text/holder-text.ts';
+import { lockHolderText } from '#core/text/holder-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import { annotating } from '#store/cluster/write/annotate-object.ts';
 import { type PatchOperation, patchObject } from '#store/cluster/write/patch-object.ts';
 import type { AcquiredLease, WriteResult } from '#store/port.ts';
-import { holdsLease, LEASE, LEASE_SECONDS, microTime, readLease, recordedIn } from './lease.ts';
+import { holdsLease, LEASE, LEASE_SECONDS, lastCompletedTickIn, microTime, readLease } from './lease.ts';
 
 export interface LeaseRequest {
   readonly session: Session;
@@ -19,10 +19,10 @@ export interface LeaseRequest {
   /** Milliseconds since the epoch. */
   readonly clock: () => number;
   /** Starts a periodic action and returns a function that stops it. */
-  readonly repeat?: Repeat | undefined;
+  readonly repeat?: StartInterval | undefined;
 }
 
-export type Repeat = (act: () => void, everyMs: number) => () => void;
+export type StartInterval = (act: () => void, everyMs: number) => () => void;
 
 /** The timer does not keep the process alive. */
 function onTimer(act: () => void, everyMs: number): () => void {
@@ -69,7 +69,7 @@ export function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLea
     const record = read.state === 'found' ? readLease(read.object) : undefined;
     lost =
       record?.state === 'held'
-        ? `it was taken over by ${holderText(record.holder)}`
+        ? `it was taken over by ${lockHolderText(record.holder)}`
         : 'another client released it';
     return false;
   }
@@ -104,7 +104,7 @@ export function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLea
   const isLost = (): boolean => lost !== undefined || clock() - renewed >= LEASE_SECONDS * 1000;
 
   return {
-    recorded: recordedIn(taken),
+    recorded: lastCompletedTickIn(taken),
     isLost,
     renewIfDue: () => {
       writing = writing.then(() => (clock() - renewed < RENEW_MS ? undefined : renew()));

@@ -2,9 +2,9 @@ import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
-import { holderText } from '#core/text/holder-text.ts';
+import { lockHolderText } from '#core/text/holder-text.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
-import type { Holder, Recorded } from '#store/port.ts';
+import type { LastCompletedTick, LeaseHolder } from '#store/port.ts';
 
 export { LEASE };
 
@@ -44,7 +44,7 @@ function specOf({ spec }: KubeObject): JsonObject {
   return isObject(spec) ? spec : {};
 }
 
-export function isOurs({ metadata }: KubeObject): boolean {
+export function isManagedByMinutehand({ metadata }: KubeObject): boolean {
   return Object.entries(OURS).every(([label, value]) => metadata.labels?.[label] === value);
 }
 
@@ -67,18 +67,18 @@ export function readLease(lease: KubeObject): LeaseRecord {
 export function holderOf(
   { holder, since, renewed, until }: Extract<LeaseRecord, { state: 'held' }>,
   nowMs: number,
-): Holder {
+): LeaseHolder {
   const isStuck = until - nowMs > MAX_WAIT_MS;
   const ahead = Math.floor((renewed - nowMs) / 1000);
   return {
-    name: holderText(holder),
+    name: lockHolderText(holder),
     since: since === undefined ? undefined : instant(since / 1000),
     until: instant(Math.ceil(Math.min(until, LAST_MS) / 1000)),
     ...(isStuck ? { stuck: { aheadSeconds: ahead < LEASE_SECONDS ? 0 : ahead } } : {}),
   };
 }
 
-export function recordedIn({ metadata }: KubeObject): Recorded {
+export function lastCompletedTickIn({ metadata }: KubeObject): LastCompletedTick {
   const text = metadata.annotations?.[LAST_COMPLETED_ANNOTATION];
   if (text === undefined) return { state: 'none' };
   const at = parseInstant(text);
@@ -86,7 +86,7 @@ export function recordedIn({ metadata }: KubeObject): Recorded {
 }
 
 /** The spec of a newly acquired Lease. */
-export function takenSpec(before: KubeObject | undefined, holder: string, ms: number): JsonObject {
+export function acquiredLeaseSpec(before: KubeObject | undefined, holder: string, ms: number): JsonObject {
   const { leaseTransitions } = before === undefined ? {} : specOf(before);
   const now = microTime(ms);
   return {
@@ -106,7 +106,7 @@ export function newLease({ namespace, name }: ObjectKey, holder: string, ms: num
     apiVersion: apiVersionOf(LEASE),
     kind: LEASE.kind,
     metadata: { namespace, name, labels: OURS },
-    spec: takenSpec(undefined, holder, ms),
+    spec: acquiredLeaseSpec(undefined, holder, ms),
   };
 }
 

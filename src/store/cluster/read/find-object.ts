@@ -2,7 +2,7 @@ import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import { servedKind } from '#store/cluster/http/served-kind.ts';
+import { discoverKind } from '#store/cluster/http/served-kind.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 
 /** Prevents path traversal through a reference. */
@@ -19,7 +19,7 @@ function missingPermissionText({ group, plural }: ResourceType, namespace: strin
 export async function findObject(session: Session, reference: LiveReference): Promise<LiveObject> {
   const { group, kind, namespace, name } = reference;
   if (group !== '' && !isSegment(group)) return { state: 'unserved' };
-  const served = await servedKind(session, group, kind);
+  const served = await discoverKind(session, group, kind);
   if (served.state !== 'served') return served;
   if (!isSegment(name) || !isSegment(namespace)) return { state: 'missing' };
   const { type } = served;

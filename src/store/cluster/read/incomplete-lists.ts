@@ -1,8 +1,8 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { UNREAD_WHY } from '#core/reconcile/unread-lists.ts';
+import { UNREADABLE_LIST_REASON } from '#core/reconcile/unread-lists.ts';
 import { roleForList } from '#store/cluster/permissions.ts';
-import { bindingIn, denialOf } from './list-fault.ts';
+import { roleBindingAdvice, summarizeListDenial } from './list-errors.ts';
 
 type Gaps = ReadonlyMap<string, string>;
 
@@ -10,7 +10,7 @@ type Gaps = ReadonlyMap<string, string>;
 export type IncompleteList = readonly [ResourceType, Gaps];
 
 /** Updates a type's unreadable namespaces after another list. */
-export function gapsAfter(
+export function updateUnreadableNamespaces(
   before: Gaps | undefined,
   found: Gaps | undefined,
   asked: readonly string[] | undefined,
@@ -29,7 +29,7 @@ interface Gap {
 
 function gapsOf([type, incomplete]: IncompleteList): readonly Gap[] {
   return [...incomplete].map(([namespace, message]) => {
-    const reason = denialOf(message, 'there');
+    const reason = summarizeListDenial(message, 'there');
     return {
       namespace,
       plural: type.plural,
@@ -51,13 +51,13 @@ function diagnosticOf(gaps: readonly Gap[]): Diagnostic {
     code: 'ListUnreadable',
     severity: 'error',
     what: `${pluralsOf(gaps)} of ${where} ${namespaces.join(', ')} could not be read: ${first?.reason}`,
-    why: UNREAD_WHY,
-    ...(first?.role ? { fix: bindingIn(first.role, namespaces) } : {}),
+    why: UNREADABLE_LIST_REASON,
+    ...(first?.role ? { fix: roleBindingAdvice(first.role, namespaces) } : {}),
   };
 }
 
 /** Reports unreadable namespaces once per reason, across all types. */
-export function incompleteErrors(lists: readonly IncompleteList[]): readonly Diagnostic[] {
+export function incompleteListErrors(lists: readonly IncompleteList[]): readonly Diagnostic[] {
   const gaps = lists.flatMap(gapsOf);
   const places = Map.groupBy(gaps, ({ namespace, reason, role }) => `${namespace}\n${reason}\n${role}`);
   const groups = Map.groupBy(places.values(), (place) => `${pluralsOf(place)}\n${place[0]?.reason}`);

@@ -5,20 +5,20 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { CORE_WARNING_EVENT, EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
-import type { Attempted, Client } from '#store/cluster/http/client.ts';
+import type { ApiClient, RetriedResponse } from '#store/cluster/http/client.ts';
 import type { FailureCause } from '#store/cluster/http/http.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
-import type { ListNarrowing } from '#store/port.ts';
-import { type ListReading, type SentPage, sendPage } from './sent-page.ts';
-import { shareValues } from './share-values.ts';
+import type { ListOptions } from '#store/port.ts';
+import { type PagingState, type PendingPage, requestPage } from './page-prefetch.ts';
+import { deduplicateInPlace } from './share-values.ts';
 
 const PAGE = 500;
 const EDIT = { 'f:spec': {} };
 /** The number of times to restart an expired list. */
 const MAX_RESTARTS = 3;
 
-export type Pages =
+export type PagedListResult =
   /** `without`: the filter that the server applied. */
   | { readonly state: 'read'; readonly objects: readonly KubeObject[]; readonly without?: FieldValue }
   | { readonly state: 'absent' }
@@ -26,9 +26,9 @@ export type Pages =
   | { readonly state: 'unreadable'; readonly reason: string; readonly cause?: FailureCause };
 
 /** `unselectable`: the server does not support the field selector. */
-type Outcome = Pages | { readonly state: 'unselectable' };
+type Outcome = PagedListResult | { readonly state: 'unselectable' };
 
-export interface PagesRequest extends Omit<ListNarrowing, 'without'> {
+export interface PagedListRequest extends Omit<ListOptions, 'without'> {
   readonly type: ResourceType;
   /** Empty means all namespaces. */
   readonly namespace: string;
@@ -43,7 +43,7 @@ export interface PagesRequest extends Omit<ListNarrowing, 'without'> {
 }
 
 /** Events are limited to Minutehand's own, because a cluster has many. */
-function selectorOf({ type, without, name }: PagesRequest): string | undefined {
+function selectorOf({ type, without, name }: PagedListRequest): string | undefined {
   if (name !== undefined) return `metadata.name=${name}`;
   if (type === EVENT) return `reportingController=${FIELD_MANAGER}`;
   if (type === WARNING_EVENT || type === CORE_WARNING_EVENT) return 'type=Warning';
@@ -51,7 +51,7 @@ function selectorOf({ type, without, name }: PagesRequest): string | undefined {
   return `${without.path.join('.')}!=${without.value.replace(/[\\,=]/g, '\\$&')}`;
 }
 
-function labelSelectorOf({ labels, anyOf }: PagesRequest): string | undefined {
+function labelSelectorOf({ labels, anyOf }: PagedListRequest): string | undefined {
   if (anyOf !== undefined) return `${anyOf.label} in (${anyOf.values.join(',')})`;
   if (labels === undefined) return undefined;
   return Object.entries(labels)
@@ -68,9 +68,9 @@ function isBuiltIn({ group }: ResourceType): boolean {
 }
 
 function toListFailure(
-  answer: Extract<Attempted, { state: 'refused' | 'failed' }>,
+  answer: Extract<RetriedResponse, { state: 'refused' | 'failed' }>,
   type: ResourceType,
-): Pages {
+): PagedListResult {
   if (answer.state === 'failed') {
     const { message, cause } = answer;
     return { state: 'unreadable', reason: message, ...(cause === undefined ? {} : { cause }) };
@@ -91,7 +91,7 @@ function toListFailure(
 }
 
 /** Drops the managedFields that the caller does not need. Mutating the object saves memory. */
-function trimRecords(object: KubeObject, records: PagesRequest['records']): KubeObject {
+function trimRecords(object: KubeObject, records: PagedListRequest['records']): KubeObject {
   const { managedFields } = object.metadata;
   if (records && managedFields)
     Object.assign(object.metadata, {
@@ -118,14 +118,14 @@ interface Page {
   readonly next: string | undefined;
 }
 
-function pathOf(request: PagesRequest): (token: string | undefined) => string {
+function pathOf(request: PagedListRequest): (token: string | undefined) => string {
   const { type, namespace } = request;
   const query = { limit: PAGE, fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(request) };
   return (token) => resourcePath(type, { namespace }, { ...query, continue: token });
 }
 
 /** Charges a page to the allowance. Without a selector, the server also reports how many objects remain. */
-function isExceeded(allowance: PagesRequest['allowance'], count: number, metadata: unknown): boolean {
+function isExceeded(allowance: PagedListRequest['allowance'], count: number, metadata: unknown): boolean {
   if (allowance === undefined) return false;
   const remaining = isObject(metadata) ? Number(metadata['remainingItemCount'] ?? 0) : 0;
   allowance.left = count + remaining > allowance.left ? -1 : allowance.left - count;
@@ -134,18 +134,18 @@ function isExceeded(allowance: PagesRequest['allowance'], count: number, metadat
 
 function shrink(
   page: readonly KubeObject[],
-  { records, reduce, compact = (object) => trimRecords(object, records) }: PagesRequest,
+  { records, reduce, compact = (object) => trimRecords(object, records) }: PagedListRequest,
 ): readonly KubeObject[] {
   const objects = (reduce?.(page) ?? page).map(compact);
   if (records !== undefined)
-    for (const [index, object] of objects.entries()) shareValues(object, objects[index - 1]);
+    for (const [index, object] of objects.entries()) deduplicateInPlace(object, objects[index - 1]);
   return objects;
 }
 
 /** Reads one page. `expired` means that the list must restart. */
 async function readPage(
-  { answer: sent }: SentPage,
-  request: PagesRequest,
+  { answer: sent }: PendingPage,
+  request: PagedListRequest,
 ): Promise<Page | Outcome | 'expired'> {
   const { type, without, allowance } = request;
   const answer = await sent;
@@ -177,7 +177,7 @@ function failedListOutcome(page: Outcome, isFirst: boolean): Outcome {
  * Lists all pages with a consistent read (no resourceVersion). An expired list restarts. An interrupted list
  * is unreadable, never partial.
  */
-export async function listPages(client: Client, request: PagesRequest): Promise<Pages> {
+export async function listPages(client: ApiClient, request: PagedListRequest): Promise<PagedListResult> {
   const { without, ...whole } = request;
   const pages = await listOnce(client, request);
   if (pages.state === 'read' && without !== undefined) return { ...pages, without };
@@ -187,10 +187,10 @@ export async function listPages(client: Client, request: PagesRequest): Promise<
   return all.state === 'unselectable' ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : all;
 }
 
-async function listOnce(client: Client, request: PagesRequest): Promise<Outcome> {
+async function listOnce(client: ApiClient, request: PagedListRequest): Promise<Outcome> {
   if (isExceeded(request.allowance, 0, undefined)) return TOO_LARGE;
   // A list that may be abandoned does not prefetch.
-  const reading: ListReading = { client, pathOf: pathOf(request), isOver: request.allowance !== undefined };
+  const reading: PagingState = { client, pathOf: pathOf(request), isOver: request.allowance !== undefined };
   try {
     return await readPages(reading, request);
   } finally {
@@ -198,17 +198,17 @@ async function listOnce(client: Client, request: PagesRequest): Promise<Outcome>
   }
 }
 
-async function readPages(reading: ListReading, request: PagesRequest): Promise<Outcome> {
+async function readPages(reading: PagingState, request: PagedListRequest): Promise<Outcome> {
   let objects: KubeObject[] = [];
   const tokens = new Set<string>();
-  let sent = sendPage(reading, undefined);
+  let sent = requestPage(reading, undefined);
   for (let restarts = 0; restarts <= MAX_RESTARTS; ) {
     const page = await readPage(sent, request);
     if (page === 'expired') {
       restarts += 1;
       objects = [];
       tokens.clear();
-      sent = sendPage(reading, undefined);
+      sent = requestPage(reading, undefined);
       continue;
     }
     if ('state' in page) return failedListOutcome(page, sent.token === undefined);
@@ -220,7 +220,7 @@ async function readPages(reading: ListReading, request: PagesRequest): Promise<O
     if (request.isCancelled?.()) return { state: 'unreadable', reason: 'the list was cancelled' };
     request.onLargeList?.();
     const ahead = sent.ahead();
-    sent = ahead?.token === next ? ahead : sendPage(reading, next);
+    sent = ahead?.token === next ? ahead : requestPage(reading, next);
   }
   return { state: 'unreadable', reason: 'the list expired while it was read' };
 }

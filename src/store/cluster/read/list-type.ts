@@ -1,43 +1,43 @@
 import {
-  type ListFault,
+  type ListError,
   type Listing,
+  type ListingScope,
   NOT_IN_THIS_TICK,
-  type Scope,
   TOO_LARGE,
 } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import { compareSources } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Client } from '#store/cluster/http/client.ts';
-import type { Reach } from '#store/cluster/http/session.ts';
-import { inLanes } from '#store/in-lanes.ts';
-import type { ListNarrowing } from '#store/port.ts';
-import { deniedEverywhere, deniedIn, unanswered } from './list-fault.ts';
-import { listPages, type Pages, type PagesRequest } from './list-pages.ts';
+import type { ApiClient } from '#store/cluster/http/client.ts';
+import type { NamespaceScope } from '#store/cluster/http/session.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { ListOptions } from '#store/port.ts';
+import { clusterListForbiddenError, deniedIn, noResponseError } from './list-errors.ts';
+import { listPages, type PagedListRequest, type PagedListResult } from './list-pages.ts';
 
-function readOf(objects: readonly KubeObject[], scope?: Scope): Extract<Listing, { state: 'read' }> {
+function readOf(objects: readonly KubeObject[], scope?: ListingScope): Extract<Listing, { state: 'read' }> {
   const sourced = objects.map((object) => ({ object })).sort(compareSources);
   return { state: 'read', objects: sourced, ...(scope === undefined ? {} : { scope }) };
 }
 
-type Unread = Extract<Pages, { state: 'forbidden' | 'unreadable' }>;
+type Unread = Extract<PagedListResult, { state: 'forbidden' | 'unreadable' }>;
 
 interface ListRequest {
   readonly type: ResourceType;
-  readonly reach: Reach;
+  readonly reach: NamespaceScope;
   /** The address, for messages. */
   readonly server: string;
   /** A label selector. */
   readonly labels?: Readonly<Record<string, string>>;
   /** Read if listing cluster-wide is forbidden and `reach` has no fallback. */
   readonly lastResort?: { readonly namespace: string; readonly onUse: () => void } | undefined;
-  readonly narrowing?: ListNarrowing | undefined;
+  readonly narrowing?: ListOptions | undefined;
   readonly onLargeList?: (() => void) | undefined;
 }
 
 interface PartRequest extends ListRequest {
-  readonly allowance?: PagesRequest['allowance'];
+  readonly allowance?: PagedListRequest['allowance'];
   /** Excludes objects with this field value, if the server supports it. */
   readonly without?: FieldValue | undefined;
 }
@@ -57,23 +57,23 @@ function reasonOf(pages: Unread): string {
   return pages.state === 'forbidden' ? pages.message : pages.reason;
 }
 
-function unreadable(pages: Unread, fault: (message: string) => ListFault, server: string): Listing {
+function unreadable(pages: Unread, fault: (message: string) => ListError, server: string): Listing {
   const reason = reasonOf(pages);
   if (pages.state === 'forbidden') return { state: 'unreadable', reason, fault: fault(reason) };
   const { cause } = pages;
   return {
     state: 'unreadable',
     reason,
-    ...(cause === undefined ? {} : { fault: unanswered(server, reason, cause) }),
+    ...(cause === undefined ? {} : { fault: noResponseError(server, reason, cause) }),
   };
 }
 
 /** The scope of a filtered list, in which only `namespaces` are complete. */
-function scopeWithout(without: FieldValue, namespaces: readonly string[]): Scope {
+function scopeWithout(without: FieldValue, namespaces: readonly string[]): ListingScope {
   return { namespaces: new Set(namespaces), reason: NOT_IN_THIS_TICK, without };
 }
 
-function whole(pages: Pages, { type, server }: ListRequest): Listing {
+function whole(pages: PagedListResult, { type, server }: ListRequest): Listing {
   switch (pages.state) {
     case 'read':
       return readOf(pages.objects, pages.without && scopeWithout(pages.without, []));
@@ -81,42 +81,46 @@ function whole(pages: Pages, { type, server }: ListRequest): Listing {
       return { state: 'absent' };
     case 'forbidden':
     case 'unreadable':
-      return unreadable(pages, (message) => deniedEverywhere(message, type), server);
+      return unreadable(pages, (message) => clusterListForbiddenError(message, type), server);
   }
 }
 
-function pagesRequest(request: PartRequest, namespace: string): PagesRequest {
+function pagesRequest(request: PartRequest, namespace: string): PagedListRequest {
   const { type, labels, narrowing, without, allowance, onLargeList } = request;
   return { ...narrowing, type, namespace, labels, without, allowance, onLargeList };
 }
 
 /** Lists one namespace first, to learn whether the server supports the field selector and how long the lists are. */
 async function listEach(
-  client: Client,
+  client: ApiClient,
   request: PartRequest,
   namespaces: readonly string[],
-): Promise<readonly Pages[]> {
+): Promise<readonly PagedListResult[]> {
   const list = (asked: PartRequest) => (namespace: string) =>
     listPages(client, pagesRequest(asked, namespace));
   const [first, ...others] = namespaces;
   if (first === undefined || (request.without ?? request.allowance) === undefined)
-    return inLanes(namespaces, request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(request));
+    return mapLimited(
+      namespaces,
+      request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE,
+      list(request),
+    );
   const pages = await list(request)(first);
   const isRejected = pages.state === 'read' && pages.without === undefined;
   const asked = isRejected ? { ...request, without: undefined } : request;
   const expected = pages.state === 'read' ? pages.objects.length * others.length : 0;
   const isLong =
     expected > (request.allowance?.left ?? Infinity) || (isRejected && request.narrowing?.reduce);
-  return [pages, ...(await inLanes(others, isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(asked)))];
+  return [pages, ...(await mapLimited(others, isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(asked)))];
 }
 
 /** Lists namespaces concurrently. An unreadable namespace is recorded as a gap and does not fail the others. */
 async function byNamespace(
-  client: Client,
+  client: ApiClient,
   request: PartRequest,
   namespaces: readonly string[],
 ): Promise<Listing> {
-  const read = new Map<string, Extract<Pages, { state: 'read' }>>();
+  const read = new Map<string, Extract<PagedListResult, { state: 'read' }>>();
   const unread = new Map<string, Unread>();
   let absent = 0;
   const answers = await listEach(client, request, namespaces);
@@ -149,20 +153,20 @@ async function byNamespace(
 }
 
 /** Limits the requested namespaces to those that the store reads. */
-function narrowedTo(wanted: readonly string[], { namespaces, fallback }: Reach): readonly string[] {
+function narrowedTo(wanted: readonly string[], { namespaces, fallback }: NamespaceScope): readonly string[] {
   const bounds = namespaces.length > 0 ? namespaces : fallback;
   return bounds.length === 0 ? wanted : wanted.filter((one) => bounds.includes(one));
 }
 
 /** Lists a type in the store's namespaces. A type that is not served is `absent`. */
-export async function listType(client: Client, request: ListRequest): Promise<Listing> {
+export async function listType(client: ApiClient, request: ListRequest): Promise<Listing> {
   const left = request.narrowing?.atMost;
   const allowance = left === undefined ? undefined : { left };
   const listing = await listNarrowed(client, { ...request, allowance });
   return allowance !== undefined && allowance.left < 0 ? TOO_LARGE : listing;
 }
 
-async function listNarrowed(client: Client, request: PartRequest): Promise<Listing> {
+async function listNarrowed(client: ApiClient, request: PartRequest): Promise<Listing> {
   const { type, reach, narrowing = {} } = request;
   const wanted = narrowing.namespaces;
   if (type.namespaced && wanted !== undefined) {
@@ -173,7 +177,7 @@ async function listNarrowed(client: Client, request: PartRequest): Promise<Listi
   return listReach(client, { ...request, without: type.namespaced ? narrowing.without : undefined });
 }
 
-async function listReach(client: Client, request: PartRequest): Promise<Listing> {
+async function listReach(client: ApiClient, request: PartRequest): Promise<Listing> {
   const { type, reach } = request;
   const { namespaces, fallback } = reach;
   if (type.namespaced && namespaces.length > 0) return byNamespace(client, request, namespaces);

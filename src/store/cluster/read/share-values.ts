@@ -7,13 +7,14 @@ function isContainer(value: unknown): value is Record<string, unknown> {
  * saves most of their memory.
  * @returns whether the two values are equal
  */
-export function shareValues(value: unknown, previous: unknown): boolean {
+export function deduplicateInPlace(value: unknown, previous: unknown): boolean {
   if (!isContainer(value) || !isContainer(previous)) return value === previous;
   if (Array.isArray(value) !== Array.isArray(previous)) return false;
   const keys = Object.keys(value);
   let isEqual = true;
   for (const key of keys) {
-    if (Object.hasOwn(previous, key) && shareValues(value[key], previous[key])) value[key] = previous[key];
+    if (Object.hasOwn(previous, key) && deduplicateInPlace(value[key], previous[key]))
+      value[key] = previous[key];
     else isEqual = false;
   }
   return isEqual && keys.length === Object.keys(previous).length;

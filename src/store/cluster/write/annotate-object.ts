@@ -3,11 +3,11 @@ import { pointerOf } from '#core/object/pointer.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import type { WriteResult } from '#store/port.ts';
 import { type PatchOperation, patchObject } from './patch-object.ts';
-import { type Meant, readMeant } from './read-target.ts';
+import { readWriteTarget, type WriteTarget } from './read-target.ts';
 
 type Annotations = Readonly<Record<string, string | null>>;
 
-interface AnnotationWrite extends Meant {
+interface AnnotationWrite extends WriteTarget {
   readonly annotations: Annotations;
 }
 
@@ -43,7 +43,7 @@ export function annotating(live: KubeObject, annotations: Annotations): readonly
 /** Patches annotations, unless they already match. The patch depends on whether the object has any. */
 export async function annotateObject(session: Session, write: AnnotationWrite): Promise<WriteResult> {
   const { annotations } = write;
-  const read = await readMeant(session, write);
+  const read = await readWriteTarget(session, write);
   if (!read.ok || hasAnnotations(read.object, annotations)) return read;
   const isDone = (live: KubeObject): boolean => hasAnnotations(live, annotations);
   return patchObject(session, write, annotating(read.object, annotations), isDone);

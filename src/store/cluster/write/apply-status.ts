@@ -3,14 +3,14 @@ import type { Precondition } from '#core/model/change.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import { onlyAddsUndeclared, undeclaredFields, withoutUndeclared } from './undeclared.ts';
-import { writeFailure } from './write-failure.ts';
-import { writtenObject } from './written-object.ts';
+import { objectIfApplyIsRedundant, undeclaredFieldsInError, withoutUndeclaredFields } from './undeclared.ts';
+import { toWriteFailure } from './write-failure.ts';
+import { parseWriteResponse } from './written-object.ts';
 
 interface StatusWrite {
   readonly type: ResourceType;
@@ -21,7 +21,7 @@ interface StatusWrite {
   readonly force?: boolean | undefined;
 }
 
-function send({ client, dryRun }: Session, write: StatusWrite): Promise<Attempted> {
+function send({ client, dryRun }: Session, write: StatusWrite): Promise<RetriedResponse> {
   const { type, key, precondition, fields, annotations, force } = write;
   const { namespace, name } = key;
   const metadata = {
@@ -46,7 +46,7 @@ function send({ client, dryRun }: Session, write: StatusWrite): Promise<Attempte
 async function findEarlierSuccess(
   session: Session,
   { type, key, precondition, fields }: StatusWrite,
-  answer: Attempted,
+  answer: RetriedResponse,
 ): Promise<KubeObject | undefined> {
   const lost = answer.state === 'refused' && answer.status === 409 && answer.mayHaveArrived;
   if (!lost) return undefined;
@@ -63,19 +63,19 @@ async function findEarlierSuccess(
  */
 export async function applyStatus(session: Session, wanted: StatusWrite): Promise<WriteResult> {
   const { type, key } = wanted;
-  const existing = await onlyAddsUndeclared(session, type, key, wanted.fields);
+  const existing = await objectIfApplyIsRedundant(session, type, key, wanted.fields);
   if (existing !== undefined) return { ok: true, object: existing };
-  let fields = withoutUndeclared(session, type, wanted.fields);
+  let fields = withoutUndeclaredFields(session, type, wanted.fields);
   // Each attempt drops the fields that the previous one was rejected for.
   for (;;) {
     const write = { ...wanted, fields };
     const answer = await send(session, write);
-    if (answer.state === 'ok') return writtenObject(answer.body, type);
-    for (const path of undeclaredFields(answer)) session.noteUndeclared(type, path);
-    fields = withoutUndeclared(session, type, wanted.fields);
+    if (answer.state === 'ok') return parseWriteResponse(answer.body, type);
+    for (const path of undeclaredFieldsInError(answer)) session.noteUndeclared(type, path);
+    fields = withoutUndeclaredFields(session, type, wanted.fields);
     if (!sameValue(fields, write.fields)) continue;
     const earlier = await findEarlierSuccess(session, write, answer);
     if (earlier !== undefined) return { ok: true, object: earlier };
-    return { ok: false, failure: writeFailure(answer) };
+    return { ok: false, failure: toWriteFailure(answer) };
   }
 }

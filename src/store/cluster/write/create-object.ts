@@ -3,13 +3,13 @@ import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import { writeFailure } from './write-failure.ts';
-import { writtenObject } from './written-object.ts';
+import { toWriteFailure } from './write-failure.ts';
+import { parseWriteResponse } from './written-object.ts';
 
 const MARKS = [SLOT_ANNOTATION, OWNER_UID_ANNOTATION];
 
@@ -51,7 +51,7 @@ async function findEarlierSuccess(
   session: Session,
   type: ResourceType,
   object: KubeObject,
-  answer: Attempted,
+  answer: RetriedResponse,
 ): Promise<KubeObject | undefined> {
   const lost = answer.state === 'refused' && answer.reason === 'AlreadyExists' && answer.mayHaveArrived;
   if (!lost) return undefined;
@@ -71,8 +71,8 @@ export async function createObject(
   const query = { fieldManager: FIELD_MANAGER, fieldValidation, dryRun };
   const path = resourcePath(type, { namespace }, query);
   const answer = await client.send({ method: 'POST', path, body: bodyOf(object) });
-  if (answer.state === 'ok') return writtenObject(answer.body, type, dryRun === undefined);
+  if (answer.state === 'ok') return parseWriteResponse(answer.body, type, dryRun === undefined);
   const earlier = await findEarlierSuccess(session, type, object, answer);
   if (earlier !== undefined) return { ok: true, object: earlier };
-  return { ok: false, failure: writeFailure(answer) };
+  return { ok: false, failure: toWriteFailure(answer) };
 }

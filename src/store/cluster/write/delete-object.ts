@@ -1,13 +1,13 @@
 import type { Precondition } from '#core/model/change.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import { writeFailure } from './write-failure.ts';
+import { toWriteFailure } from './write-failure.ts';
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
 async function findEarlierSuccess(
@@ -15,7 +15,7 @@ async function findEarlierSuccess(
   type: ResourceType,
   key: ObjectKey,
   uid: string,
-  answer: Attempted,
+  answer: RetriedResponse,
 ): Promise<boolean> {
   if (answer.state !== 'refused' || !answer.mayHaveArrived) return false;
   if (answer.status === 404) return true;
@@ -56,5 +56,5 @@ export async function deleteObject(
   if (answer.state === 'ok') return { ok: true, object: readObject(answer.body, type) ?? deleted };
   if (await findEarlierSuccess(session, type, key, precondition.uid, answer))
     return { ok: true, object: deleted };
-  return { ok: false, failure: writeFailure(answer) };
+  return { ok: false, failure: toWriteFailure(answer) };
 }

@@ -5,8 +5,8 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import type { WriteResult } from '#store/port.ts';
-import { writeFailure } from './write-failure.ts';
-import { writtenObject } from './written-object.ts';
+import { toWriteFailure } from './write-failure.ts';
+import { parseWriteResponse } from './written-object.ts';
 
 interface MergePatch {
   readonly type: ResourceType;
@@ -28,6 +28,6 @@ export async function mergePatch(
     body: JSON.stringify({ ...patch, metadata }),
   });
   return answer.state === 'ok'
-    ? writtenObject(answer.body, type)
-    : { ok: false, failure: writeFailure(answer) };
+    ? parseWriteResponse(answer.body, type)
+    : { ok: false, failure: toWriteFailure(answer) };
 }

@@ -1,13 +1,13 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import type { Meant } from './read-target.ts';
+import type { WriteTarget } from './read-target.ts';
 import { patchFailure } from './write-failure.ts';
-import { writtenObject } from './written-object.ts';
+import { parseWriteResponse } from './written-object.ts';
 
 /** RFC 6902. */
 export interface PatchOperation {
@@ -19,9 +19,9 @@ export interface PatchOperation {
 /** Sends a JSON Patch that first tests uid and resourceVersion. */
 export function sendPatch(
   { client, dryRun }: Session,
-  { type, key, precondition }: Meant,
+  { type, key, precondition }: WriteTarget,
   operations: readonly PatchOperation[],
-): Promise<Attempted> {
+): Promise<RetriedResponse> {
   const { namespace, name } = key;
   return client.send({
     method: 'PATCH',
@@ -41,13 +41,13 @@ export function sendPatch(
  */
 export async function patchObject(
   session: Session,
-  target: Meant,
+  target: WriteTarget,
   operations: readonly PatchOperation[],
   isApplied: (live: KubeObject) => boolean,
 ): Promise<WriteResult> {
   const { type, key, precondition } = target;
   const answer = await sendPatch(session, target, operations);
-  if (answer.state === 'ok') return writtenObject(answer.body, type);
+  if (answer.state === 'ok') return parseWriteResponse(answer.body, type);
   // An earlier attempt may have succeeded without a response.
   const again = answer.mayHaveArrived ? await getObject(session, type, key) : undefined;
   if (again?.state === 'found' && again.object.metadata.uid === precondition.uid && isApplied(again.object))

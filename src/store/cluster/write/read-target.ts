@@ -6,7 +6,7 @@ import { getObject } from '#store/cluster/read/get-object.ts';
 import type { FailureKind, ReadResult, WriteFailure } from '#store/port.ts';
 
 /** The object and version that a write targets. */
-export interface Meant {
+export interface WriteTarget {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly precondition: Precondition;
@@ -21,7 +21,7 @@ function failed(kind: FailureKind, message: string): TargetRead {
 }
 
 /** Returns the object if it matches the precondition. */
-export function asMeant(read: ReadResult, { key, precondition }: Meant): TargetRead {
+export function checkPrecondition(read: ReadResult, { key, precondition }: WriteTarget): TargetRead {
   const what = `${key.kind} ${key.name}`;
   if (read.state === 'failed') return failed('transient', read.message);
   if (read.state === 'missing') return failed('gone', `${what} no longer exists`);
@@ -33,9 +33,12 @@ export function asMeant(read: ReadResult, { key, precondition }: Meant): TargetR
 }
 
 /** Returns the target version from the list cache, or else from the server. */
-export async function readMeant(session: Session, target: Meant): Promise<TargetRead> {
+export async function readWriteTarget(session: Session, target: WriteTarget): Promise<TargetRead> {
   const { type, key, precondition } = target;
   const seen = session.lastSeen(type, key);
   const isSeen = seen?.metadata.resourceVersion === precondition.resourceVersion;
-  return asMeant(isSeen ? { state: 'found', object: seen } : await getObject(session, type, key), target);
+  return checkPrecondition(
+    isSeen ? { state: 'found', object: seen } : await getObject(session, type, key),
+    target,
+  );
 }

@@ -1,14 +1,14 @@
 import type { KubeObject } from '#core/object/object.ts';
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
 import { type PatchOperation, sendPatch } from './patch-object.ts';
-import { type Meant, readMeant } from './read-target.ts';
+import { readWriteTarget, type WriteTarget } from './read-target.ts';
 import { patchFailure } from './write-failure.ts';
 
-interface FinalizerWrite extends Meant {
+interface FinalizerWrite extends WriteTarget {
   readonly finalizers: readonly string[];
 }
 
@@ -31,7 +31,7 @@ async function findEarlierSuccess(
   session: Session,
   { type, key, precondition, finalizers }: FinalizerWrite,
   before: KubeObject,
-  answer: Attempted,
+  answer: RetriedResponse,
 ): Promise<KubeObject | undefined> {
   if (!answer.mayHaveArrived) return undefined;
   const read = await getObject(session, type, key);
@@ -43,7 +43,7 @@ async function findEarlierSuccess(
 /** Removes the finalizers. Sends nothing if the object has none of them. */
 export async function removeFinalizers(session: Session, write: FinalizerWrite): Promise<WriteResult> {
   const { type, finalizers } = write;
-  const read = await readMeant(session, write);
+  const read = await readWriteTarget(session, write);
   if (!read.ok) return read;
   const { object: before } = read;
   if (!holdsAny(before, finalizers)) return { ok: true, object: before };

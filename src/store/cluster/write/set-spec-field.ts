@@ -4,9 +4,9 @@ import { withSpecField } from '#core/object/spec-field.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import type { WriteResult } from '#store/port.ts';
 import { patchObject } from './patch-object.ts';
-import { type Meant, readMeant } from './read-target.ts';
+import { readWriteTarget, type WriteTarget } from './read-target.ts';
 
-interface FieldWrite extends Meant {
+interface FieldWrite extends WriteTarget {
   /** Relative to the spec. */
   readonly path: readonly string[];
   readonly value: Json;
@@ -18,7 +18,7 @@ interface FieldWrite extends Meant {
  */
 export async function setSpecField(session: Session, write: FieldWrite): Promise<WriteResult> {
   const { key, path, value } = write;
-  const read = await readMeant(session, write);
+  const read = await readWriteTarget(session, write);
   if (!read.ok) return read;
   const wanted = withSpecField(read.object, path, value);
   if (wanted.state === 'unchanged') return read;

@@ -1,4 +1,4 @@
-import { FIELD_MANAGER, isOurs } from '#core/kind/writer.ts';
+import { FIELD_MANAGER, isMinutehandStatusEntry } from '#core/kind/writer.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
@@ -7,11 +7,11 @@ import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
 import { sendPatch } from './patch-object.ts';
-import { asMeant, type Meant } from './read-target.ts';
-import { patchFailure, writeFailure } from './write-failure.ts';
-import { writtenObject } from './written-object.ts';
+import { checkPrecondition, type WriteTarget } from './read-target.ts';
+import { patchFailure, toWriteFailure } from './write-failure.ts';
+import { parseWriteResponse } from './written-object.ts';
 
-interface TakeOver extends Meant {
+interface TakeOver extends WriteTarget {
   /** Status field names. */
   readonly fields: readonly string[];
 }
@@ -20,7 +20,7 @@ interface TakeOver extends Meant {
 function withoutFields(entry: ManagedFieldsEntry, fields: readonly string[]): ManagedFieldsEntry | undefined {
   const { fieldsV1 } = entry;
   const marks = fieldsV1?.['f:status'];
-  if (fieldsV1 === undefined || !isObject(marks) || isOurs(entry)) return entry;
+  if (fieldsV1 === undefined || !isObject(marks) || isMinutehandStatusEntry(entry)) return entry;
   const kept = Object.entries(marks).filter(
     ([mark]) => mark !== '.' && !fields.some((field) => mark === `f:${field}`),
   );
@@ -57,8 +57,8 @@ async function addAsCoOwner(
       status: Object.fromEntries(existing),
     }),
   });
-  if (answer.state !== 'ok') return { ok: false, failure: writeFailure(answer) };
-  return writtenObject(answer.body, type);
+  if (answer.state !== 'ok') return { ok: false, failure: toWriteFailure(answer) };
+  return parseWriteResponse(answer.body, type);
 }
 
 /** Removes the fields from the other managers' entries. */
@@ -77,7 +77,7 @@ async function removeOthers(
     [operation],
   );
   if (answer.state !== 'ok') return { ok: false, failure: patchFailure(answer) };
-  return writtenObject(answer.body, type);
+  return parseWriteResponse(answer.body, type);
 }
 
 /**
@@ -85,10 +85,10 @@ async function removeOthers(
  * managedFields is patched afterwards. If only the first step succeeds, ticks still treat the schedule as
  * observed.
  */
-export async function takeStatus(session: Session, wanted: TakeOver): Promise<WriteResult> {
+export async function takeStatusOwnership(session: Session, wanted: TakeOver): Promise<WriteResult> {
   const { type, key } = wanted;
   // Read again, to see managers that were added after the list.
-  const read = asMeant(await getObject(session, type, key), wanted);
+  const read = checkPrecondition(await getObject(session, type, key), wanted);
   if (!read.ok) return read;
   const { resourceVersion } = wanted.precondition;
   const joined = await addAsCoOwner(session, read.object, wanted);

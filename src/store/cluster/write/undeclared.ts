@@ -2,13 +2,54 @@ import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import type { Answer } from '#store/cluster/http/answer.ts';
+import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
+import type { ApiResponse } from '#store/cluster/http/api-response.ts';
 import type { Session } from '#store/cluster/http/session.ts';
-import { statusSchema, undeclaredIn } from './status-schema.ts';
+
+function statusOf(document: JsonObject, type: ResourceType): JsonObject | undefined {
+  const { components } = document;
+  const schemas = isObject(components) ? components['schemas'] : undefined;
+  if (!isObject(schemas)) return undefined;
+  const schema = Object.values(schemas).find((candidate) => {
+    const kinds = isObject(candidate) ? candidate['x-kubernetes-group-version-kind'] : undefined;
+    return (
+      Array.isArray(kinds) &&
+      kinds.some((one) => isObject(one) && one['kind'] === type.kind && one['group'] === type.group)
+    );
+  });
+  const properties = isObject(schema) ? schema['properties'] : undefined;
+  const status = isObject(properties) ? properties['status'] : undefined;
+  return isObject(status) ? status : undefined;
+}
+
+/** Returns the CRD's cached status schema, if the server publishes it. */
+async function statusSchema(session: Session, type: ResourceType): Promise<JsonObject | undefined> {
+  const id = typeId(type);
+  if (!session.statusSchemas.has(id)) {
+    const path = `/openapi/v3/apis/${apiVersionOf(type)}`;
+    const answer = await session.client.send({ method: 'GET', path });
+    session.statusSchemas.set(id, answer.state === 'ok' ? statusOf(answer.body, type) : undefined);
+  }
+  return session.statusSchemas.get(id);
+}
+
+/** Returns the dotted paths that the schema does not declare, without list indexes. */
+function pathsMissingFromSchema(schema: Json | undefined, value: Json | undefined): readonly string[] {
+  if (!isObject(schema) || schema['x-kubernetes-preserve-unknown-fields'] === true) return [];
+  if (Array.isArray(value)) {
+    const { items } = schema;
+    return value.flatMap((item) => pathsMissingFromSchema(items, item));
+  }
+  const { properties } = schema;
+  if (!isObject(value) || !isObject(properties)) return [];
+  return Object.entries(value).flatMap(([name, member]) => {
+    if (!Object.hasOwn(properties, name)) return [name];
+    return pathsMissingFromSchema(properties[name], member).map((path) => `${name}.${path}`);
+  });
+}
 
 /** Extracts undeclared status paths, without list indexes, from a rejection. The server may name only some of them. */
-export function undeclaredFields(answer: Answer): readonly string[] {
+export function undeclaredFieldsInError(answer: ApiResponse): readonly string[] {
   if (answer.state !== 'refused' || answer.status !== 500) return [];
   const found = answer.message.matchAll(
     /\s\.status\.((?:[^\s:[]|\[[^\]]*\])+): field not declared in schema/g,
@@ -25,7 +66,11 @@ function without(value: Json, [head, ...rest]: readonly string[]): Json {
   return { ...value, [head]: without(child, rest) };
 }
 
-export function withoutUndeclared(session: Session, type: ResourceType, fields: JsonObject): JsonObject {
+export function withoutUndeclaredFields(
+  session: Session,
+  type: ResourceType,
+  fields: JsonObject,
+): JsonObject {
   const paths = [...(session.undeclared.get(typeId(type)) ?? [])];
   const left = paths.reduce<Json>((value, path) => without(value, path.split('.')), fields);
   return isObject(left) ? left : fields;
@@ -67,7 +112,7 @@ function mayHaveBeenRejected(live: KubeObject, fields: JsonObject): boolean {
 }
 
 /** Returns the live object if an apply would add only fields that the CRD lacks. That write can be skipped. */
-export async function onlyAddsUndeclared(
+export async function objectIfApplyIsRedundant(
   session: Session,
   type: ResourceType,
   key: ObjectKey,
@@ -75,9 +120,9 @@ export async function onlyAddsUndeclared(
 ): Promise<KubeObject | undefined> {
   const live = session.lastSeen(type, key);
   if (live === undefined || !mayHaveBeenRejected(live, fields)) return undefined;
-  for (const path of undeclaredIn(await statusSchema(session, type), fields))
+  for (const path of pathsMissingFromSchema(await statusSchema(session, type), fields))
     session.noteUndeclared(type, path);
-  const left = withoutUndeclared(session, type, fields);
+  const left = withoutUndeclaredFields(session, type, fields);
   const status = isObject(live.status) ? live.status : {};
   return Object.keys(left).every((field) => sameValue(status[field], left[field])) ? live : undefined;
 }

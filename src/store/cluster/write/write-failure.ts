@@ -1,8 +1,8 @@
-import type { Attempted } from '#store/cluster/http/client.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { permissionFix } from '#store/cluster/permissions.ts';
 import type { WriteFailure } from '#store/port.ts';
 
-type Rejection = Extract<Attempted, { state: 'refused' | 'failed' }>;
+type Rejection = Extract<RetriedResponse, { state: 'refused' | 'failed' }>;
 
 function conflictOf(answer: Extract<Rejection, { state: 'refused' }>): WriteFailure {
   const { reason, causes, message } = answer;
@@ -18,7 +18,7 @@ function isConflict({ causes }: Extract<Rejection, { state: 'refused' }>): boole
 }
 
 /** Classifies an error response. */
-export function writeFailure(answer: Rejection): WriteFailure {
+export function toWriteFailure(answer: Rejection): WriteFailure {
   if (answer.state === 'failed') return { kind: 'transient', message: answer.message };
   const { status, causes, message } = answer;
   const fix = permissionFix(message);
@@ -52,5 +52,5 @@ function isFailedTest(answer: Rejection): boolean {
 
 export function patchFailure(answer: Rejection): WriteFailure {
   if (isFailedTest(answer)) return { kind: 'conflict', message: 'it changed since it was read' };
-  return writeFailure(answer);
+  return toWriteFailure(answer);
 }

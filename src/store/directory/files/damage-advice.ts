@@ -1,7 +1,7 @@
 import { controllerOf } from '#core/object/owner.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { declaredUid } from '#store/directory/admit.ts';
-import type { Known } from '#store/directory/resolve.ts';
+import type { ObjectSources } from '#store/directory/resolve.ts';
 import { kindDirectory } from './state-path.ts';
 
 const BACKUP = 'Restore the file from a backup.';
@@ -25,14 +25,14 @@ const EVENT_ONLY = `${BACKUP} Without one, remove the file: only this event is l
  * A manifest object without a controller is a schedule or a referent and can be skipped on its own. Any other
  * object may be a run, and overlooking a run could start it twice.
  */
-export function isHarmlessToMiss(known: Known): boolean {
+export function isSafeToSkip(known: ObjectSources): boolean {
   return known.declared !== undefined && controllerOf(known.declared.manifest) === undefined;
 }
 
 /** Explains how to repair a damaged state file and what removing it would lose. */
-export function damageAdvice(path: string, known: Known): string {
+export function damageAdvice(path: string, known: ObjectSources): string {
   if (path.startsWith(EVENTS)) return EVENT_ONLY;
   if (known.declared === undefined) return NO_MANIFEST;
-  if (!isHarmlessToMiss(known)) return RUN;
+  if (!isSafeToSkip(known)) return RUN;
   return declaredUid(known.declared.manifest, known.declared.key) === undefined ? NO_UID : OWN_UID;
 }

@@ -113,6 +113,6 @@ export function explainFileError(code: string): Explanation {
 const FORBIDDEN: ReadonlySet<string> = new Set(['EROFS', 'EACCES', 'EPERM']);
 
 /** Whether the error persists until permissions are changed. */
-export function isForbidden(code: string): boolean {
+export function isPermissionError(code: string): boolean {
   return FORBIDDEN.has(code);
 }

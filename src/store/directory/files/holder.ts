@@ -1,8 +1,8 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import process from 'node:process';
-import { HOLDER } from '#core/text/holder-text.ts';
-import { randomDigits } from '#store/directory/digest.ts';
+import { LOCK_HOLDER_PATTERN } from '#core/text/holder-text.ts';
+import { randomHex } from '#store/directory/digest.ts';
 import { codeOf } from './file-error.ts';
 
 /**
@@ -21,8 +21,8 @@ function processSpace(): string {
 }
 
 /** Returns a unique lock holder identity: `host/boot/namespace pid random`. */
-export function lockHolder(): string {
-  return `${processSpace()} ${process.pid} ${randomDigits(6)}`;
+export function newLockHolderId(): string {
+  return `${processSpace()} ${process.pid} ${randomHex(6)}`;
 }
 
 function isGone(pid: number): boolean {
@@ -39,8 +39,8 @@ function isGone(pid: number): boolean {
  * counts as alive, so that lock has to expire.
  */
 export function isHolderDead(other: string, own: string): boolean {
-  const theirs = HOLDER.exec(other);
-  const ours = HOLDER.exec(own);
+  const theirs = LOCK_HOLDER_PATTERN.exec(other);
+  const ours = LOCK_HOLDER_PATTERN.exec(own);
   if (theirs === null || ours === null || theirs[1] !== ours[1]) return false;
   const pid = Number(theirs[2]);
   return pid > 0 && isGone(pid);

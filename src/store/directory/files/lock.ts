@@ -12,7 +12,7 @@ const RENEW_BELOW_MS = 25_000;
 const LOCK = 'lock';
 const MAX_TRIES = 20;
 
-export interface LockPlace {
+export interface LockContext {
   readonly files: StateFiles;
   readonly root: string;
   readonly holder: string;
@@ -22,20 +22,20 @@ export interface LockPlace {
   readonly isDead: (holder: string) => boolean;
 }
 
-export interface LockText {
+export interface LockFileContent {
   readonly holder: string;
   /** RFC 3339. */
   readonly expires: string;
 }
 
-export type LockAttempt = { readonly ok: true } | { readonly ok: false; readonly by: LockText };
+export type LockAttempt = { readonly ok: true } | { readonly ok: false; readonly by: LockFileContent };
 
 type Tail =
   | { readonly state: 'free' }
-  | { readonly state: 'held'; readonly name: string; readonly by: LockText }
+  | { readonly state: 'held'; readonly name: string; readonly by: LockFileContent }
   | { readonly state: 'stale'; readonly successor: string };
 
-function parseLock(text: string): LockText | undefined {
+function parseLock(text: string): LockFileContent | undefined {
   try {
     const value: unknown = JSON.parse(text);
     if (!isObject(value)) return undefined;
@@ -46,17 +46,17 @@ function parseLock(text: string): LockText | undefined {
   }
 }
 
-function lockText(place: LockPlace): string {
+function lockText(place: LockContext): string {
   const expires = formatInstant(instant((place.clock() + LIFETIME_MS) / 1000));
   return `${canonicalJson({ expires, holder: place.holder })}\n`;
 }
 
-function remainingMs(lock: LockText, place: LockPlace): number {
+function remainingMs(lock: LockFileContent, place: LockContext): number {
   const expires = parseInstant(lock.expires);
   return expires === undefined ? 0 : expires * 1000 - place.clock();
 }
 
-async function readOrMissing(place: LockPlace, name: string): Promise<string | undefined> {
+async function readOrMissing(place: LockContext, name: string): Promise<string | undefined> {
   try {
     return await place.files.read(join(place.root, name));
   } catch (error) {
@@ -66,7 +66,7 @@ async function readOrMissing(place: LockPlace, name: string): Promise<string | u
   }
 }
 
-async function removeIfThere(place: LockPlace, name: string): Promise<void> {
+async function removeIfThere(place: LockContext, name: string): Promise<void> {
   try {
     await place.files.remove(join(place.root, name));
   } catch (error) {
@@ -79,7 +79,7 @@ function successorOf(text: string): string {
   return `${LOCK}.${sha256(text).slice(0, 32)}`;
 }
 
-function isStale(lock: LockText, place: LockPlace): boolean {
+function isStale(lock: LockFileContent, place: LockContext): boolean {
   return remainingMs(lock, place) <= 0 || (lock.holder !== place.holder && place.isDead(lock.holder));
 }
 
@@ -87,7 +87,7 @@ function isStale(lock: LockText, place: LockPlace): boolean {
  * Follows the chain of takeovers to the current lock. A stale successor means a crash during a takeover. An
  * unparsable lock was torn by a power failure and counts as stale.
  */
-async function readTail(place: LockPlace): Promise<Tail> {
+async function readTail(place: LockContext): Promise<Tail> {
   let name = LOCK;
   for (;;) {
     const text = await readOrMissing(place, name);
@@ -98,12 +98,12 @@ async function readTail(place: LockPlace): Promise<Tail> {
   }
 }
 
-function temporaryName(place: LockPlace): string {
+function temporaryName(place: LockContext): string {
   return temporaryLockName(sha256(place.holder));
 }
 
 /** Atomically creates our lock under this name. Returns false if the name exists. */
-async function claim(place: LockPlace, name: string): Promise<boolean> {
+async function claim(place: LockContext, name: string): Promise<boolean> {
   const temporary = temporaryName(place);
   await removeIfThere(place, temporary);
   await place.files.writeNew(join(place.root, temporary), lockText(place), false);
@@ -118,7 +118,7 @@ async function claim(place: LockPlace, name: string): Promise<boolean> {
   }
 }
 
-async function renameIfThere(place: LockPlace, name: string): Promise<boolean> {
+async function renameIfThere(place: LockContext, name: string): Promise<boolean> {
   try {
     await place.files.rename(join(place.root, name), join(place.root, LOCK));
     return true;
@@ -132,7 +132,7 @@ async function renameIfThere(place: LockPlace, name: string): Promise<boolean> {
  * Completes a takeover. Only one process can create a stale lock's successor. Reading the chain again
  * confirms that the stale lock was still current at that time.
  */
-async function takeOver(place: LockPlace, successor: string): Promise<boolean> {
+async function takeOver(place: LockContext, successor: string): Promise<boolean> {
   const tail = await readTail(place);
   const isOurs = tail.state === 'held' && tail.name === successor && tail.by.holder === place.holder;
   if (isOurs && (await renameIfThere(place, successor))) return true;
@@ -141,7 +141,7 @@ async function takeOver(place: LockPlace, successor: string): Promise<boolean> {
 }
 
 /** Acquires the lock if it is free, expired or held by a dead process. Never waits. */
-export async function acquireLock(place: LockPlace): Promise<LockAttempt> {
+export async function acquireLock(place: LockContext): Promise<LockAttempt> {
   for (let tries = 0; tries < MAX_TRIES; tries += 1) {
     const tail = await readTail(place);
     if (tail.state === 'held')
@@ -153,28 +153,28 @@ export async function acquireLock(place: LockPlace): Promise<LockAttempt> {
   return { ok: false, by: { holder: 'several processes at once', expires: 'unknown' } };
 }
 
-async function renew(place: LockPlace): Promise<void> {
+async function renew(place: LockContext): Promise<void> {
   const temporary = temporaryName(place);
   await removeIfThere(place, temporary);
   await place.files.writeNew(join(place.root, temporary), lockText(place), false);
   await place.files.rename(join(place.root, temporary), join(place.root, LOCK));
 }
 
-async function ownRemainingMs(place: LockPlace): Promise<number> {
+async function ownRemainingMs(place: LockContext): Promise<number> {
   const text = await readOrMissing(place, LOCK);
   const lock = text === undefined ? undefined : parseLock(text);
   return lock?.holder === place.holder ? remainingMs(lock, place) : 0;
 }
 
 /** Checks that we still hold the lock, and renews it near expiry. Call this before every write. */
-export async function holdsLock(place: LockPlace): Promise<boolean> {
+export async function holdsLock(place: LockContext): Promise<boolean> {
   const remaining = await ownRemainingMs(place);
   if (remaining > 0 && remaining < RENEW_BELOW_MS) await renew(place);
   return remaining > 0;
 }
 
 /** Leaves an expired lock alone, because another process may be taking it over. */
-export async function releaseLock(place: LockPlace): Promise<void> {
+export async function releaseLock(place: LockContext): Promise<void> {
   if ((await ownRemainingMs(place)) > 0) await removeIfThere(place, LOCK);
 }
 

@@ -4,9 +4,9 @@ import { parseJson } from '#core/object/parse-json.ts';
 
 /** The state directory's format version. A directory with a newer version is never modified. */
 export const FORMAT_VERSION = 1;
-export const META = 'meta.json';
+export const META_FILE = 'meta.json';
 
-export type Meta =
+export type StateMetadata =
   | { readonly state: 'ready'; readonly resourceVersion: number }
   | { readonly state: 'newer'; readonly formatVersion: number }
   | { readonly state: 'damaged'; readonly reason: string };
@@ -15,7 +15,7 @@ function isCount(value: Json | undefined): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
-export function parseMeta(text: string): Meta {
+export function parseMeta(text: string): StateMetadata {
   const value = parseJson(text);
   if (!isObject(value)) return { state: 'damaged', reason: 'it is not a JSON object' };
   const { formatVersion, resourceVersion } = value;
@@ -32,7 +32,7 @@ export function parseMeta(text: string): Meta {
 }
 
 /** @param resourceVersion an upper bound on every resourceVersion issued so far */
-export function metaText(resourceVersion: number): string {
+export function serializeMeta(resourceVersion: number): string {
   return `${canonicalJson({ formatVersion: FORMAT_VERSION, resourceVersion: String(resourceVersion) }, 2)}\n`;
 }
 

@@ -1,6 +1,5 @@
 import type { KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 
 const MAX_NAME = 253;
 const MAX_NAMESPACE = 63;

@@ -22,7 +22,7 @@ function isWithin(path: string, directory: string): boolean {
  * manifests. A state directory inside a manifest directory is allowed.
  * @param sources absolute manifest paths
  */
-export async function overlapOf(
+export async function manifestOverlapProblem(
   files: StateFiles,
   root: string,
   sources: readonly string[],

@@ -1,20 +1,19 @@
-import { holderText } from '#core/text/holder-text.ts';
+import { lockHolderText } from '#core/text/holder-text.ts';
 import { listKind } from '#store/directory/list-kind.ts';
 import { removeOrphans } from '#store/directory/remove-orphans.ts';
 import type { Session } from '#store/directory/session.ts';
-import type { Preparation } from '#store/port.ts';
+import type { PrepareResult } from '#store/port.ts';
 import { codeOf } from './file-error.ts';
-import type { LockPlace } from './lock.ts';
-import { acquireLock, releaseLock } from './lock.ts';
+import { acquireLock, type LockContext, releaseLock } from './lock.ts';
 import { versionNumber } from './meta.ts';
-import { overlapOf } from './overlap.ts';
-import type { Opening } from './state-directory.ts';
+import { manifestOverlapProblem } from './overlap.ts';
 import {
   makeDirectories,
   openStateDirectory,
   removeLeftovers,
-  unusable,
-  unusableBecause,
+  type StateDirectoryCheck,
+  unusableState,
+  unusableStateFromError,
 } from './state-directory.ts';
 import { stateWriter } from './state-writer.ts';
 
@@ -31,15 +30,15 @@ async function highestVersion(session: Session): Promise<number> {
 
 const OVERLAP = 'the next tick would read the state files as duplicate manifests';
 
-async function openUnlessOverlapping(session: Session, place: LockPlace): Promise<Opening> {
-  const overlap = await overlapOf(place.files, place.root, session.sources);
+async function openUnlessOverlapping(session: Session, place: LockContext): Promise<StateDirectoryCheck> {
+  const overlap = await manifestOverlapProblem(place.files, place.root, session.sources);
   if (overlap === undefined) return openStateDirectory(place);
   const fix = 'pass --state a directory that contains no manifests';
-  return { ok: false, diagnostic: { ...unusable(place.root, overlap, fix), why: OVERLAP } };
+  return { ok: false, diagnostic: { ...unusableState(place.root, overlap, fix), why: OVERLAP } };
 }
 
 /** Checks the directory again, because it may have been repaired or upgraded since the store was opened. */
-export async function checkDirectory(session: Session, place: LockPlace): Promise<Opening> {
+export async function checkDirectory(session: Session, place: LockContext): Promise<StateDirectoryCheck> {
   const opening = await openUnlessOverlapping(session, place);
   session.openError = opening.ok ? undefined : opening.diagnostic;
   if (!opening.ok) session.report(opening.diagnostic);
@@ -47,7 +46,7 @@ export async function checkDirectory(session: Session, place: LockPlace): Promis
 }
 
 /** The preparation steps that need the lock. Throws file system errors. */
-async function prepareLocked(session: Session, place: LockPlace): Promise<Preparation> {
+async function prepareLocked(session: Session, place: LockContext): Promise<PrepareResult> {
   const opening = await checkDirectory(session, place);
   if (!opening.ok) return opening;
   await removeLeftovers(place);
@@ -57,7 +56,7 @@ async function prepareLocked(session: Session, place: LockPlace): Promise<Prepar
   return { ok: true, diagnostics: session.diagnostics() };
 }
 
-async function releaseAfterFailure(session: Session, place: LockPlace): Promise<void> {
+async function releaseAfterFailure(session: Session, place: LockContext): Promise<void> {
   session.writer = undefined;
   try {
     await releaseLock(place);
@@ -67,7 +66,7 @@ async function releaseAfterFailure(session: Session, place: LockPlace): Promise<
   }
 }
 
-async function lockDirectory(session: Session, place: LockPlace): Promise<Preparation> {
+async function lockDirectory(session: Session, place: LockContext): Promise<PrepareResult> {
   const opening = await checkDirectory(session, place);
   if (!opening.ok) return opening;
   await makeDirectories(place, place.root);
@@ -78,7 +77,7 @@ async function lockDirectory(session: Session, place: LockPlace): Promise<Prepar
     diagnostic: {
       code: 'StateLocked',
       severity: 'error',
-      what: `The state directory ${place.root} is in use by ${holderText(attempt.by.holder)} until ${attempt.by.expires}.`,
+      what: `The state directory ${place.root} is in use by ${lockHolderText(attempt.by.holder)} until ${attempt.by.expires}.`,
       why: 'two processes that decide from the same state could start a run twice',
       fix: 'Wait for that process to finish. If it has crashed, the lock expires at the time shown.',
     },
@@ -89,10 +88,10 @@ async function lockDirectory(session: Session, place: LockPlace): Promise<Prepar
  * Takes the lock, cleans up after crashes and records manifest changes. Modifies nothing if the format is
  * newer or another process holds the lock.
  */
-export async function prepareState(session: Session): Promise<Preparation> {
+export async function prepareState(session: Session): Promise<PrepareResult> {
   const { place } = session;
   if (place === undefined) {
-    const diagnostic = unusable('', 'none was given', 'name one with --state');
+    const diagnostic = unusableState('', 'none was given', 'name one with --state');
     return { ok: false, diagnostic: { ...diagnostic, what: 'There is no state directory to write to.' } };
   }
   try {
@@ -103,6 +102,6 @@ export async function prepareState(session: Session): Promise<Preparation> {
     return prepared;
   } catch (error) {
     await releaseAfterFailure(session, place);
-    return { ok: false, diagnostic: unusableBecause(place.root, error) };
+    return { ok: false, diagnostic: unusableStateFromError(place.root, error) };
   }
 }

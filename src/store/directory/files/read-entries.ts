@@ -1,31 +1,31 @@
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Known, Tombstone } from '#store/directory/resolve.ts';
+import type { ObjectSources, Tombstone } from '#store/directory/resolve.ts';
 import type { Session } from '#store/directory/session.ts';
 import { mapBounded } from './bounded.ts';
-import type { Stored } from './state-object.ts';
+import type { StateFileContent } from './state-object.ts';
 import { directoryOf, kindDirectory, objectPath, TOMBSTONES, tombstonePath } from './state-path.ts';
 import type { NamespaceDirectory } from './state-reader.ts';
 import { StoreFailure } from './store-failure.ts';
 
-export interface Entry {
+export interface ObjectEntry {
   readonly path: string;
   readonly source: SourcedObject | undefined;
-  readonly known: Known;
+  readonly known: ObjectSources;
 }
 
-export interface UnreadDirectory {
+export interface UnreadableDirectory {
   /** Relative to the state directory. */
   readonly directory: string;
   readonly reason: string;
 }
 
-export interface Entries {
-  readonly entries: readonly Entry[];
-  readonly unread: readonly UnreadDirectory[];
+export interface KindEntries {
+  readonly entries: readonly ObjectEntry[];
+  readonly unread: readonly UnreadableDirectory[];
 }
 
-type Damaged = Extract<Stored, { state: 'damaged' }>;
+type Damaged = Extract<StateFileContent, { state: 'damaged' }>;
 
 interface Tombstones {
   readonly read: ReadonlyMap<string, Tombstone>;
@@ -63,13 +63,13 @@ function declaredOf(
   return declared;
 }
 
-export async function readEntries(session: Session, type: ResourceType): Promise<Entries> {
+export async function readKindEntries(session: Session, type: ResourceType): Promise<KindEntries> {
   const directory = kindDirectory(type.group, type.kind);
   const [directories, tombstones] = await Promise.all([
     session.reader.namespacesOfKind(directory),
     readTombstones(session, directory),
   ]);
-  const unread = [...directories, ...tombstones.directories].flatMap((one): readonly UnreadDirectory[] =>
+  const unread = [...directories, ...tombstones.directories].flatMap((one): readonly UnreadableDirectory[] =>
     one.fault === undefined ? [] : [{ directory: one.directory, reason: one.fault }],
   );
   const reasons = new Map(unread.map((one) => [one.directory.replace(`${TOMBSTONES}/`, ''), one.reason]));
@@ -81,14 +81,14 @@ export async function readEntries(session: Session, type: ResourceType): Promise
     ...tombstones.read.keys(),
     ...tombstones.damaged.keys(),
   ]);
-  const storedAt = (path: string): Stored => {
+  const storedAt = (path: string): StateFileContent => {
     const reason = reasons.get(directoryOf(path));
     if (reason !== undefined) return { state: 'damaged', reason };
     return tombstones.damaged.get(path) ?? stored.get(path) ?? { state: 'missing' };
   };
-  const entries = [...all].map((path): Entry => {
+  const entries = [...all].map((path): ObjectEntry => {
     const item = declared.get(path);
-    const known: Known = {
+    const known: ObjectSources = {
       declared: item === undefined ? undefined : { key: item.key, manifest: item.source.object },
       stored: storedAt(path),
       tombstone: tombstones.read.get(path),

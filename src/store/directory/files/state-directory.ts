@@ -1,17 +1,15 @@
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { codeOf, explainFileError } from './file-error.ts';
-import type { LockPlace } from './lock.ts';
-import { isLockLeftover } from './lock.ts';
-import type { Meta } from './meta.ts';
-import { FORMAT_VERSION, META, parseMeta } from './meta.ts';
+import { isLockLeftover, type LockContext } from './lock.ts';
+import { FORMAT_VERSION, META_FILE, parseMeta, type StateMetadata } from './meta.ts';
 import { isObjectDirectory, isTemporary, TOMBSTONES } from './state-path.ts';
 import { StoreFailure } from './store-failure.ts';
 import { findUnrelatedFiles } from './unrelated-files.ts';
 
 const WHY = 'ticks record status and runs there, so that no slot runs twice';
 
-export function unusable(root: string, what: string, fix: string): Diagnostic {
+export function unusableState(root: string, what: string, fix: string): Diagnostic {
   return {
     code: 'StateUnusable',
     severity: 'error',
@@ -22,29 +20,32 @@ export function unusable(root: string, what: string, fix: string): Diagnostic {
 }
 
 /** Converts a file system or store error to a diagnostic. Rethrows other errors. */
-export function unusableBecause(root: string, error: unknown): Diagnostic {
+export function unusableStateFromError(root: string, error: unknown): Diagnostic {
   if (error instanceof StoreFailure)
-    return unusable(root, error.what.replace(/\.$/, ''), error.fix ?? 'run again');
+    return unusableState(root, error.what.replace(/\.$/, ''), error.fix ?? 'run again');
   const code = codeOf(error);
   if (code === undefined) throw error;
   const { cause, fix } = explainFileError(code);
   const path =
     error instanceof Error && 'path' in error && typeof error.path === 'string' ? ` (${error.path})` : '';
-  return unusable(root, `${cause}${path}`, fix);
+  return unusableState(root, `${cause}${path}`, fix);
 }
 
 /** The result of checking `meta.json`. `resourceVersion` is undefined if the file does not exist yet. */
-export type Opening =
+export type StateDirectoryCheck =
   | { readonly ok: true; readonly resourceVersion: number | undefined }
   | { readonly ok: false; readonly diagnostic: Diagnostic };
 
-function checkMeta(root: string, meta: Meta): Opening {
+function checkMeta(root: string, meta: StateMetadata): StateDirectoryCheck {
   switch (meta.state) {
     case 'ready':
       return { ok: true, resourceVersion: meta.resourceVersion };
     case 'damaged': {
-      const fix = `restore ${join(root, META)} from a backup, or remove it: the counter is then found from the objects`;
-      return { ok: false, diagnostic: unusable(root, `${META} is invalid: ${meta.reason}`, fix) };
+      const fix = `restore ${join(root, META_FILE)} from a backup, or remove it: the counter is then found from the objects`;
+      return {
+        ok: false,
+        diagnostic: unusableState(root, `${META_FILE} is invalid: ${meta.reason}`, fix),
+      };
     }
     case 'newer':
       return {
@@ -60,9 +61,13 @@ function checkMeta(root: string, meta: Meta): Opening {
   }
 }
 
-function notAStateDirectory({ root }: LockPlace, unrelated: string): Opening {
-  const fix = `Pass a new or empty directory to --state. If this state directory has lost its ${META}, restore that file.`;
-  const diagnostic = unusable(root, `it has no ${META} and contains unrelated files: ${unrelated}`, fix);
+function notAStateDirectory({ root }: LockContext, unrelated: string): StateDirectoryCheck {
+  const fix = `Pass a new or empty directory to --state. If this state directory has lost its ${META_FILE}, restore that file.`;
+  const diagnostic = unusableState(
+    root,
+    `it has no ${META_FILE} and contains unrelated files: ${unrelated}`,
+    fix,
+  );
   const why = 'a tick writes and removes files there, which could damage unrelated files';
   return { ok: false, diagnostic: { ...diagnostic, why } };
 }
@@ -77,9 +82,9 @@ async function readIfThere(run: () => Promise<string | undefined>): Promise<stri
 }
 
 /** Checks whether the state directory is usable. A directory that does not exist yet is usable. */
-export async function openStateDirectory(place: LockPlace): Promise<Opening> {
+export async function openStateDirectory(place: LockContext): Promise<StateDirectoryCheck> {
   const readMeta = (): Promise<string | undefined> =>
-    readIfThere(() => place.files.read(join(place.root, META)));
+    readIfThere(() => place.files.read(join(place.root, META_FILE)));
   try {
     const text = await readMeta();
     if (text !== undefined) return checkMeta(place.root, parseMeta(text));
@@ -91,11 +96,11 @@ export async function openStateDirectory(place: LockPlace): Promise<Opening> {
       ? notAStateDirectory(place, unrelated)
       : checkMeta(place.root, parseMeta(begun));
   } catch (error) {
-    return { ok: false, diagnostic: unusableBecause(place.root, error) };
+    return { ok: false, diagnostic: unusableStateFromError(place.root, error) };
   }
 }
 
-export async function makeDirectories(place: LockPlace, path: string): Promise<void> {
+export async function makeDirectories(place: LockContext, path: string): Promise<void> {
   try {
     await place.files.createDirectory(path);
   } catch (error) {
@@ -111,7 +116,7 @@ export async function makeDirectories(place: LockPlace, path: string): Promise<v
 const LEVELS = 3;
 
 /** Removes this store's temporary files after a crash. */
-export async function removeLeftovers(place: LockPlace, path = place.root, levels = LEVELS): Promise<void> {
+export async function removeLeftovers(place: LockContext, path = place.root, levels = LEVELS): Promise<void> {
   for (const entry of await place.files.list(path)) {
     const here = join(path, entry.name);
     if (!entry.isDirectory) {
@@ -125,7 +130,7 @@ export async function removeLeftovers(place: LockPlace, path = place.root, level
   }
 }
 
-async function removeIfThere(place: LockPlace, path: string): Promise<void> {
+async function removeIfThere(place: LockContext, path: string): Promise<void> {
   try {
     await place.files.remove(path);
   } catch (error) {

@@ -53,7 +53,7 @@ async function list(path: string): Promise<readonly DirectoryEntry[]> {
   return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
 }
 
-export const machineFiles: StateFiles = {
+export const nodeFileSystem: StateFiles = {
   read: readText,
   realPath: (path) => realpath(path),
   list,

@@ -7,16 +7,16 @@ import { codeOf, explainFileError } from './file-error.ts';
 import { objectPath } from './state-path.ts';
 
 /** Whether the object comes from a manifest or exists only in the state directory. */
-export type Origin = 'manifest' | 'store';
+export type ObjectOrigin = 'manifest' | 'store';
 
 export interface StateRecord {
   readonly object: KubeObject;
-  readonly origin: Origin;
+  readonly origin: ObjectOrigin;
   /** Set only for objects that come from a manifest. */
   readonly annotated?: Annotated | undefined;
 }
 
-export type Stored =
+export type StateFileContent =
   | { readonly state: 'missing' }
   | { readonly state: 'stored'; readonly record: StateRecord; readonly text: string }
   /** `code` is set if the file could not be read, and unset if its content is invalid. */
@@ -106,7 +106,7 @@ function parseAnnotated(text: string | undefined): Annotated | undefined | 'unus
 }
 
 /** Parses a state file. The file counts as damaged unless it contains the object that its path names. */
-export function parseState(text: string, path: string): Stored {
+export function parseState(text: string, path: string): StateFileContent {
   const value = parseJson(text);
   if (value === undefined) return { state: 'damaged', reason: 'it is not complete JSON', isText: true };
   if (!isKubeObject(value))
@@ -144,7 +144,7 @@ const CONTENT_CODES: ReadonlySet<string> = new Set([
 ]);
 
 /** Classifies a file system error from reading a state file. Rethrows other errors. */
-export function storedFromError(error: unknown): Stored {
+export function classifyStateReadError(error: unknown): StateFileContent {
   const code = codeOf(error);
   if (code === undefined) throw error;
   if (code === 'ENOENT') return { state: 'missing' };
@@ -172,6 +172,6 @@ function keptPart(record: StateRecord): JsonObject | KubeObject {
 }
 
 /** Serialises with sorted keys, so that equal objects give equal files. */
-export function stateText(record: StateRecord): string {
+export function serializeState(record: StateRecord): string {
   return `${canonicalJson(keptPart(record), 2)}\n`;
 }

@@ -4,11 +4,11 @@ import { jsonOffset } from './json-offset.ts';
 import type { StateRecord } from './state-object.ts';
 
 /** The path for messages, based on the directory as it was passed to --state. */
-export function shownFile(session: Session, path: string): string {
+export function displayPath(session: Session, path: string): string {
   return `${session.shown.replace(/(?<=.)\/+$/, '')}/${path}`;
 }
 
-export function statePlace(file: string, text: string, path: FieldPath): Place {
+export function positionInStateFile(file: string, text: string, path: FieldPath): Place {
   const at = jsonOffset(text, path);
   const before = text.slice(0, at);
   return { file, line: before.split('\n').length, column: at - before.lastIndexOf('\n') };

@@ -5,8 +5,7 @@ import type { Tombstone } from '#store/directory/resolve.ts';
 import { mapBounded } from './bounded.ts';
 import { codeOf } from './file-error.ts';
 import type { DirectoryEntry, StateFiles } from './state-files.ts';
-import type { Stored } from './state-object.ts';
-import { parseState, storedFromError } from './state-object.ts';
+import { classifyStateReadError, parseState, type StateFileContent } from './state-object.ts';
 import { isObjectDirectory, isObjectFile, namespaceOfDirectory, tombstonePath } from './state-path.ts';
 import { onFile, StoreFailure } from './store-failure.ts';
 
@@ -24,13 +23,13 @@ export interface NamespaceDirectory {
 
 /** Reads paths relative to the state directory. Without a directory, every object is missing. */
 export interface StateReader {
-  readonly stored: (path: string) => Promise<Stored>;
+  readonly stored: (path: string) => Promise<StateFileContent>;
   readonly tombstone: (path: string) => Promise<Tombstone | undefined>;
   readonly namespacesOfKind: (directory: string) => Promise<readonly NamespaceDirectory[]>;
   /** Returns the sorted object files of a kind. Rejects if any of its directories is unreadable. */
   readonly pathsOfKind: (directory: string) => Promise<readonly string[]>;
   readonly kinds: () => Promise<readonly string[]>;
-  readonly storedAt: (paths: readonly string[]) => Promise<ReadonlyMap<string, Stored>>;
+  readonly storedAt: (paths: readonly string[]) => Promise<ReadonlyMap<string, StateFileContent>>;
 }
 
 function parseTombstone(text: string): Tombstone {
@@ -106,11 +105,11 @@ async function readNamespaces(
   return read.flatMap((directory) => directory ?? []);
 }
 
-async function readStored(files: StateFiles, root: string, path: string): Promise<Stored> {
+async function readStored(files: StateFiles, root: string, path: string): Promise<StateFileContent> {
   try {
     return parseState(await files.read(join(root, path)), path);
   } catch (error) {
-    return storedFromError(error);
+    return classifyStateReadError(error);
   }
 }
 

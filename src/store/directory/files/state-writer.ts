@@ -4,11 +4,9 @@ import type { KubeObject } from '#core/object/object.ts';
 import { sha256 } from '#store/directory/digest.ts';
 import { mapBounded } from './bounded.ts';
 import { codeOf } from './file-error.ts';
-import type { LockPlace } from './lock.ts';
-import { holdsLock } from './lock.ts';
-import { META, metaText, versionNumber } from './meta.ts';
-import type { StateRecord } from './state-object.ts';
-import { stateText } from './state-object.ts';
+import { holdsLock, type LockContext } from './lock.ts';
+import { META_FILE, serializeMeta, versionNumber } from './meta.ts';
+import { type StateRecord, serializeState } from './state-object.ts';
 import { directoryOf, objectPath, temporaryName, tombstonePath } from './state-path.ts';
 import { tombstoneText } from './state-reader.ts';
 import { onFile, StoreFailure } from './store-failure.ts';
@@ -36,7 +34,7 @@ export interface StateWriter {
 }
 
 interface WriterState {
-  readonly lock: LockPlace;
+  readonly lock: LockContext;
   readonly digest: string;
   readonly directories: Set<string>;
   last: number;
@@ -123,7 +121,7 @@ async function takeVersion(state: WriterState, after: number): Promise<number> {
   const next = Math.max(state.last, after) + 1;
   if (next > state.limit) {
     const limit = next + VERSION_BLOCK - 1;
-    await replaceFiles(state, [{ path: META, text: metaText(limit) }]);
+    await replaceFiles(state, [{ path: META_FILE, text: serializeMeta(limit) }]);
     state.limit = limit;
   }
   state.last = next;
@@ -142,7 +140,7 @@ async function putBatch(state: WriterState, records: readonly StateRecord[]): Pr
   }
   await replaceFiles(
     state,
-    versioned.map((record) => ({ path: objectPath(keyOf(record.object)), text: stateText(record) })),
+    versioned.map((record) => ({ path: objectPath(keyOf(record.object)), text: serializeState(record) })),
   );
   state.written = true;
   return versioned.map((record) => record.object);
@@ -178,7 +176,7 @@ async function inBatches<T>(
 }
 
 /** @param last the highest resource version that may be in use */
-export function stateWriter(lock: LockPlace, last: number): StateWriter {
+export function stateWriter(lock: LockContext, last: number): StateWriter {
   const digest = sha256(lock.holder);
   const state: WriterState = {
     lock,

@@ -1,5 +1,5 @@
 import type { FailureKind, WriteFailure, WriteResult } from '#store/port.ts';
-import { codeOf, explainFileError, isForbidden } from './file-error.ts';
+import { codeOf, explainFileError, isPermissionError } from './file-error.ts';
 
 function asSentence(text: string): string {
   const whole = text.charAt(0).toUpperCase() + text.slice(1);
@@ -30,7 +30,7 @@ type FileVerb = 'read' | 'write' | 'remove';
 export function fileFailure(path: string, verb: FileVerb, code: string): StoreFailure {
   const { cause, fix } = explainFileError(code);
   return new StoreFailure(
-    isForbidden(code) ? 'forbidden' : 'transient',
+    isPermissionError(code) ? 'forbidden' : 'transient',
     `Cannot ${verb} ${path}: ${cause}.`,
     fix,
     cause,
@@ -49,7 +49,7 @@ export async function onFile<T>(path: string, verb: FileVerb, run: () => Promise
 }
 
 /** Converts a `StoreFailure` to a failed result. Rethrows other errors. */
-export async function asResult(run: () => Promise<WriteResult>): Promise<WriteResult> {
+export async function catchStoreFailure(run: () => Promise<WriteResult>): Promise<WriteResult> {
   try {
     return await run();
   } catch (error) {

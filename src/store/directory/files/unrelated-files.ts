@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { compareText } from '#core/object/key.ts';
-import type { LockPlace } from './lock.ts';
-import { isLockName } from './lock.ts';
+import { isLockName, type LockContext } from './lock.ts';
 import type { DirectoryEntry } from './state-files.ts';
 import { parseState } from './state-object.ts';
 import { isObjectDirectory, isObjectFile, isTemporary, TOMBSTONES } from './state-path.ts';
@@ -17,13 +16,13 @@ interface Survey {
   unrelatedPath: string | undefined;
 }
 
-async function entriesOf(place: LockPlace, path: string): Promise<readonly DirectoryEntry[]> {
+async function entriesOf(place: LockContext, path: string): Promise<readonly DirectoryEntry[]> {
   const entries = await place.files.list(join(place.root, path));
   return [...entries].sort((a, b) => compareText(a.name, b.name));
 }
 
 /** Searches until it finds an unrelated file. `levels` is the remaining directory depth. */
-async function survey(place: LockPlace, path: string, levels: number, found: Survey): Promise<void> {
+async function survey(place: LockContext, path: string, levels: number, found: Survey): Promise<void> {
   for (const { name, isDirectory } of await entriesOf(place, path)) {
     if (found.unrelatedPath !== undefined) return;
     const here = `${path}/${name}`;
@@ -33,7 +32,7 @@ async function survey(place: LockPlace, path: string, levels: number, found: Sur
   }
 }
 
-async function isOurs(place: LockPlace, path: string): Promise<boolean> {
+async function isOurs(place: LockContext, path: string): Promise<boolean> {
   if (path.startsWith(`${TOMBSTONES}/`)) return true;
   try {
     return parseState(await place.files.read(join(place.root, path)), path).state === 'stored';
@@ -42,7 +41,7 @@ async function isOurs(place: LockPlace, path: string): Promise<boolean> {
   }
 }
 
-async function someIsOurs(place: LockPlace, paths: readonly string[]): Promise<boolean> {
+async function someIsOurs(place: LockContext, paths: readonly string[]): Promise<boolean> {
   for (const path of paths) if (await isOurs(place, path)) return true;
   return false;
 }
@@ -61,7 +60,7 @@ function listText(names: readonly string[]): string {
  * Lists unrelated files in a directory without `meta.json`. State files and leftovers of an interrupted first
  * tick do not count.
  */
-export async function findUnrelatedFiles(place: LockPlace): Promise<string | undefined> {
+export async function findUnrelatedFiles(place: LockContext): Promise<string | undefined> {
   const entries = await entriesOf(place, '.');
   const unexpected = entries.filter((entry) => !isExpected(entry)).map(({ name }) => name);
   if (unexpected.length > 0) return listText(unexpected);

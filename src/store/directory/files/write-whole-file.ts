@@ -1,7 +1,7 @@
 import { lstatSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { randomDigits } from '#store/directory/digest.ts';
-import { machineFiles, type StateFiles } from './state-files.ts';
+import { randomHex } from '#store/directory/digest.ts';
+import { nodeFileSystem, type StateFiles } from './state-files.ts';
 
 /** Only files and symbolic links are replaced. Links are not followed. */
 function isReplaceable(path: string): boolean {
@@ -17,13 +17,13 @@ function notAFileError(path: string): Error {
  * Writes a file atomically through a synced temporary file. Rejects with `EFTYPE` if the path is a directory,
  * device or pipe.
  */
-export async function writeWholeFile(
+export async function writeFileAtomically(
   path: string,
   text: string,
-  files: StateFiles = machineFiles,
+  files: StateFiles = nodeFileSystem,
 ): Promise<void> {
   if (!isReplaceable(path)) throw notAFileError(path);
-  const temporary = join(dirname(path), `.minutehand-${randomDigits(6)}.tmp`);
+  const temporary = join(dirname(path), `.minutehand-${randomHex(6)}.tmp`);
   try {
     await files.writeNew(temporary, text, true);
     await files.rename(temporary, path);

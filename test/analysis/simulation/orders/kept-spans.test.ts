@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { keepSpans } from '#analysis/simulation/orders/kept-spans.ts';
+import { newPodSpanStore } from '#analysis/simulation/orders/kept-spans.ts';
 import { instant } from '#core/time/instant.ts';
 
 /** Adds a span for each index in `places` and returns the indexes that are kept. */
@@ -8,7 +8,7 @@ function kept(
   places: readonly (number | undefined)[],
   room = { left: 5000 },
 ): readonly (number | undefined)[] {
-  const spans = keepSpans(room);
+  const spans = newPodSpanStore(room);
   for (const [turn, place] of places.entries())
     spans.add({
       name: `p-${turn}`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endOfPart, type PartRule } from '#analysis/simulation/orders/part-ends.ts';
+import { type PartRule, resultOfPod } from '#analysis/simulation/orders/pod-results.ts';
 
 function rule(seconds: readonly [number, ...number[]], of: Omit<PartRule, 'ends'> = {}): PartRule {
   const [first, ...others] = seconds.map((one) => ({ seconds: one, end: { exitCode: 0 } }));
@@ -26,18 +26,18 @@ test.each([
   ['the last of two equally specific rules wins', 'b', undefined, 0, 5],
 ] as const)('choosing the rule for a simulated pod: %s', (_, name, place, before, seconds) => {
   const ends = { rules: RULES, seconds: 300, outcome: 'succeeded' } as const;
-  expect(endOfPart(ends, { names: [name], place, before }, 300).seconds).toBe(seconds);
+  expect(resultOfPod(ends, { names: [name], place, before }, 300).seconds).toBe(seconds);
 });
 
 test('a pod rule can name the schedule that creates the Job', () => {
   const ends = { rules: [rule([7], { order: 'nightly' })], seconds: 300, outcome: 'succeeded' } as const;
   const turn = { names: ['nightly-29933280', 'nightly'], place: undefined, before: 0 };
-  expect(endOfPart(ends, turn, 60).seconds).toBe(7);
+  expect(resultOfPod(ends, turn, 60).seconds).toBe(7);
 });
 
 test('without a rule, a simulated pod uses the default duration and outcome', () => {
   const turn = { names: ['a'], place: 1, before: 0 };
-  const of = (outcome: 'succeeded' | 'failed') => endOfPart({ rules: [], seconds: 300, outcome }, turn, 90);
+  const of = (outcome: 'succeeded' | 'failed') => resultOfPod({ rules: [], seconds: 300, outcome }, turn, 90);
   expect(of('succeeded')).toEqual({ seconds: 90, end: { exitCode: 0 } });
   expect(of('failed')).toEqual({ seconds: 90, end: { exitCode: 1 } });
 });

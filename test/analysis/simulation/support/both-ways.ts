@@ -5,8 +5,8 @@ import { type Observed, typeId } from '#core/model/observed.ts';
 import { observedOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { KINDS } from '#kinds/index.ts';
-import { everyMinute, type History } from './every-minute.ts';
-import { type Shown, shownSimulation } from './shown.ts';
+import { type History, tickEveryMinute } from './every-minute.ts';
+import { type ScheduleSummary, summarizeSimulation } from './shown.ts';
 
 /** The default grace period. CronJobs are managed, as in a simulation. */
 export const SETTINGS: Settings = {
@@ -28,14 +28,16 @@ export function observe(objects: readonly KubeObject[]): Observed {
 }
 
 /** Gives the runs of every kind the same duration. */
-export function evenDurations(seconds: number): History['durations'] {
+export function uniformDurations(seconds: number): History['durations'] {
   return Object.fromEntries(KINDS.map(({ resource }) => [resource.kind, seconds]));
 }
 
-type Named = Readonly<Record<string, Shown>>;
+type Named = Readonly<Record<string, ScheduleSummary>>;
 
 /** Returns the results of the simulation (`fast`) and of a real tick every minute (`slow`). */
-export async function bothWays(history: History): Promise<{ readonly fast: Named; readonly slow: Named }> {
+export async function simulateAndReplay(
+  history: History,
+): Promise<{ readonly fast: Named; readonly slow: Named }> {
   const { objects, settings, from, until, offset, durations, end } = history;
   const given = new Map(KINDS.map(({ id, resource }) => [id, durations[resource.kind] ?? 0]));
   const simulation = simulate({
@@ -48,5 +50,5 @@ export async function bothWays(history: History): Promise<{ readonly fast: Named
     durations: { given, assumedSeconds: 300 },
     end,
   });
-  return { fast: shownSimulation(simulation), slow: await everyMinute(history) };
+  return { fast: summarizeSimulation(simulation), slow: await tickEveryMinute(history) };
 }

@@ -13,7 +13,7 @@ import type { Timing } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant, later } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import { missedText, type Shown, startText } from './shown.ts';
+import { missedText, type ScheduleSummary, startText } from './shown.ts';
 
 /** The reference for the simulation: a real tick, with all its reads and writes, every minute. */
 
@@ -181,7 +181,7 @@ function date(store: MemoryStore, reconciliation: Reconciliation, now: Instant):
 }
 
 /** Runs a real tick every minute against one in-memory store. */
-export async function everyMinute(history: History): Promise<Readonly<Record<string, Shown>>> {
+export async function tickEveryMinute(history: History): Promise<Readonly<Record<string, ScheduleSummary>>> {
   const { settings, from, until, offset, durations, end } = history;
   const store = memoryStore({ objects: history.objects, now: from });
   const logs = new Map<string, ScheduleLog>();
@@ -242,7 +242,7 @@ export async function everyMinute(history: History): Promise<Readonly<Record<str
         open === undefined
           ? ''
           : missedText({ fate: open.code, first: open.slot, last: open.slot, count: 1 });
-      const shown: Shown = {
+      const shown: ScheduleSummary = {
         starts,
         missed: missed.map(missedText),
         pending,

@@ -1,4 +1,4 @@
-import type { GivenEnd } from '#analysis/simulation/orders/part-ends.ts';
+import type { ConfiguredPodResult } from '#analysis/simulation/orders/pod-results.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
@@ -14,11 +14,11 @@ export interface JobHistory {
   readonly until: Instant;
   /** Defaults to a tick that handles only Jobs. */
   readonly tick?: (store: MemoryStore, now: Instant) => Promise<unknown>;
-  readonly endOf: (job: string, index: number | undefined, nth: number) => GivenEnd;
+  readonly endOf: (job: string, index: number | undefined, nth: number) => ConfiguredPodResult;
 }
 
 /** The final state of a Job. */
-export interface JobLeft {
+export interface FinalJobState {
   readonly status: Json | undefined;
   readonly backoff: string | undefined;
   readonly succeeded: number;
@@ -32,7 +32,11 @@ function podsOf(store: MemoryStore): readonly KubeObject[] {
   return store.objects().filter(({ kind }) => kind === 'Pod');
 }
 
-function over(pod: KubeObject, { end: { exitCode, disrupted } }: GivenEnd, at: number): KubeObject {
+function over(
+  pod: KubeObject,
+  { end: { exitCode, disrupted } }: ConfiguredPodResult,
+  at: number,
+): KubeObject {
   const phase = exitCode === 0 && disrupted !== true ? 'Succeeded' : 'Failed';
   const finishedAt = formatInstant(instant(at));
   const containerStatuses = [
@@ -48,11 +52,11 @@ function isOver({ status }: KubeObject): boolean {
 
 interface SlotOutcome {
   readonly at: number;
-  readonly given: GivenEnd;
+  readonly given: ConfiguredPodResult;
 }
 
 /** Runs a real tick every minute and returns the final state of each Job. */
-export async function jobsEveryMinute(history: JobHistory): Promise<Readonly<Record<string, JobLeft>>> {
+export async function jobsEveryMinute(history: JobHistory): Promise<Readonly<Record<string, FinalJobState>>> {
   const { jobs, from, until, endOf, tick = tickJobs } = history;
   const store = memoryStore({ objects: jobs, now: from });
   const fates = new Map<string, SlotOutcome>();

@@ -4,7 +4,7 @@ import { keyText } from '#core/object/key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** The outcome of one schedule, in the form in which the simulation and real ticks are compared. */
-export interface Shown {
+export interface ScheduleSummary {
   readonly starts: readonly string[];
   readonly missed: readonly string[];
   readonly pending: string;
@@ -24,11 +24,11 @@ export function missedText({ fate, first, last, count, settledAt, by }: MissedSl
   return `${fate} ${range} (${count})${settled}${by === undefined ? '' : ` by ${formatInstant(by)}`}`;
 }
 
-export function shownSimulation({ schedules }: Simulation): Readonly<Record<string, Shown>> {
+export function summarizeSimulation({ schedules }: Simulation): Readonly<Record<string, ScheduleSummary>> {
   return Object.fromEntries(
     schedules.map(({ key, account }) => {
       const { started, missed, pending, runs, replaced, held, successes, failures } = account;
-      const shown: Shown = {
+      const shown: ScheduleSummary = {
         starts: started.map(({ slot, at }) => startText(slot, at)),
         missed: missed.map(missedText),
         pending: pending === undefined ? '' : missedText(pending),

@@ -9,7 +9,7 @@ import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
-import { isOfShard, servesOrder } from '#core/reconcile/shard.ts';
+import { isOfShard, isOrderOfShard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
 import { KINDS } from '#kinds/index.ts';
@@ -46,7 +46,7 @@ export async function tickAll(store: MemoryStore, now: Instant, shards = 1): Pro
   const decided: Reconciliation[] = [];
   for (let index = 0; index < shards; index++) {
     const shard = { index, count: shards };
-    const isSelected = (object: KubeObject): boolean => servesOrder(object, shard);
+    const isSelected = (object: KubeObject): boolean => isOrderOfShard(object, shard);
     const isOwn = (object: KubeObject): boolean => isOfShard(object, shard);
     const seen = { ...base, isSelected, isOwn };
     const { besides = [], ...live } = await readForDrivers(store, seen);

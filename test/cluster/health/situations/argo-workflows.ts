@@ -1,4 +1,4 @@
-import { operate, plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import { NAME, ownedBy, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -11,7 +11,7 @@ function cronWorkflow(site: Site, lastSlot: number, status: object, spec: object
     spec: { schedules: [site.daily()], workflowSpec: WORKFLOW_SPEC, ...spec },
     status: { phase: 'Active', lastScheduledTime: site.time(lastSlot), succeeded: 20, failed: 0, ...status },
   };
-  return plantObject(site, CRON_WORKFLOW, object, -30 * DAY, updated);
+  return createWithStatus(site, CRON_WORKFLOW, object, -30 * DAY, updated);
 }
 
 async function workflow(site: Site, slot: number, phase: string, message?: string, takes = 2 * MINUTE) {
@@ -29,9 +29,10 @@ async function workflow(site: Site, slot: number, phase: string, message?: strin
     startedAt: site.time(slot),
     ...(!active && { finishedAt: site.time(slot + takes) }),
   };
-  const { uid } = (await plantObject(site, WORKFLOW, { metadata, spec: WORKFLOW_SPEC, status }, slot))
+  const { uid } = (await createWithStatus(site, WORKFLOW, { metadata, spec: WORKFLOW_SPEC, status }, slot))
     .metadata;
-  if (active) await operate(site, slot, CRON_WORKFLOW, NAME, { active: [{ kind: 'Workflow', name, uid }] });
+  if (active)
+    await writeOperatorStatus(site, slot, CRON_WORKFLOW, NAME, { active: [{ kind: 'Workflow', name, uid }] });
 }
 
 /** The slot has failed before a Workflow was created. */

@@ -7,7 +7,7 @@ import {
   earlierRun,
   end,
   finished,
-  keep,
+  keepRunning,
   quota,
   slotJob,
   started,
@@ -385,7 +385,7 @@ export const BROKEN_CRON_JOBS = live([
     source: 'argoproj/argo-cd#24429',
     plant: async (site) => {
       const before = () => earlierFailure(site, -DAY, { work: exited(1, 'disk full') });
-      await keep(site, await started(site, { successes: [-2 * DAY], lastSlot: -DAY, before }), {
+      await keepRunning(site, await started(site, { successes: [-2 * DAY], lastSlot: -DAY, before }), {
         work: RUNNING,
       });
     },

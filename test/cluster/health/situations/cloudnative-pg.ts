@@ -1,4 +1,4 @@
-import { plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -8,7 +8,7 @@ const CLUSTER = { cluster: { name: 'db' } };
 
 function schedule(site: Site, lastSlot: number, checked = lastSlot) {
   const status = { lastScheduleTime: site.time(lastSlot), lastCheckTime: site.time(checked) };
-  return plantObject(
+  return createWithStatus(
     site,
     SCHEDULE,
     { spec: { ...CLUSTER, schedule: `0 ${site.daily()}` }, status },
@@ -28,7 +28,7 @@ function backup(site: Site, start: number, phase: string, error?: string) {
   };
   const labels = { 'cnpg.io/scheduled-backup': NAME, 'cnpg.io/cluster': 'db' };
   const metadata = { name: `${NAME}-${site.time(start).replace(/\D/g, '')}`, labels };
-  return plantObject(site, BACKUP, { metadata, spec: CLUSTER, status }, start);
+  return createWithStatus(site, BACKUP, { metadata, spec: CLUSTER, status }, start);
 }
 
 /** Yesterday's Backup completed, and today's is in this phase. */

@@ -1,4 +1,4 @@
-import { plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, type Situation } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -22,7 +22,7 @@ const config = {
 async function today(site: Site, status: object): Promise<void> {
   await site.createAt(-30 * DAY, PLAN, { spec: { schedule: site.daily() } });
   const dump = (name: string, slot: number, result: object) =>
-    plantObject(
+    createWithStatus(
       site,
       DUMP,
       { metadata: { name }, spec: { plan: NAME }, status: { endTime: site.time(slot + MINUTE), ...result } },

@@ -1,5 +1,5 @@
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { condition, operate } from '#test/cluster/health/operators.ts';
+import { condition, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import type { Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, type Situation } from '#test/cluster/health/situation.ts';
 import { tick } from '#test/cluster/health/tick.ts';
@@ -20,7 +20,7 @@ async function defrags(site: Site, results: readonly Result[], spec: { ttlSecond
     const name = (await site.list(DEFRAG)).find(({ status }) => status === undefined)?.metadata.name;
     if (name === undefined) throw new Error('the tick created no EtcdDefrag');
     const end = site.time(slot + MINUTE);
-    await operate(site, slot + MINUTE, DEFRAG, name, {
+    await writeOperatorStatus(site, slot + MINUTE, DEFRAG, name, {
       phase,
       ...(phase !== 'Pending' && { startedAt: site.time(slot + 20), completedAt: end }),
       conditions: [condition(end, 'DefragChecked', phase === 'Complete' ? 'True' : 'False', reason, message)],

@@ -6,7 +6,7 @@ import {
   earlierFailure,
   end,
   finished,
-  keep,
+  keepRunning,
   quota,
   type Run,
   runOf,
@@ -92,7 +92,7 @@ export const GOOD_CRON_JOBS = live([
   {
     title: 'the first pod failed and the second is running',
     source: 'deckhouse/deckhouse#1989',
-    plant: async (site) => keep(site, await retried(site), { work: RUNNING }),
+    plant: async (site) => keepRunning(site, await retried(site), { work: RUNNING }),
     after: MINUTE,
     expected: 'healthy',
   },
@@ -220,7 +220,7 @@ export const GOOD_CRON_JOBS = live([
       const job = await slotJob(site);
       await untilEvent(site, 'exceeded quota');
       await site.remove(QUOTA, NAME);
-      await keep(site, await runOf(site, job), { work: RUNNING });
+      await keepRunning(site, await runOf(site, job), { work: RUNNING });
     },
     after: 30 * MINUTE,
     expected: 'healthy',
@@ -238,7 +238,7 @@ export const GOOD_CRON_JOBS = live([
     plant: async (site) => {
       const job = await queued(site);
       await site.patch(JOB, job.metadata.name, { spec: { suspend: false } }, 'kueue');
-      await keep(site, { job, pod: await nextPod(site, job, 5 * HOUR) }, { work: RUNNING });
+      await keepRunning(site, { job, pod: await nextPod(site, job, 5 * HOUR) }, { work: RUNNING });
       await site.rewrite<Job>(JOB, job.metadata.name, (object) => {
         stamp(object, site.time(0));
         object.status.startTime = site.time(5 * HOUR);
@@ -270,7 +270,7 @@ export const GOOD_CRON_JOBS = live([
     source: 'model-written',
     plant: async (site) => {
       await cronJob(site, { spec: { schedule: site.daily(-6 * HOUR) }, successes: [-6 * HOUR] });
-      await keep(site, await manualRun(site), { work: RUNNING });
+      await keepRunning(site, await manualRun(site), { work: RUNNING });
     },
     after: MINUTE,
     expected: 'healthy',
@@ -311,7 +311,7 @@ export const GOOD_CRON_JOBS = live([
     plant: async (site) => {
       await cronJob(site, { spec: { suspend: true }, successes: [-10 * DAY] });
       await site.patch(CRON_JOB, NAME, { spec: { suspend: false } }, 'kubectl-patch');
-      await keep(site, await runOf(site, await slotJob(site)), { work: RUNNING });
+      await keepRunning(site, await runOf(site, await slotJob(site)), { work: RUNNING });
     },
     after: MINUTE,
     expected: 'no alarm',

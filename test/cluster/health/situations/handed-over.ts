@@ -1,4 +1,4 @@
-import { cronJob, end, keep, quota, type Run, runOf, slotJob } from '#test/cluster/health/cron-job.ts';
+import { cronJob, end, keepRunning, quota, type Run, runOf, slotJob } from '#test/cluster/health/cron-job.ts';
 import { DONE, OOM_KILLED, waiting } from '#test/cluster/health/kubelet.ts';
 import type { Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, live, MINUTE, NOT_STARTED } from '#test/cluster/health/situation.ts';
@@ -27,7 +27,9 @@ export const HANDED_OVER = live([
     title: 'the name of the image is invalid',
     source: 'kubernetes/kubernetes#58384',
     plant: async (site) =>
-      keep(site, await ticked(site), { work: waiting('InvalidImageName', 'invalid reference format') }),
+      keepRunning(site, await ticked(site), {
+        work: waiting('InvalidImageName', 'invalid reference format'),
+      }),
     after: 15 * MINUTE,
     cause: ['InvalidImageName'],
   },

@@ -1,5 +1,5 @@
 import type { ResourceType } from '#core/object/resource.ts';
-import { condition, plantObject } from '#test/cluster/health/operators.ts';
+import { condition, createWithStatus } from '#test/cluster/health/operators.ts';
 import { NAME, ownedBy, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -17,7 +17,7 @@ const failed = (message: string): readonly Condition[] => [
 
 function schedule(site: Site, more: object = {}, created = -30 * DAY) {
   const status = { conditions: [condition(site.time(created), 'Ready', 'True', 'Ready')] };
-  return plantObject(
+  return createWithStatus(
     site,
     SCHEDULE,
     { spec: { backup: { schedule: site.daily() }, ...more }, status },
@@ -43,7 +43,7 @@ async function run(
     finished: conditions.includes(FINISHED),
     conditions: conditions.map((one) => condition(site.time(slot + 2 * MINUTE), ...one)),
   };
-  await plantObject(site, type, { metadata, spec: {}, status }, slot);
+  await createWithStatus(site, type, { metadata, spec: {}, status }, slot);
 }
 
 /** Yesterday's Backup succeeded, and today's has these conditions. */

@@ -1,5 +1,5 @@
 import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
-import { operate, plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { tick } from '#test/cluster/health/tick.ts';
@@ -30,7 +30,7 @@ async function snapshots(site: Site, days: readonly (readonly Status[])[], spec:
       const status = statuses[index];
       const endTime = status?.phase === 'Running' ? undefined : site.time(slot + 2 * MINUTE);
       const timing = { startTime: site.time(slot + 20), endTime };
-      await operate(site, slot + 2 * MINUTE, SNAPSHOT, metadata.name, { ...status, timing });
+      await writeOperatorStatus(site, slot + 2 * MINUTE, SNAPSHOT, metadata.name, { ...status, timing });
     }
     await tick(site, slot + 3 * MINUTE);
   }
@@ -97,7 +97,7 @@ function maintenance(site: Site, lastQuick: number, lastFull: number) {
   const schedule = { quick: { cron: site.hourly() }, full: { cron: site.daily() }, timezone: 'UTC' };
   const status = { quick: { lastRunAt: site.time(lastQuick) }, full: { lastRunAt: site.time(lastFull) } };
   const object = { spec: { repository: { name: NAME }, schedule }, status };
-  return plantObject(site, OPERATOR_TYPES.maintenance, object, -30 * DAY, Math.max(lastQuick, lastFull));
+  return createWithStatus(site, OPERATOR_TYPES.maintenance, object, -30 * DAY, Math.max(lastQuick, lastFull));
 }
 
 export const MAINTENANCE: readonly Situation[] = [

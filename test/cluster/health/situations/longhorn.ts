@@ -2,12 +2,12 @@ import {
   type CronJobOptions,
   cronJob,
   earlierRun,
-  keep,
+  keepRunning,
   type Run,
   untilJobsLeft,
 } from '#test/cluster/health/cron-job.ts';
 import { RUNNING, reportUnschedulable } from '#test/cluster/health/kubelet.ts';
-import { plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus } from '#test/cluster/health/operators.ts';
 import { NAME, ownedBy, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, type Situation } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -17,7 +17,7 @@ const { recurringJob: RECURRING_JOB, longhornBackup: BACKUP, longhornVolume: VOL
 /** Creates the RecurringJob, and returns the options of the CronJob that Longhorn makes for it. */
 async function recurringJob(site: Site, task = 'backup'): Promise<CronJobOptions> {
   const spec = { name: NAME, cron: site.daily(), task, groups: ['default'], retain: 7, concurrency: 1 };
-  const owner = await plantObject(
+  const owner = await createWithStatus(
     site,
     RECURRING_JOB,
     { spec, status: { executionCount: 30 } },
@@ -52,7 +52,7 @@ function backup(site: Site, volumeName: string, slot: number, state: string, err
     spec: { labels, snapshotName: 'snapshot' },
     status: { state, error, snapshotCreatedAt: site.time(slot + 10), ...stored },
   };
-  return plantObject(site, BACKUP, object, slot + 10);
+  return createWithStatus(site, BACKUP, object, slot + 10);
 }
 
 interface VolumeOptions {
@@ -84,7 +84,7 @@ async function volume(site: Site, name: string, slots: readonly number[], option
       kubernetesStatus: { namespace: 'shop', pvcName: `${name}-claim`, lastPodRefAt },
     },
   };
-  await plantObject(site, VOLUME, object, created);
+  await createWithStatus(site, VOLUME, object, created);
   for (const slot of slots) await backup(site, name, slot, 'Completed');
 }
 
@@ -197,7 +197,7 @@ export const LONGHORN: readonly Situation[] = [
     title: 'the Job is running, and has not reached its second volume',
     source: 'model-written',
     plant: async (site) => {
-      await keep(site, await jobIsActive(site), { work: RUNNING });
+      await keepRunning(site, await jobIsActive(site), { work: RUNNING });
       await volume(site, 'pvc-db', [-DAY]);
       await backup(site, 'pvc-db', 0, 'InProgress');
       await volume(site, 'pvc-web', [-DAY + 15 * MINUTE]);

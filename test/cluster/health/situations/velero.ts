@@ -1,4 +1,4 @@
-import { plantObject } from '#test/cluster/health/operators.ts';
+import { createWithStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -31,7 +31,7 @@ function backup(site: Site, slot: number, phase: string, options: BackupOptions 
   };
   const name = `${scheduleName}-${site.time(slot + 5).replace(/\D/g, '')}`;
   const metadata = { name, labels: { 'velero.io/schedule-name': scheduleName } };
-  return plantObject(site, BACKUP, { metadata, spec: {}, status }, imported ?? slot + 5);
+  return createWithStatus(site, BACKUP, { metadata, spec: {}, status }, imported ?? slot + 5);
 }
 
 /** Yesterday's Backup completed, and today's is in this phase. */

@@ -1,4 +1,4 @@
-import { condition, plantObject } from '#test/cluster/health/operators.ts';
+import { condition, createWithStatus } from '#test/cluster/health/operators.ts';
 import type { Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
@@ -9,7 +9,7 @@ function source(site: Site, status: object, created = -30 * DAY) {
     trigger: { schedule: site.daily() },
     restic: { repository: 'restic', copyMethod: 'Snapshot' },
   };
-  return plantObject(site, OPERATOR_TYPES.replicationSource, { spec, status }, created, 0);
+  return createWithStatus(site, OPERATOR_TYPES.replicationSource, { spec, status }, created, 0);
 }
 
 /** The status after a successful sync. */

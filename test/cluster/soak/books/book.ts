@@ -1,6 +1,6 @@
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Dice } from '#test/cluster/soak/dice.ts';
+import type { SeededRandom } from '#test/cluster/soak/dice.ts';
 
 /** The expected effect of one successful tick on a book's schedules. */
 export interface SlotOutcome {
@@ -10,7 +10,7 @@ export interface SlotOutcome {
 }
 
 /** One schedule and its expected status. */
-export interface Member {
+export interface ModelledSchedule {
   readonly type: ResourceType;
   readonly namespace: string;
   readonly name: string;
@@ -20,7 +20,7 @@ export interface Member {
 
 /** A user's edit of a schedule, as a merge patch for its spec. */
 export interface Edit {
-  readonly member: Member;
+  readonly member: ModelledSchedule;
   readonly spec: JsonObject;
 }
 
@@ -28,8 +28,8 @@ export interface Edit {
  * A reference model for a group of related schedules. It follows the documented rules and the simulated user and
  * operator actions, and never reads the cluster.
  */
-export interface Book {
-  readonly members: readonly Member[];
+export interface ScheduleModel {
+  readonly members: readonly ModelledSchedule[];
   readonly runType: ResourceType;
   /** The runs that must exist, by name. */
   readonly runs: Map<string, KubeObject>;
@@ -41,10 +41,10 @@ export interface Book {
   readonly begun: ((at: number) => Json) | undefined;
   readonly ended: (run: KubeObject, at: number, succeeded: boolean) => Json;
   readonly isEnded: (run: KubeObject) => boolean;
-  readonly edit: ((dice: Dice) => Edit | undefined) | undefined;
+  readonly edit: ((dice: SeededRandom) => Edit | undefined) | undefined;
 }
 
-export function runNamespace({ members }: Book): string {
+export function runNamespace({ members }: ScheduleModel): string {
   return members[0]?.namespace ?? '';
 }
 

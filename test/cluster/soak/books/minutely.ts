@@ -4,15 +4,15 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import type { Dice } from '#test/cluster/soak/dice.ts';
+import type { SeededRandom } from '#test/cluster/soak/dice.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { isEnded } from '#test/system/properties/support/cluster.ts';
 import { activeOf, expect, member, secondsOf } from '#test/system/properties/support/expected.ts';
-import { endOf, outlived } from '#test/system/properties/support/ledger.ts';
+import { endOf, isPastTtl } from '#test/system/properties/support/ledger.ts';
 import { runNameOf } from '#test/system/properties/support/run-object.ts';
 import { timeText } from '#test/system/properties/support/snapshot/objects.ts';
 import { scheduleObject, specOf, type Timetable } from '#test/system/properties/support/timetable.ts';
-import type { Book, Edit, Member, SlotOutcome } from './book.ts';
+import type { Edit, ModelledSchedule, ScheduleModel, SlotOutcome } from './book.ts';
 
 const TYPES = {
   CronJob: { schedule: CRON_JOB, run: JOB },
@@ -91,7 +91,7 @@ function endedDefrag(_run: KubeObject, at: number, succeeded: boolean): Json {
   return { phase: succeeded ? 'Complete' : 'Failed', completedAt: timeText(at) };
 }
 
-function edited(timetable: Timetable, dice: Dice, expressions: readonly string[]): Timetable {
+function edited(timetable: Timetable, dice: SeededRandom, expressions: readonly string[]): Timetable {
   switch (dice.weighed({ suspend: 4, expression: 3, deadline: 2, concurrency: 2 })) {
     case 'suspend':
       return { ...timetable, suspend: !timetable.suspend };
@@ -104,7 +104,7 @@ function edited(timetable: Timetable, dice: Dice, expressions: readonly string[]
   }
 }
 
-function editOf(who: Member, timetable: Timetable): Edit {
+function editOf(who: ModelledSchedule, timetable: Timetable): Edit {
   const { schedule = null } = specOf(timetable) as Readonly<Record<string, Json>>;
   const { suspend, deadline, concurrency } = timetable;
   return {
@@ -119,13 +119,16 @@ function editOf(who: Member, timetable: Timetable): Edit {
 }
 
 /** Models a CronJob or EtcdDefragPolicy with the reference model of the property tests. */
-export function minutelyBook(first: Timetable, { created, isValid, expressions }: MinutelyOptions): Book {
+export function cronScheduleModel(
+  first: Timetable,
+  { created, isValid, expressions }: MinutelyOptions,
+): ScheduleModel {
   let timetable = first;
   let anchor: number | undefined;
   let pauseIsRecorded = false;
   const types = TYPES[first.kind];
   const runs = new Map<string, KubeObject>();
-  const who: Member = {
+  const who: ModelledSchedule = {
     type: types.schedule,
     namespace: first.namespace,
     name: first.name,
@@ -156,7 +159,7 @@ export function minutelyBook(first: Timetable, { created, isValid, expressions }
     settle,
     outdated: (now) => {
       const known = [...runs.values()];
-      const gone = [...known.filter((run) => outlived(run, now)), ...surplus(timetable, known)];
+      const gone = [...known.filter((run) => isPastTtl(run, now)), ...surplus(timetable, known)];
       return [...new Set(gone.map(({ metadata }) => metadata.name))];
     },
     begun: undefined,

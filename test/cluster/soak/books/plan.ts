@@ -3,7 +3,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { latestIn, type When } from '#test/system/properties/support/slot-model.ts';
 import { timeText } from '#test/system/properties/support/snapshot/objects.ts';
-import type { Book, Member } from './book.ts';
+import type { ModelledSchedule, ScheduleModel } from './book.ts';
 
 export interface PlanTimetable {
   readonly namespace: string;
@@ -20,10 +20,10 @@ function isEnded(run: KubeObject): boolean {
 }
 
 /** Models a Plan: every slot gets a BackupJob, even if it is late or another one is running. */
-export function planBook({ namespace, name, when, isValid }: PlanTimetable, created: number): Book {
+export function planModel({ namespace, name, when, isValid }: PlanTimetable, created: number): ScheduleModel {
   let anchor: number | undefined;
   const runs = new Map<string, KubeObject>();
-  const who: Member = {
+  const who: ModelledSchedule = {
     type: PLAN,
     namespace,
     name,
@@ -62,7 +62,7 @@ export function planBook({ namespace, name, when, isValid }: PlanTimetable, crea
 }
 
 /** The BackupJobs that the simulated user deletes. */
-export function unwantedBackupJobs({ runs, runType }: Book): readonly string[] {
+export function unwantedBackupJobs({ runs, runType }: ScheduleModel): readonly string[] {
   if (runType !== BACKUP_JOB) return [];
   const ended = [...runs.values()].filter(isEnded).map(({ metadata }) => metadata.name);
   return ended.sort().slice(0, Math.max(0, ended.length - KEPT_BACKUP_JOBS));

@@ -1,53 +1,53 @@
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
-import type { Dice } from '#test/cluster/soak/dice.ts';
+import type { SeededRandom } from '#test/cluster/soak/dice.ts';
 import { expect } from '#test/system/properties/support/snapshot/expected.ts';
 import {
   type Defaults,
   NAMESPACE,
-  type Recipe,
+  type PolicySettings,
   runObject,
+  type ScheduleSettings,
   scheduleObject,
   scheduleSpec,
-  type Timetable,
   timeText,
 } from '#test/system/properties/support/snapshot/objects.ts';
 import { statusOf } from '#test/system/properties/support/snapshot/operator.ts';
 import { planOf } from '#test/system/properties/support/snapshot/plan.ts';
 import { whenOf } from '#test/system/properties/support/snapshot/resolve.ts';
 import {
-  type Authors,
+  type ClusterSettings,
   isUnfinished,
   ownRuns,
-  type Scene,
+  type ScheduleState,
 } from '#test/system/properties/support/snapshot/scene.ts';
 import { failedRuns, outdated } from '#test/system/properties/support/snapshot/trim.ts';
-import type { Book, Edit, Member, SlotOutcome } from './book.ts';
+import type { Edit, ModelledSchedule, ScheduleModel, SlotOutcome } from './book.ts';
 
 /** Schedules with the policies and repositories that only they refer to. */
-export interface Cell {
-  readonly timetables: readonly Timetable[];
-  readonly recipes: ReadonlyMap<string, Recipe>;
+export interface ScheduleGroup {
+  readonly timetables: readonly ScheduleSettings[];
+  readonly recipes: ReadonlyMap<string, PolicySettings>;
   readonly defaults: ReadonlyMap<string, Defaults>;
   readonly isValid: boolean;
 }
 
 /** The metadata that the server assigned to a schedule. */
-export interface Born {
+export interface ServerMetadata {
   readonly uid: string;
   readonly created: number;
 }
 
 interface Kept {
-  timetable: Timetable;
-  readonly born: Born;
-  readonly member: Member;
+  timetable: ScheduleSettings;
+  readonly born: ServerMetadata;
+  readonly member: ModelledSchedule;
   pin: { readonly at: number; readonly cron: string; readonly timezone: string } | undefined;
   last: number | undefined;
   pauseIsRecorded: boolean;
 }
 
-function recordOf(timetable: Timetable, born: Born): Kept {
+function recordOf(timetable: ScheduleSettings, born: ServerMetadata): Kept {
   const text = (at: number | undefined): string | undefined => (at === undefined ? undefined : timeText(at));
   const record: Kept = {
     timetable,
@@ -76,7 +76,7 @@ function statusText({ pin, last, pauseIsRecorded }: Kept): Json {
 
 const NOBODY: ReadonlySet<string> = new Set();
 
-function edited(timetable: Timetable, dice: Dice, crons: readonly string[]): Timetable {
+function edited(timetable: ScheduleSettings, dice: SeededRandom, crons: readonly string[]): ScheduleSettings {
   switch (dice.weighed({ suspend: 4, cron: 3, deadline: 2 })) {
     case 'suspend':
       return { ...timetable, suspend: !timetable.suspend };
@@ -94,19 +94,23 @@ function editOf({ member, timetable }: Kept): Edit {
 }
 
 /** Models SnapshotSchedules with the reference model of the property tests, using the server's uids. */
-export function snapshotBook(cell: Cell, born: readonly Born[], crons: readonly string[]): Book {
+export function snapshotScheduleModel(
+  cell: ScheduleGroup,
+  born: readonly ServerMetadata[],
+  crons: readonly string[],
+): ScheduleModel {
   const records = cell.timetables
     .map((timetable, index) => recordOf(timetable, born[index] ?? { uid: '', created: Number.NaN }))
     .sort((a, b) => (a.timetable.name < b.timetable.name ? -1 : 1));
   const runs = new Map<string, KubeObject>();
-  const authors = (): Authors => ({
+  const authors = (): ClusterSettings => ({
     timetables: new Map(records.map(({ born: { uid }, timetable }) => [uid, timetable])),
     recipes: cell.recipes,
     defaults: cell.defaults,
     leaving: NOBODY,
     claims: new Map(),
   });
-  const sceneOf = (record: Kept, known: readonly KubeObject[], now: number): Scene => {
+  const sceneOf = (record: Kept, known: readonly KubeObject[], now: number): ScheduleState => {
     const { timetable, born: self } = record;
     const schedule = scheduleObject(timetable, self.uid, self.created, statusText(record));
     return {

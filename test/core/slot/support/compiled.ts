@@ -29,6 +29,6 @@ export function at(text: string): Instant {
   return parsed;
 }
 
-export function shown(instant: Instant | undefined): string | null {
+export function formatOrNull(instant: Instant | undefined): string | null {
   return instant === undefined ? null : formatInstant(instant);
 }

@@ -1,9 +1,9 @@
-import { factsOf } from '#core/change/check-facts.ts';
+import { checkContextOf } from '#core/change/check-facts.ts';
 import { checkOrderChanges } from '#core/change/check-order.ts';
 import type { LiveObject, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
-import { observedOf, type Referred, referentsOf } from '#core/model/referents.ts';
+import { observedOf, type ReferentList, referentsOf } from '#core/model/referents.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { orderChanges } from '#core/reconcile/orders.ts';
 import { parseInstant } from '#core/time/instant.ts';
@@ -14,11 +14,11 @@ const NOW = '2026-11-29T03:00:30Z';
 /** Thirty minutes and one second before NOW. */
 export const LONG_AGO = '2026-11-29T02:30:29Z';
 export const GROUP = 'backups.cozystack.io';
-export const OUR_GROUP = 'jobdriver.backups.cozystack.io';
+export const DRIVER_GROUP = 'jobdriver.backups.cozystack.io';
 
 const SETTINGS: Settings = { graceSeconds: 90, defaultTimeZone: 'UTC', writers: {}, retention: {} };
 
-const STRATEGY_REF = { apiGroup: OUR_GROUP, kind: 'JobBackupStrategy', name: 'dump' };
+const STRATEGY_REF = { apiGroup: DRIVER_GROUP, kind: 'JobBackupStrategy', name: 'dump' };
 export const PINNED = { parameters: { bucket: 'silver' }, strategyRef: STRATEGY_REF };
 
 type Metadata = Partial<KubeObject['metadata']>;
@@ -84,7 +84,7 @@ export function backupClass(entry: JsonObject = {}): KubeObject {
 
 export function strategy(more: JsonObject = {}): KubeObject {
   return {
-    apiVersion: `${OUR_GROUP}/v1alpha1`,
+    apiVersion: `${DRIVER_GROUP}/v1alpha1`,
     kind: 'JobBackupStrategy',
     metadata: { name: 'dump', uid: 'uid-strategy' },
     spec: {
@@ -159,7 +159,7 @@ export function backup(
       applicationRef: { kind: 'Redis', name: 'sessions' },
       strategyRef: STRATEGY_REF,
       takenAt: '2026-11-29T03:00:20Z',
-      driverMetadata: { [`${OUR_GROUP}/parameter/bucket`]: 'silver', 'other.example.org/key': 'x' },
+      driverMetadata: { [`${DRIVER_GROUP}/parameter/bucket`]: 'silver', 'other.example.org/key': 'x' },
       ...more.spec,
     },
     status,
@@ -172,17 +172,17 @@ const REDIS: KubeObject = {
   metadata: { name: 'sessions', namespace: 'shop' },
 };
 
-export interface Given {
+export interface DriverCase {
   readonly objects: readonly KubeObject[];
   readonly live?: LiveObject;
-  readonly pods?: Referred;
+  readonly pods?: ReferentList;
   readonly now?: string;
   readonly writer?: 'manage' | 'observe';
   /** `group/Kind` of lists that could not be read. */
   readonly unreadable?: readonly string[];
 }
 
-export function inputOf({ objects, live, pods, now = NOW, writer, unreadable = [] }: Given): OrderInput {
+export function inputOf({ objects, live, pods, now = NOW, writer, unreadable = [] }: DriverCase): OrderInput {
   const at = parseInstant(now);
   if (at === undefined) throw new Error(`${now} is no time`);
   const observed = new Map<string, Listing>(observedOf(objects.map((object) => ({ object }))));
@@ -201,7 +201,7 @@ export function inputOf({ objects, live, pods, now = NOW, writer, unreadable = [
 }
 
 /** Returns the plan for the only BackupJob or RestoreJob. Throws if it fails the self-check. */
-export function workOn(given: Given): OrderPlan {
+export function planOrder(given: DriverCase): OrderPlan {
   const input = inputOf(given);
   const works = JOB_DRIVER.works(input).filter(({ type }) => typeId(type) !== `${GROUP}/Backup`);
   const [work, ...others] = works;
@@ -210,13 +210,13 @@ export function workOn(given: Given): OrderPlan {
   const changes = orderChanges({ driver: JOB_DRIVER, work }, new Set(), now);
   const problems = checkOrderChanges(
     changes,
-    factsOf({ observed, settings, kinds: [], drivers: [JOB_DRIVER] }),
+    checkContextOf({ observed, settings, kinds: [], drivers: [JOB_DRIVER] }),
   );
   if (problems.length > 0) throw new Error(problems.join('; '));
   return work;
 }
 
-export function wantsOf(given: Given): Wants {
+export function extraReadsOf(given: DriverCase): Wants {
   return JOB_DRIVER.wants(inputOf(given));
 }
 
@@ -248,7 +248,7 @@ export function lastStatus({ steps }: OrderPlan): JsonObject {
 }
 
 /** Returns the created object of this kind. */
-export function made({ steps }: OrderPlan, kind: string): KubeObject {
+export function createdObject({ steps }: OrderPlan, kind: string): KubeObject {
   const [object] = steps.flatMap((step) =>
     step.verb === 'create' && step.change.key.kind === kind ? [step.change.object] : [],
   );
@@ -257,7 +257,7 @@ export function made({ steps }: OrderPlan, kind: string): KubeObject {
 }
 
 /** Returns the status of a BackupJob or RestoreJob whose Job was created. */
-export function created(name = 'nightly-1-backup'): JsonObject {
+export function jobCreatedStatus(name = 'nightly-1-backup'): JsonObject {
   return {
     phase: 'Running',
     startedAt: '2026-11-29T03:00:05Z',

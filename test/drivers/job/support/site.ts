@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readHealth } from '#app/query/read-health.ts';
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -27,11 +27,11 @@ export const statusField = ({ status }: KubeObject, ...path: (string | number)[]
  * A cluster in memory with one daily Plan, and a bucket that its Jobs write to. It throws as soon as a restore is
  * replayed, data in use is deleted, or the bucket and the Backups disagree.
  */
-export class Site {
+export class BackupCluster {
   store = memoryStore({ now: START });
   now = START;
   settings: Settings = { ...SETTINGS, events: 'off' };
-  reading: Reading = 'whole';
+  reading: ReadMode = 'whole';
   readonly bucket = new Set<string>();
   /** The names of the restore Jobs that ran. */
   readonly restored: string[] = [];

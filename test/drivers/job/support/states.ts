@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { backupClass, type Given, LONG_AGO, linesOf, strategy, workOn } from './given.ts';
+import { backupClass, type DriverCase, LONG_AGO, linesOf, planOrder, strategy } from './given.ts';
 
 export const READY = [backupClass(), strategy()];
-export const NOT_OURS = { owner: 'uid-of-another' };
+export const OTHER_OWNER = { owner: 'uid-of-another' };
 export const RUNNING: JsonObject = { phase: 'Running', startedAt: LONG_AGO };
-export const GONE = { deletionTimestamp: '2026-11-29T03:00:00Z' };
+export const TERMINATING = { deletionTimestamp: '2026-11-29T03:00:00Z' };
 export const FAILED = ['status BackupJob Failed BackupFailed'];
 export const START = [
   'status BackupJob Running JobStarting',
@@ -17,7 +17,7 @@ export const START = [
 /** A title, the input, and the expected state, writes and events. */
 export type StateRow = readonly [
   name: string,
-  given: Given,
+  given: DriverCase,
   state: OrderState,
   steps: readonly string[],
   event: readonly string[],
@@ -25,7 +25,7 @@ export type StateRow = readonly [
 
 export function testStates(rows: readonly StateRow[]): void {
   test.each(rows)('%s', (_name, given, state, steps, events) => {
-    const work = workOn(given);
+    const work = planOrder(given);
     const reported = work.events.map(({ type, reason }) => `${type} ${reason}`);
     expect([work.state, linesOf(work), reported]).toEqual([state, steps, events]);
   });

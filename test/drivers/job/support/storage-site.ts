@@ -5,11 +5,11 @@ import { parse } from 'yaml';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
-import { isSwept } from '#core/read-plan/sweep.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { backupClass, backupJob } from './given.ts';
-import { nameOf, Site, statusField } from './site.ts';
+import { BackupCluster, nameOf, statusField } from './site.ts';
 
 /** The actual state of an artifact in storage. */
 export interface Artifact {
@@ -35,7 +35,7 @@ export const variablesOf = (job) =>
  * A cluster in memory with a shipped strategy, and a model of its containers and storage. The Plan has no slot within
  * the test, so each backup is manual. It throws as soon as a Job deletes the last artifact that could be restored.
  */
-export class StorageSite extends Site {
+export class StorageCluster extends BackupCluster {
   readonly artifacts = new Map<string, Artifact>();
   /** The mode of each Job that ran. */
   readonly ran: string[] = [];
@@ -193,7 +193,7 @@ export class StorageSite extends Site {
     const end = this.now + count * 3600;
     while (this.now < end) {
       do this.now = instant(this.now + 60);
-      while (this.now < end && !isSwept('shop', instant(this.now + 60)));
+      while (this.now < end && !isSweepDue('shop', instant(this.now + 60)));
       await this.work();
     }
     return this;

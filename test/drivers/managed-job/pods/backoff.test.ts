@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Instant } from '#core/time/instant.ts';
 import { remainingDelay } from '#drivers/managed-job/pods/backoff.ts';
-import { evaluateGiven, failed, succeeded } from '#test/drivers/managed-job/run-row.ts';
+import { evaluateCase, failed, succeeded } from '#test/drivers/managed-job/run-row.ts';
 
 const AT = 1000 as Instant;
 
@@ -30,16 +30,16 @@ describe('the back-off annotation of a Job', () => {
       succeeded('s', { finishedAt: '2026-10-28T07:59:58Z' }),
       failed('f', { finishedAt: '2026-10-28T07:59:58Z' }),
     ];
-    const evaluation = evaluateGiven({ spec, pods });
+    const evaluation = evaluateCase({ spec, pods });
     expect(evaluation.backoff).toBeUndefined();
     expect(evaluation.creates).toHaveLength(2);
   });
 
   test('is set after a failure and removed after a success', () => {
     const pods = [failed('f', { finishedAt: '2026-10-28T07:59:50Z' })];
-    const first = evaluateGiven({ spec, pods });
+    const first = evaluateCase({ spec, pods });
     expect(first.backoff).toBe('{"failures":1,"lastFailureTime":"2026-10-28T07:59:50Z"}');
-    const later = evaluateGiven({ spec, pods: [succeeded('s')], backoff: first.backoff ?? '' });
+    const later = evaluateCase({ spec, pods: [succeeded('s')], backoff: first.backoff ?? '' });
     expect(later.steps.filter((step) => step.verb === 'status').map(({ backoff }) => backoff)).toEqual([
       undefined,
       undefined,
@@ -54,7 +54,7 @@ describe('the back-off annotation of a Job', () => {
     '{"failures":2}',
     '{"failures":"2","lastFailureTime":"x"}',
   ])('is ignored if it has the invalid value "%s"', (backoff) => {
-    const evaluation = evaluateGiven({ spec: { completions: 2 }, backoff });
+    const evaluation = evaluateCase({ spec: { completions: 2 }, backoff });
     expect(evaluation.creates).toHaveLength(1);
     expect(evaluation.backoff).toBeUndefined();
   });
@@ -67,6 +67,6 @@ describe('the back-off annotation of a Job', () => {
       backoffLimitPerIndex: 3,
     };
     const pods = [failed('f', { index: 0, finishedAt: '2026-10-28T07:59:58Z' })];
-    expect(evaluateGiven({ spec: indexed, pods }).backoff).toBeUndefined();
+    expect(evaluateCase({ spec: indexed, pods }).backoff).toBeUndefined();
   });
 });

@@ -3,7 +3,14 @@ import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { evaluateJob } from '#drivers/managed-job/evaluate.ts';
 import { podName } from '#drivers/managed-job/pods/pod-name.ts';
-import { at, evaluateGiven, failed, type Given, givenJob, names } from '#test/drivers/managed-job/run-row.ts';
+import {
+  at,
+  evaluateCase,
+  failed,
+  givenJob,
+  type JobCase,
+  names,
+} from '#test/drivers/managed-job/run-row.ts';
 import { byVerb } from '#test/drivers/managed-job/support/by-verb.ts';
 
 const TEMPLATE = {
@@ -23,8 +30,8 @@ const INDEX_VARIABLE = {
   valueFrom: { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/job-completion-index']" } },
 };
 
-function firstPod(given: Given): KubeObject {
-  const [pod] = evaluateGiven(given).creates;
+function firstPod(given: JobCase): KubeObject {
+  const [pod] = evaluateCase(given).creates;
   if (pod === undefined) throw new Error('no pod is created');
   return pod;
 }
@@ -95,7 +102,7 @@ describe('a pod of a Job', () => {
       podFailurePolicy: { rules: [{ action: 'Ignore', onExitCodes: { operator: 'In', values: [9] } }] },
     };
     const pods = [failed('a', { index: 0, indexFailureCount: 2 }), failed('b', { index: 1, exitCode: 9 })];
-    const annotations = evaluateGiven({ spec, pods }).creates.map(({ metadata }) => metadata.annotations);
+    const annotations = evaluateCase({ spec, pods }).creates.map(({ metadata }) => metadata.annotations);
     expect(annotations[0]).toMatchObject({ 'batch.kubernetes.io/job-index-failure-count': '3' });
     expect(annotations[0]).not.toHaveProperty('batch.kubernetes.io/job-index-ignored-failure-count');
     expect(annotations[1]).toMatchObject({
@@ -110,7 +117,7 @@ describe('the name of a pod', () => {
 
   test('is deterministic, so that two ticks cannot create the same pod twice', () => {
     const spec = { parallelism: 3 };
-    expect(names(evaluateGiven({ spec }).creates)).toEqual(names(evaluateGiven({ spec }).creates));
+    expect(names(evaluateCase({ spec }).creates)).toEqual(names(evaluateCase({ spec }).creates));
   });
 
   test('differs by Job, index, ordinal and attempt', () => {
@@ -127,12 +134,12 @@ describe('the name of a pod', () => {
   });
 
   test('never reuses the name of an existing pod', () => {
-    const [first = ''] = names(evaluateGiven({ spec: {} }).creates);
-    const others = evaluateGiven({ spec: {} }, new Set([first]));
+    const [first = ''] = names(evaluateCase({ spec: {} }).creates);
+    const others = evaluateCase({ spec: {} }, new Set([first]));
     expect(names(others.creates)).not.toContain(first);
     const spec = { completionMode: 'Indexed', completions: 1 };
-    const [before = ''] = names(evaluateGiven({ spec }).creates);
-    const retried = evaluateGiven({ spec, pods: [failed(before, { index: 0 })] });
+    const [before = ''] = names(evaluateCase({ spec }).creates);
+    const retried = evaluateCase({ spec, pods: [failed(before, { index: 0 })] });
     expect(names(retried.creates)).toHaveLength(1);
     expect(names(retried.creates)).not.toContain(before);
   });

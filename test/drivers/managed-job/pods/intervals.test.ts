@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  commonSize,
-  firstAbsent,
   formatIntervals,
   hasIndex,
+  intersectionSize,
   intervalsOf,
+  lowestMissingIndexes,
   parseIntervals,
   sizeOf,
   union,
@@ -39,12 +39,12 @@ test('operations on index ranges agree with operations on sets', () => {
       const all = new Set([...a, ...b]);
       expect(union(left, right)).toEqual(intervalsOf(all));
       expect(sizeOf(left)).toBe(new Set(a).size);
-      expect(commonSize(left, right)).toBe([...new Set(a)].filter((one) => b.includes(one)).length);
+      expect(intersectionSize(left, right)).toBe([...new Set(a)].filter((one) => b.includes(one)).length);
       const numbers = Array.from({ length: END }, (_, index) => index);
       expect(numbers.filter((index) => hasIndex(left, index))).toEqual(
         numbers.filter((index) => a.includes(index)),
       );
-      expect(firstAbsent(left, count, END)).toEqual(
+      expect(lowestMissingIndexes(left, count, END)).toEqual(
         numbers.filter((index) => !a.includes(index)).slice(0, count),
       );
     }),

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { orphanedPods } from '#drivers/managed-job/pods/orphans.ts';
-import { evaluateGiven, names } from '#test/drivers/managed-job/run-row.ts';
+import { evaluateCase, names } from '#test/drivers/managed-job/run-row.ts';
 
-const [MADE] = evaluateGiven({ spec: {} }).creates;
+const [MADE] = evaluateCase({ spec: {} }).creates;
 
 function pod(name: string, metadata: Partial<KubeObject['metadata']> = {}): KubeObject {
   if (MADE === undefined) throw new Error('no pod was made');

@@ -1,8 +1,8 @@
 import type { KubeObject } from '#core/object/object.ts';
-import type { Evaluation } from '#drivers/managed-job/evaluation.ts';
+import type { JobEvaluation } from '#drivers/managed-job/evaluation.ts';
 
 /** An evaluation with its steps grouped by verb. */
-export interface ByVerb extends Evaluation {
+export interface ByVerb extends JobEvaluation {
   readonly creates: readonly KubeObject[];
   readonly deletes: readonly KubeObject[];
   /** Pods whose finalizer is removed. */
@@ -10,7 +10,7 @@ export interface ByVerb extends Evaluation {
   readonly deleteJob: boolean;
 }
 
-export function byVerb(evaluation: Evaluation): ByVerb {
+export function byVerb(evaluation: JobEvaluation): ByVerb {
   const { steps } = evaluation;
   return {
     ...evaluation,

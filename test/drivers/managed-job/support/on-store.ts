@@ -15,8 +15,8 @@ import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
 import type { Store } from '#store/port.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
 import { Crash } from '#test/fakes/memory-store.ts';
-import { type Deed, doDeed, movePods, type SlotOutcome } from './scenario.ts';
-import { type World, worldOf } from './world.ts';
+import { advancePods, applyUserAction, type PodEvent, type UserAction } from './scenario.ts';
+import { type JobModel, newJobModel } from './world.ts';
 
 const SETTINGS: Settings = {
   graceSeconds: 90,
@@ -73,7 +73,7 @@ export async function tickKilled(store: Store, now: Instant, writes: number): Pr
 const MOST_TICKS = 12;
 
 /** Runs ticks until one writes nothing. Pods do not change in between. */
-export async function settleJobs(store: Store, now: Instant): Promise<void> {
+export async function tickUntilIdle(store: Store, now: Instant): Promise<void> {
   for (let tick = 0; tick < MOST_TICKS; tick++) {
     const report = await tickJobs(store, now);
     const refused = report.diagnostics.map(({ what }) => what);
@@ -88,12 +88,21 @@ function ofKind(store: MemoryStore, kind: string): readonly KubeObject[] {
 }
 
 /** Applies one minute of pod events and user actions to the store. */
-export function live(store: MemoryStore, fates: readonly SlotOutcome[], deed: Deed, now: Instant): void {
+export function advanceMinute(
+  store: MemoryStore,
+  fates: readonly PodEvent[],
+  deed: UserAction,
+  now: Instant,
+): void {
   const [job] = ofKind(store, 'Job');
   const pods = ofKind(store, 'Pod');
   if (job === undefined) return;
-  const world: World = { ...worldOf({}), job, pods: new Map(pods.map((pod) => [pod.metadata.name, pod])) };
-  const moved = doDeed(movePods(world, fates, now), deed, now);
+  const world: JobModel = {
+    ...newJobModel({}),
+    job,
+    pods: new Map(pods.map((pod) => [pod.metadata.name, pod])),
+  };
+  const moved = applyUserAction(advancePods(world, fates, now), deed, now);
   for (const pod of pods) {
     const after = moved.pods.get(pod.metadata.name);
     if (after === undefined) store.remove(keyOf(pod));
@@ -103,7 +112,7 @@ export function live(store: MemoryStore, fates: readonly SlotOutcome[], deed: De
 }
 
 /** Returns the state of Jobs and pods, without the values that differ between test runs. */
-export function standing(store: MemoryStore): readonly unknown[] {
+export function storedState(store: MemoryStore): readonly unknown[] {
   return store
     .objects()
     .filter(({ kind }) => kind === 'Job' || kind === 'Pod')

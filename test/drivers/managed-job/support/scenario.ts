@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { deletePod, phaseOf, type World, withPod } from './world.ts';
+import { deletePod, type JobModel, phaseOf, withPod } from './world.ts';
 
 /** What happens to a pod in one minute. An `evicted` pod is deleted and ends a minute later. */
-export type SlotOutcome = 'succeeds' | 'fails' | 'isBadData' | 'isDisrupted' | 'runs' | 'evicted' | 'stuck';
+export type PodEvent = 'succeeds' | 'fails' | 'isBadData' | 'isDisrupted' | 'runs' | 'evicted' | 'stuck';
 
 /** A user action on the Job. */
-export type Deed = 'nothing' | 'suspend' | 'resume' | 'shrink' | 'grow' | 'delete';
+export type UserAction = 'nothing' | 'suspend' | 'resume' | 'shrink' | 'grow' | 'delete';
 
 export interface Scenario {
   readonly spec: JsonObject;
-  readonly minutes: readonly { readonly fates: readonly SlotOutcome[]; readonly deed: Deed }[];
+  readonly minutes: readonly { readonly fates: readonly PodEvent[]; readonly deed: UserAction }[];
 }
 
 const FAILURE_POLICY: JsonObject = {
@@ -63,7 +63,7 @@ const indexed = merged(
   present('successPolicy', fc.constant<JsonObject>({ rules: [{ succeededIndexes: '0' }] })),
 );
 
-const FATES: readonly SlotOutcome[] = [
+const FATES: readonly PodEvent[] = [
   'succeeds',
   'fails',
   'isBadData',
@@ -72,7 +72,7 @@ const FATES: readonly SlotOutcome[] = [
   'evicted',
   'stuck',
 ];
-const DEEDS: readonly Deed[] = ['suspend', 'resume', 'shrink', 'grow', 'delete'];
+const DEEDS: readonly UserAction[] = ['suspend', 'resume', 'shrink', 'grow', 'delete'];
 
 export const scenario: fc.Arbitrary<Scenario> = fc.record({
   spec: fc.oneof(plain, indexed),
@@ -80,7 +80,7 @@ export const scenario: fc.Arbitrary<Scenario> = fc.record({
     fc.record({
       fates: fc.array(fc.constantFrom(...FATES), { minLength: 1, maxLength: 6 }),
       deed: fc.oneof(
-        { weight: 5, arbitrary: fc.constant<Deed>('nothing') },
+        { weight: 5, arbitrary: fc.constant<UserAction>('nothing') },
         { weight: 1, arbitrary: fc.constantFrom(...DEEDS) },
       ),
     }),
@@ -102,7 +102,7 @@ function disrupted(pod: KubeObject, now: Instant): KubeObject {
   return { ...failed, status: { ...(failed.status as JsonObject), conditions } };
 }
 
-function meet(world: World, pod: KubeObject, fate: SlotOutcome, now: Instant): World {
+function meet(world: JobModel, pod: KubeObject, fate: PodEvent, now: Instant): JobModel {
   const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
   switch (fate) {
     case 'succeeds':
@@ -123,7 +123,7 @@ function meet(world: World, pod: KubeObject, fate: SlotOutcome, now: Instant): W
 }
 
 /** Applies the outcomes to unfinished pods. Terminating pods end now. */
-export function movePods(world: World, fates: readonly SlotOutcome[], now: Instant): World {
+export function advancePods(world: JobModel, fates: readonly PodEvent[], now: Instant): JobModel {
   let moved = world;
   for (const [at, pod] of [...world.pods.values()].entries()) {
     if (['Succeeded', 'Failed'].includes(phaseOf(pod))) continue;
@@ -134,12 +134,12 @@ export function movePods(world: World, fates: readonly SlotOutcome[], now: Insta
   return moved;
 }
 
-function withSpec(world: World, part: JsonObject): World {
+function withSpec(world: JobModel, part: JsonObject): JobModel {
   const { job } = world;
   return { ...world, job: { ...job, spec: { ...(job.spec as JsonObject), ...part } } };
 }
 
-function resized(world: World, by: number): World {
+function resized(world: JobModel, by: number): JobModel {
   const spec = world.job.spec as JsonObject;
   const { completions, parallelism, completionMode } = spec;
   if (completionMode !== 'Indexed' || completions !== parallelism) return world;
@@ -147,7 +147,7 @@ function resized(world: World, by: number): World {
   return withSpec(world, { completions: size, parallelism: size });
 }
 
-export function doDeed(world: World, deed: Deed, now: Instant): World {
+export function applyUserAction(world: JobModel, deed: UserAction, now: Instant): JobModel {
   switch (deed) {
     case 'nothing':
       return world;

@@ -3,7 +3,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { evaluateJob } from '#drivers/managed-job/evaluate.ts';
-import type { Evaluation, JobStep } from '#drivers/managed-job/evaluation.ts';
+import type { JobEvaluation, JobStep } from '#drivers/managed-job/evaluation.ts';
 import { statusProblems } from './status-rules.ts';
 
 const FINALIZER = 'batch.kubernetes.io/job-tracking';
@@ -19,7 +19,7 @@ export interface Release {
 }
 
 /** An immutable model of one Job and its pods in an API server. */
-export interface World {
+export interface JobModel {
   readonly job: KubeObject;
   readonly pods: ReadonlyMap<string, KubeObject>;
   readonly problems: readonly string[];
@@ -29,7 +29,7 @@ export interface World {
   readonly created: ReadonlyMap<string, number>;
 }
 
-export function worldOf(spec: JsonObject): World {
+export function newJobModel(spec: JsonObject): JobModel {
   const job: KubeObject = {
     apiVersion: 'batch/v1',
     kind: 'Job',
@@ -45,7 +45,7 @@ export function worldOf(spec: JsonObject): World {
   return { job, pods: new Map(), problems: [], jobDeleted: false, released: [], created: new Map() };
 }
 
-export function evaluate(world: World, now: Instant): Evaluation {
+export function evaluate(world: JobModel, now: Instant): JobEvaluation {
   return evaluateJob({ job: world.job, pods: [...world.pods.values()], now, settings: SETTINGS });
 }
 
@@ -59,18 +59,18 @@ function isGone({ metadata, ...pod }: KubeObject): boolean {
 }
 
 /** Replaces one pod. The pod disappears once it is deleted, finished and has no finalizer. */
-export function withPod(world: World, pod: KubeObject): World {
+export function withPod(world: JobModel, pod: KubeObject): JobModel {
   const pods = new Map(world.pods);
   if (isGone(pod)) pods.delete(pod.metadata.name);
   else pods.set(pod.metadata.name, pod);
   return { ...world, pods };
 }
 
-function problem(world: World, text: string): World {
+function problem(world: JobModel, text: string): JobModel {
   return { ...world, problems: [...world.problems, text] };
 }
 
-function create(world: World, pod: KubeObject, now: Instant): World {
+function create(world: JobModel, pod: KubeObject, now: Instant): JobModel {
   const { name } = pod.metadata;
   if (world.pods.has(name)) return problem(world, `${name} exists already`);
   const times = (world.created.get(name) ?? 0) + 1;
@@ -79,7 +79,7 @@ function create(world: World, pod: KubeObject, now: Instant): World {
   return { ...after, created: new Map(world.created).set(name, times) };
 }
 
-export function deletePod(world: World, name: string, now: Instant): World {
+export function deletePod(world: JobModel, name: string, now: Instant): JobModel {
   const pod = world.pods.get(name);
   if (pod === undefined) return problem(world, `${name} is deleted and does not exist`);
   const deletionTimestamp = pod.metadata.deletionTimestamp ?? formatInstant((now + 30) as Instant);
@@ -93,7 +93,7 @@ function listedAs(status: JsonObject, uid: string | undefined): Release['listed'
   return isOn(lists.failed) ? 'failed' : isOn(lists.succeeded) ? 'succeeded' : 'nowhere';
 }
 
-function releasePod(world: World, name: string): World {
+function releasePod(world: JobModel, name: string): JobModel {
   const pod = world.pods.get(name);
   if (pod === undefined) return problem(world, `${name} is released and does not exist`);
   if (pod.metadata.finalizers?.includes(FINALIZER) !== true)
@@ -105,7 +105,7 @@ function releasePod(world: World, name: string): World {
   return { ...after, released: [...world.released, release] };
 }
 
-function writeStatus(world: World, { status, backoff }: JobStep & { readonly verb: 'status' }): World {
+function writeStatus(world: JobModel, { status, backoff }: JobStep & { readonly verb: 'status' }): JobModel {
   const { job } = world;
   const problems = statusProblems(job, status).map((text) => `${text}: ${JSON.stringify(status)}`);
   const { [BACKOFF]: _before, ...others } = job.metadata.annotations ?? {};
@@ -114,7 +114,7 @@ function writeStatus(world: World, { status, backoff }: JobStep & { readonly ver
   return { ...world, job: written, problems: [...world.problems, ...problems] };
 }
 
-function applyStep(world: World, step: JobStep, now: Instant): World {
+function applyStep(world: JobModel, step: JobStep, now: Instant): JobModel {
   switch (step.verb) {
     case 'create':
       return step.pods.reduce((after, pod) => create(after, pod, now), world);
@@ -130,18 +130,18 @@ function applyStep(world: World, step: JobStep, now: Instant): World {
 }
 
 /** Returns the individual writes. Batches of creates are split, since a crash can interrupt them. */
-export function writesOf({ steps }: Evaluation): readonly JobStep[] {
+export function writesOf({ steps }: JobEvaluation): readonly JobStep[] {
   return steps.flatMap((step) =>
     step.verb === 'create' ? step.pods.map((pod): JobStep => ({ verb: 'create', pods: [pod] })) : [step],
   );
 }
 
-export function applyAll(world: World, steps: readonly JobStep[], now: Instant): World {
+export function applyAll(world: JobModel, steps: readonly JobStep[], now: Instant): JobModel {
   return steps.reduce((after, step) => applyStep(after, step, now), world);
 }
 
 /** Repeats passes until nothing is left to write. Pods do not change in between. */
-export function settle(world: World, now: Instant): World {
+export function evaluateUntilIdle(world: JobModel, now: Instant): JobModel {
   let settled = world;
   for (let pass = 0; pass < MOST_PASSES; pass++) {
     if (settled.jobDeleted) return settled;

@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { signedBy } from '#test/support/certificate.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { credentialOf, kubeconfigOf, printing } from './kubeconfig-case.ts';
+import { credentialOf, kubeconfigOf, pluginPrinting } from './kubeconfig-case.ts';
 import { INTERMEDIATE, ROOT, startTlsServer } from './tls-server.ts';
 
 let bundle = '';
@@ -57,7 +57,7 @@ test.each([
 const JWT = `e30.${btoa('{"exp":4000000000}')}.eA`;
 
 test.each([
-  ['exec', printing(credentialOf({ token: JWT }))],
+  ['exec', pluginPrinting(credentialOf({ token: JWT }))],
   ['azure', { 'auth-provider': { name: 'azure', config: { 'access-token': JWT } } }],
   ['gcp', { 'auth-provider': { name: 'gcp', config: { 'access-token': JWT } } }],
   ['oidc', { 'auth-provider': { name: 'oidc', config: { 'id-token': JWT } } }],

@@ -7,11 +7,11 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
   authorizationOf,
   connectBy,
+  connectionErrorOf,
   credentialOf,
-  faultOf,
   kubeconfigOf,
   plugin,
-  printing,
+  pluginPrinting,
   V1,
 } from './kubeconfig-case.ts';
 
@@ -83,7 +83,7 @@ describe('a credential plugin', () => {
   test('can return a client certificate', async () => {
     const { cert, key } = selfSigned('ann');
     const status = { clientCertificateData: cert, clientKeyData: key };
-    const connection = await connectBy(kubeconfigOf(printing(credentialOf(status))));
+    const connection = await connectBy(kubeconfigOf(pluginPrinting(credentialOf(status))));
     expect(connection.tls).toMatchObject({ cert: Buffer.from(cert), key: Buffer.from(key) });
     expect(await connection.credentials(false)).toEqual({});
   });
@@ -124,7 +124,7 @@ describe('credential plugin errors', () => {
   const { cert, key } = selfSigned('ann');
   const other = selfSigned('eve');
   const status = (clientCertificateData: string, clientKeyData?: string): object =>
-    printing(credentialOf({ clientCertificateData, clientKeyData }));
+    pluginPrinting(credentialOf({ clientCertificateData, clientKeyData }));
   test.each<readonly [string, object, string]>([
     ['that fails without output', plugin('process.exit(3)'), `${NODE} failed with exit code 3`],
     [
@@ -133,15 +133,15 @@ describe('credential plugin errors', () => {
       `${NODE} failed with exit code 1 and printed: log in first then again`,
     ],
     ['that is killed', plugin("process.kill(process.pid, 'SIGKILL')"), `${NODE} was killed by SIGKILL`],
-    ['that prints no JSON', printing('token: abc'), `${NODE} printed no ExecCredential in JSON`],
+    ['that prints no JSON', pluginPrinting('token: abc'), `${NODE} printed no ExecCredential in JSON`],
     [
       'that prints JSON of another kind',
-      printing({ token: 'abc' }),
+      pluginPrinting({ token: 'abc' }),
       `${NODE} printed no ExecCredential in JSON`,
     ],
     [
       'that returns another apiVersion',
-      printing(credentialOf({ token: 't' }, V1BETA1)),
+      pluginPrinting(credentialOf({ token: 't' }, V1BETA1)),
       `${NODE} printed an ExecCredential whose apiVersion is not ${V1}`,
     ],
     [
@@ -161,7 +161,7 @@ describe('credential plugin errors', () => {
     ],
     [
       'that returns an invalid expiry',
-      printing(credentialOf({ token: 't', expirationTimestamp: 'soon' })),
+      pluginPrinting(credentialOf({ token: 't', expirationTimestamp: 'soon' })),
       `${NODE} returned an invalid expirationTimestamp`,
     ],
     [
@@ -196,7 +196,7 @@ describe('credential plugin errors', () => {
       'users[0].user.exec.interactiveMode must be one of Never, IfAvailable, Always',
     ],
   ])('give the cause for a plugin %s', async (_name, user, fault) => {
-    const reported = await faultOf(connectBy(kubeconfigOf(user)));
+    const reported = await connectionErrorOf(connectBy(kubeconfigOf(user)));
     expect(reported.endsWith(fault)).toBe(true);
   });
 });
@@ -237,7 +237,7 @@ describe('a credential plugin that hangs', () => {
 
   test('is killed with its child process at the request timeout', async () => {
     const [file, config] = await hanging();
-    const reported = await faultOf(connectBy(config, { timeoutMs: 1500 }));
+    const reported = await connectionErrorOf(connectBy(config, { timeoutMs: 1500 }));
     expect(reported).toBe(
       `the plugin ${JSON.stringify(process.execPath)} of the kubeconfig's user "ann" returned no credentials within 1.5 s and was killed`,
     );

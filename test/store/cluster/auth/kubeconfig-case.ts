@@ -39,7 +39,7 @@ export async function connectBy(config: string, more: Case = {}): Promise<Connec
 }
 
 /** The message of the expected `ConnectionError`. Any other error is a bug and is rethrown. */
-export async function faultOf(connecting: Promise<unknown>): Promise<string> {
+export async function connectionErrorOf(connecting: Promise<unknown>): Promise<string> {
   try {
     await connecting;
   } catch (error) {
@@ -69,7 +69,7 @@ export function plugin(script: string, more: object = {}): object {
 }
 
 /** A kubeconfig user whose credential plugin prints `output`. */
-export function printing(output: unknown, more: object = {}): object {
+export function pluginPrinting(output: unknown, more: object = {}): object {
   const text = typeof output === 'string' ? output : JSON.stringify(output);
   return plugin(`process.stdout.write(${JSON.stringify(text)})`, more);
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { inClusterConnection } from '#store/cluster/auth/in-cluster.ts';
 import { selfSigned } from '#test/support/certificate.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { connectBy, faultOf, kubeconfigOf } from './kubeconfig-case.ts';
+import { connectBy, connectionErrorOf, kubeconfigOf } from './kubeconfig-case.ts';
 
 const VALID = kubeconfigOf({});
 const CLUSTER = 'the kubeconfig\'s cluster "stage"';
@@ -64,10 +64,10 @@ describe('a kubeconfig with a field of the wrong type', () => {
       'exec.env must be a list',
     ],
   ])("is rejected with the field's path: %s", async (_name, config, fault) => {
-    expect(await faultOf(connectBy(config))).toMatch(
+    expect(await connectionErrorOf(connectBy(config))).toMatch(
       /^the kubeconfig \S+\/config cannot be used: \S+ must be /,
     );
-    expect(await faultOf(connectBy(config))).toContain(fault);
+    expect(await connectionErrorOf(connectBy(config))).toContain(fault);
   });
 });
 
@@ -75,7 +75,7 @@ test('null lists in a kubeconfig count as empty, as in kubectl', async () => {
   const config = changed((all) =>
     Object.assign(all, { users: null, contexts: null, 'current-context': null }),
   );
-  expect(await faultOf(connectBy(config))).toContain('has no current context (it has none)');
+  expect(await connectionErrorOf(connectBy(config))).toContain('has no current context (it has none)');
 });
 
 test('unused kubeconfig fields may have any type', async () => {
@@ -123,7 +123,7 @@ describe('a kubeconfig cluster', () => {
       `certificate-authority of ${CLUSTER} cannot be read: ENOENT`,
     ],
   ])('%s is rejected by name', async (_name, cluster, fault) => {
-    expect(await faultOf(connectBy(kubeconfigOf({}, cluster)))).toContain(fault);
+    expect(await connectionErrorOf(connectBy(kubeconfigOf({}, cluster)))).toContain(fault);
   });
 });
 
@@ -181,12 +181,12 @@ describe('certificate files in a kubeconfig', () => {
       `client-key-data of ${USER} does not match its certificate`,
     ],
   ])('cause an error for %s', async (_name, user, fault) => {
-    expect(await faultOf(connectBy(kubeconfigOf(user), { files }))).toContain(fault);
+    expect(await connectionErrorOf(connectBy(kubeconfigOf(user), { files }))).toContain(fault);
   });
 });
 
 test('rejects an impersonated user name that contains a newline', async () => {
-  const reported = await faultOf(connectBy(kubeconfigOf({}), { request: { as: 'ann\nbob' } }));
+  const reported = await connectionErrorOf(connectBy(kubeconfigOf({}), { request: { as: 'ann\nbob' } }));
   expect(reported).toContain('the name to impersonate has a character that is not allowed in');
 });
 

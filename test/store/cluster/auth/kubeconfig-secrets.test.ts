@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { selfSigned } from '#test/support/certificate.ts';
-import { connectBy, credentialOf, faultOf, kubeconfigOf, plugin, printing } from './kubeconfig-case.ts';
+import {
+  connectBy,
+  connectionErrorOf,
+  credentialOf,
+  kubeconfigOf,
+  plugin,
+  pluginPrinting,
+} from './kubeconfig-case.ts';
 
 /** Looks like a token, and shares no substring with any error message. */
 const MARKER = 'eyJhbGciQ7zX9vKw2pLm4TqRn8BsYd6Hf';
@@ -12,7 +19,7 @@ function leaks(reported: string): readonly string[] {
 }
 
 async function expectNoLeak(config: string, files: Readonly<Record<string, string>> = {}): Promise<string> {
-  const reported = await faultOf(connectBy(config, { files }));
+  const reported = await connectionErrorOf(connectBy(config, { files }));
   expect(leaks(reported), reported).toEqual([]);
   // An empty message would pass the leak check too.
   expect(reported.length).toBeGreaterThan(30);
@@ -95,19 +102,19 @@ const USERS: Readonly<Record<string, unknown>> = {
 };
 
 const PLUGINS: Readonly<Record<string, object>> = {
-  'that prints the bare token': printing(MARKER),
-  'that prints the token in quotes': printing(`"${MARKER}"`),
-  'that prints broken JSON': printing(`{"status":{"token":"${MARKER}"`),
-  'that prints text before its JSON': printing(`token: ${MARKER}\n{}`),
-  'that prints another kind': printing({ kind: MARKER, status: { token: MARKER } }),
-  'that prints another version': printing(credentialOf({ token: MARKER }, MARKER)),
-  'whose status is the token': printing(credentialOf(MARKER)),
-  'whose token is in a list': printing(credentialOf({ token: [MARKER] })),
-  'whose token has a line break': printing(credentialOf({ token: `${MARKER}\n` })),
-  'whose certificate is invalid': printing(
+  'that prints the bare token': pluginPrinting(MARKER),
+  'that prints the token in quotes': pluginPrinting(`"${MARKER}"`),
+  'that prints broken JSON': pluginPrinting(`{"status":{"token":"${MARKER}"`),
+  'that prints text before its JSON': pluginPrinting(`token: ${MARKER}\n{}`),
+  'that prints another kind': pluginPrinting({ kind: MARKER, status: { token: MARKER } }),
+  'that prints another version': pluginPrinting(credentialOf({ token: MARKER }, MARKER)),
+  'whose status is the token': pluginPrinting(credentialOf(MARKER)),
+  'whose token is in a list': pluginPrinting(credentialOf({ token: [MARKER] })),
+  'whose token has a line break': pluginPrinting(credentialOf({ token: `${MARKER}\n` })),
+  'whose certificate is invalid': pluginPrinting(
     credentialOf({ clientCertificateData: MARKER, clientKeyData: MARKER }),
   ),
-  'whose expiry is invalid': printing(credentialOf({ token: 't', expirationTimestamp: MARKER })),
+  'whose expiry is invalid': pluginPrinting(credentialOf({ token: 't', expirationTimestamp: MARKER })),
   'that prints and fails': plugin(`console.log('${MARKER}'); process.exit(1)`),
   'that prints the token on stderr': plugin(`console.error('bad token ${MARKER}'); process.exit(1)`),
   'that prints part of the token on stderr': plugin(

@@ -7,7 +7,7 @@ import { parse, stringify } from 'yaml';
 import { selfSigned } from '#test/support/certificate.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { authorizationOf, connectBy, faultOf, kubeconfigOf } from './kubeconfig-case.ts';
+import { authorizationOf, connectBy, connectionErrorOf, kubeconfigOf } from './kubeconfig-case.ts';
 
 const ISSUER = selfSigned('issuer');
 const jwt = (exp: number): string => `e30.${Buffer.from(JSON.stringify({ exp })).toString('base64url')}.eA`;
@@ -72,7 +72,7 @@ describe('an expired OIDC token', () => {
   test('leaves the kubeconfig unchanged if the issuer rejects the refresh', async () => {
     const config = await oidcKubeconfig('revoked', 'header');
     const kubeconfig = join(await temporaryFolder({ config }), 'config');
-    expect(await faultOf(connectBy('', { request: { kubeconfig } }))).toContain('answered 400');
+    expect(await connectionErrorOf(connectBy('', { request: { kubeconfig } }))).toContain('answered 400');
     expect(await readFile(kubeconfig, 'utf8')).toBe(config);
   });
 });

@@ -5,11 +5,11 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
   authorizationOf,
   connectBy,
+  connectionErrorOf,
   credentialOf,
-  faultOf,
   kubeconfigOf,
   plugin,
-  printing,
+  pluginPrinting,
 } from './kubeconfig-case.ts';
 
 describe('a tokenFile', () => {
@@ -32,7 +32,7 @@ describe('a tokenFile', () => {
     expect(await authorizationOf(connection)).toBe('Bearer first');
     expect(await connection.credentials(true)).toEqual({ Authorization: 'Bearer second' });
     await rm(file);
-    expect(await faultOf(connection.credentials(true))).toContain(`the tokenFile ${file}`);
+    expect(await connectionErrorOf(connection.credentials(true))).toContain(`the tokenFile ${file}`);
     expect(await authorizationOf(connection)).toBe('Bearer second');
   });
 
@@ -42,7 +42,7 @@ describe('a tokenFile', () => {
     ['split over two lines', 'one\ntwo', 'has a character that is not allowed in'],
   ])('that is %s is named in the error', async (_name, text, fault) => {
     const files = text === undefined ? {} : { 'secrets/token': text };
-    const reported = await faultOf(connectBy(RELATIVE, { files }));
+    const reported = await connectionErrorOf(connectBy(RELATIVE, { files }));
     expect(reported).toMatch(/^the tokenFile \S+\/secrets\/token of the kubeconfig's user "ann" /);
     expect(reported).toContain(fault);
   });
@@ -95,11 +95,19 @@ describe('unusable credentials', () => {
     ['only unknown fields', { 'token-file': '/token' }, 'has no credentials: its fields are not known'],
     ['a user that is a string', 'ann', 'users[0].user must be a mapping'],
     ['a token that is a number', { token: 12345 }, 'users[0].user.token must be a string; quote it'],
-    ['a plugin that prints null', printing('null'), 'printed no ExecCredential in JSON'],
-    ['a plugin that prints nothing', printing(''), 'printed no ExecCredential in JSON'],
-    ['a plugin without a status', printing(credentialOf(undefined)), 'an ExecCredential without a status'],
-    ['a plugin without credentials', printing(credentialOf({})), 'neither a token nor a client certificate'],
-    ['a plugin whose token is a number', printing(credentialOf({ token: 1 })), 'neither a token nor'],
+    ['a plugin that prints null', pluginPrinting('null'), 'printed no ExecCredential in JSON'],
+    ['a plugin that prints nothing', pluginPrinting(''), 'printed no ExecCredential in JSON'],
+    [
+      'a plugin without a status',
+      pluginPrinting(credentialOf(undefined)),
+      'an ExecCredential without a status',
+    ],
+    [
+      'a plugin without credentials',
+      pluginPrinting(credentialOf({})),
+      'neither a token nor a client certificate',
+    ],
+    ['a plugin whose token is a number', pluginPrinting(credentialOf({ token: 1 })), 'neither a token nor'],
     ['an expired auth-provider', { 'auth-provider': expired }, 'auth-provider azure of the kubeconfig'],
     [
       'an auth-provider without config',
@@ -125,7 +133,7 @@ describe('unusable credentials', () => {
       'both exec and auth-provider',
     ],
   ])('are an error, not an anonymous request: %s', async (_name, user, fault) => {
-    expect(await faultOf(connectBy(kubeconfigOf(user)))).toContain(fault);
+    expect(await connectionErrorOf(connectBy(kubeconfigOf(user)))).toContain(fault);
   });
 });
 
@@ -143,7 +151,9 @@ test('the cmd-path of an auth-provider is never run', async () => {
     'access-token': 'old',
     expiry: '2020-01-01',
   };
-  const reported = await faultOf(connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })));
+  const reported = await connectionErrorOf(
+    connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })),
+  );
   expect(reported).toContain('returned no valid token');
   await expect(rm(join(directory, 'ran'))).rejects.toThrow('ENOENT');
 });

@@ -1,9 +1,9 @@
 import { type FaultRule, faults, isNextPage, nthWrite } from '#test/support/fault-proxy.ts';
-import { disturb } from '#test/system/scenarios/support/scenario-store.ts';
+import { applyConcurrentEdits } from '#test/system/scenarios/support/scenario-store.ts';
 import { differences, type Outcome, outcomeOf } from './outcome.ts';
-import type { Scene } from './scene.ts';
-import { playTick, type Stage, setScene, settle } from './stage.ts';
-import type { Trouble } from './troubles.ts';
+import type { ScenarioTick } from './scene.ts';
+import { loadScenarioTick, type ProxiedServer, runTickWithFaults, tickUntilStable } from './stage.ts';
+import type { WriteFault } from './troubles.ts';
 
 /** Timeouts in milliseconds for a request that hangs. The longer ones are fallbacks for a busy machine. */
 const PATIENCE_MS = [40, 400, 4_000];
@@ -12,8 +12,8 @@ const PATIENCE_MS = [40, 400, 4_000];
 const WHOLE = 500;
 
 /** The result of a scene without faults, and the number of writes in its tick. */
-export interface Undisturbed {
-  readonly scene: Scene;
+export interface Baseline {
+  readonly scene: ScenarioTick;
   readonly writes: number;
   readonly outcomes: readonly Outcome[];
   /** How many later ticks still made changes, such as those that a budget deferred. */
@@ -21,33 +21,38 @@ export interface Undisturbed {
   readonly before: Outcome['objects'];
 }
 
-export async function undisturbed(stage: Stage, scene: Scene): Promise<Undisturbed> {
-  setScene(stage, scene);
+export async function runBaseline(stage: ProxiedServer, scene: ScenarioTick): Promise<Baseline> {
+  loadScenarioTick(stage, scene);
   const before = outcomeOf(stage.server).objects;
-  await playTick(stage, scene, { rules: [] });
+  await runTickWithFaults(stage, scene, { rules: [] });
   const writes = stage.proxy.requests().filter(({ write }) => write > 0).length;
-  const ticks = await settle(stage, scene);
+  const ticks = await tickUntilStable(stage, scene);
   const outcome = outcomeOf(stage.server);
   const { meanwhile, refuse } = scene.tick;
   if (Object.keys({ ...meanwhile, ...refuse }).length === 0)
     return { scene, writes, outcomes: [outcome], ticks, before };
   // Concurrent edits and rejections apply to the first tick only. If it writes nothing, later ticks do it
   // all.
-  setScene(stage, scene);
-  disturb(stage.server, scene.tick.meanwhile);
-  const later = await settle(stage, scene);
+  loadScenarioTick(stage, scene);
+  applyConcurrentEdits(stage.server, scene.tick.meanwhile);
+  const later = await tickUntilStable(stage, scene);
   const outcomes = [outcome, outcomeOf(stage.server)];
   return { scene, writes, outcomes, ticks: Math.max(ticks, later), before };
 }
 
 /** Runs the tick with the fault at one write. Returns false if the tick never reached that write. */
-async function runWithFault(stage: Stage, scene: Scene, write: number, trouble: Trouble): Promise<boolean> {
+async function runWithFault(
+  stage: ProxiedServer,
+  scene: ScenarioTick,
+  write: number,
+  trouble: WriteFault,
+): Promise<boolean> {
   const { isEndless, retryBudgetMs, fault, repeat } = trouble;
   const rule: FaultRule = { when: nthWrite(write), fault, ...(repeat === undefined ? {} : { repeat }) };
   const budget = retryBudgetMs === undefined ? {} : { retryBudgetMs };
   for (const timeoutMs of isEndless ? PATIENCE_MS : [undefined]) {
-    setScene(stage, scene);
-    await playTick(stage, scene, {
+    loadScenarioTick(stage, scene);
+    await runTickWithFaults(stage, scene, {
       rules: [rule],
       ...budget,
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
@@ -59,12 +64,12 @@ async function runWithFault(stage: Stage, scene: Scene, write: number, trouble: 
 
 /** Runs fault-free ticks and returns the remaining differences from the expected outcome. */
 async function afterwards(
-  stage: Stage,
-  { scene, outcomes, ticks, before }: Undisturbed,
+  stage: ProxiedServer,
+  { scene, outcomes, ticks, before }: Baseline,
   unjudged?: readonly string[],
 ): Promise<readonly string[]> {
   try {
-    const later = await settle(stage, scene);
+    const later = await tickUntilStable(stage, scene);
     // One extra tick is allowed, to recover from the fault.
     const late = later > ticks + 1 ? [`it took ${later} clean ticks, not ${ticks + 1}`] : [];
     return [...late, ...differences(before, outcomes, outcomeOf(stage.server), unjudged)];
@@ -74,11 +79,11 @@ async function afterwards(
 }
 
 /** Runs one cell of the matrix: the fault at one write, then fault-free ticks. */
-export async function playCell(
-  stage: Stage,
-  run: Undisturbed,
+export async function runCell(
+  stage: ProxiedServer,
+  run: Baseline,
   write: number,
-  trouble: Trouble,
+  trouble: WriteFault,
 ): Promise<readonly string[]> {
   if (!(await runWithFault(stage, run.scene, write, trouble))) return ['the write never came'];
   return afterwards(stage, run);
@@ -88,15 +93,15 @@ export async function playCell(
  * Runs a tick with one object per page and an expired continue token. Returns undefined if no list has two
  * pages.
  */
-export async function playExpiring(
-  stage: Stage,
-  run: Undisturbed,
+export async function runWithExpiredList(
+  stage: ProxiedServer,
+  run: Baseline,
   repeat: FaultRule['repeat'],
 ): Promise<readonly string[] | undefined> {
   const rule: FaultRule = { when: isNextPage, fault: faults.expired };
   stage.server.configure({ pageSize: 1 });
-  setScene(stage, run.scene);
-  await playTick(stage, run.scene, { rules: [repeat === undefined ? rule : { ...rule, repeat }] });
+  loadScenarioTick(stage, run.scene);
+  await runTickWithFaults(stage, run.scene, { rules: [repeat === undefined ? rule : { ...rule, repeat }] });
   stage.server.configure({ pageSize: WHOLE });
   // These conditions report an unreadable list, and their transition times outlast the fault.
   const unjudged = repeat === undefined ? undefined : ['Ready', 'Reconciling'];

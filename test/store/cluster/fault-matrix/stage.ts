@@ -4,17 +4,22 @@ import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-a
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultProxy, type FaultRule, faultProxy } from '#test/support/fault-proxy.ts';
 import { decide } from '#test/system/scenarios/support/run-scenario.ts';
-import { disturb, readAll, refusing, TYPES } from '#test/system/scenarios/support/scenario-store.ts';
-import type { Scene } from './scene.ts';
+import {
+  applyConcurrentEdits,
+  readAll,
+  TYPES,
+  withRejectedWrites,
+} from '#test/system/scenarios/support/scenario-store.ts';
+import type { ScenarioTick } from './scene.ts';
 
 /** A fake API server behind a fault proxy, reused for every scene. */
-export interface Stage {
+export interface ProxiedServer {
   readonly server: FakeApiServer;
   readonly proxy: FaultProxy;
   readonly close: () => Promise<void>;
 }
 
-export async function openStage(): Promise<Stage> {
+export async function startProxiedServer(): Promise<ProxiedServer> {
   const server = await fakeApiServer({ kinds: TYPES });
   const proxy = await faultProxy({ upstream: server.url });
   return {
@@ -27,7 +32,7 @@ export async function openStage(): Promise<Stage> {
   };
 }
 
-export function setScene({ server }: Stage, { tick, objects }: Scene): void {
+export function loadScenarioTick({ server }: ProxiedServer, { tick, objects }: ScenarioTick): void {
   server.configure({
     now: tick.now,
     isForbidden: ({ verb, resource }) => verb === 'list' && typeof tick.unreadable[resource] === 'string',
@@ -35,7 +40,7 @@ export function setScene({ server }: Stage, { tick, objects }: Scene): void {
   server.reset(objects);
 }
 
-export interface Disturbance {
+export interface FaultOptions {
   readonly rules: readonly FaultRule[];
   /** The request timeout, in real milliseconds. */
   readonly timeoutMs?: number;
@@ -44,10 +49,10 @@ export interface Disturbance {
 }
 
 /** Runs the scene's tick through the proxy with the given faults. */
-export async function playTick(
-  { server, proxy }: Stage,
-  { tick }: Scene,
-  { rules, ...options }: Disturbance,
+export async function runTickWithFaults(
+  { server, proxy }: ProxiedServer,
+  { tick }: ScenarioTick,
+  { rules, ...options }: FaultOptions,
 ): Promise<void> {
   proxy.set(rules);
   let passed = tick.now * 1000;
@@ -59,8 +64,8 @@ export async function playTick(
     },
   });
   const reconciliation = decide((await readAll(store)).observed, tick);
-  disturb(server, tick.meanwhile);
-  await applyChangeSet(refusing(store, tick.refuse), reconciliation);
+  applyConcurrentEdits(server, tick.meanwhile);
+  await applyChangeSet(withRejectedWrites(store, tick.refuse), reconciliation);
   await store.close();
 }
 
@@ -68,7 +73,7 @@ export async function playTick(
 const MOST_TICKS = 12;
 
 /** Repeats fault-free ticks at the same time until nothing changes. Returns how many made changes. */
-export async function settle({ server }: Stage, { tick }: Scene): Promise<number> {
+export async function tickUntilStable({ server }: ProxiedServer, { tick }: ScenarioTick): Promise<number> {
   const store = openOn(server.url);
   try {
     for (let ticks = 0; ticks < MOST_TICKS; ticks += 1) {

@@ -5,27 +5,27 @@ const SHORT_BUDGET_MS = 250;
 /** A response so slow that every request times out. */
 const CRAWL = faults.dribble(40, 250);
 
-export interface Trouble extends Omit<FaultRule, 'when'> {
+export interface WriteFault extends Omit<FaultRule, 'when'> {
   /** The retry budget in milliseconds. */
   readonly retryBudgetMs?: number;
   /** The request ends only by timing out. */
   readonly isEndless?: true;
 }
 
-function once(fault: FaultRule['fault']): Trouble {
+function once(fault: FaultRule['fault']): WriteFault {
   return { fault };
 }
 
-function stubborn(fault: FaultRule['fault'], repeat: 'same' | 'all' = 'same'): Trouble {
+function stubborn(fault: FaultRule['fault'], repeat: 'same' | 'all' = 'same'): WriteFault {
   return { fault, repeat, retryBudgetMs: SHORT_BUDGET_MS };
 }
 
-function endless(trouble: Trouble): Trouble {
+function endless(trouble: WriteFault): WriteFault {
   return { ...trouble, isEndless: true };
 }
 
 /** The faults of a write, keyed by the end of their test title. */
-export const TROUBLES: Readonly<Record<string, Trouble>> = {
+export const WRITE_FAULTS: Readonly<Record<string, WriteFault>> = {
   'is cut off before it arrives': once(faults.cutBefore),
   'is cut off after it arrived': once(faults.cutAfter),
   'is a conflict': once(faults.conflict),

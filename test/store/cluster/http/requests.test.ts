@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { ANSWER_CLASSES, REQUEST_VERBS, type Requests } from '#core/model/requests.ts';
+import { REQUEST_VERBS, RESPONSE_CLASSES, type Requests } from '#core/model/requests.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { answering, openOn } from '#test/store/cluster/support.ts';
+import { openOn, serveStatusCodes } from '#test/store/cluster/support.ts';
 import { deadAddress } from '#test/support/receiver.ts';
 
 /** The non-zero request counts, and the number of retries. */
 function shown({ sent, retries }: Requests): Readonly<Record<string, number>> {
   const counts = REQUEST_VERBS.flatMap((verb) =>
-    ANSWER_CLASSES.map((answer) => [`${verb} ${answer}`, sent[verb][answer]] as const),
+    RESPONSE_CLASSES.map((answer) => [`${verb} ${answer}`, sent[verb][answer]] as const),
   );
   return { ...Object.fromEntries(counts.filter(([, count]) => count > 0)), retries };
 }
@@ -23,14 +23,14 @@ describe("the cluster store's request counters", () => {
     ['a list repeated after a 401', [401, 200], { 'GET 2xx': 1, 'GET 4xx': 1, retries: 0 }],
   ];
   test.each(rows)('count %s', async (_name, codes, want) => {
-    const store = openOn(await answering(...codes));
+    const store = openOn(await serveStatusCodes(...codes));
     await store.list(CRON_JOB);
     expect(shown(store.requests())).toEqual(want);
     await store.close();
   });
 
   test('start at zero and count each HTTP method separately', async () => {
-    const store = openOn(await answering(200, 409, 409));
+    const store = openOn(await serveStatusCodes(200, 409, 409));
     expect(shown(store.requests())).toEqual({ retries: 0 });
     await store.list(CRON_JOB);
     await store.create(CRON_JOB, RUN);

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#store/cluster/lease/lease.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
-import { memoryWatermark } from '#test/fakes/memory-watermark.ts';
+import { memoryLease } from '#test/fakes/memory-watermark.ts';
 import { openOn } from '#test/store/cluster/support.ts';
-import { clusterWatermarkWorld, LEASE_OF_TEST } from '#test/store/cluster-watermark.ts';
-import { describeWatermarkContract } from '#test/store/watermark-contract.ts';
+import { clusterLeaseFixture, TEST_LEASE } from '#test/store/cluster-watermark.ts';
+import { describeLeaseContract } from '#test/store/watermark-contract.ts';
 
 let server: FakeApiServer;
 
@@ -15,9 +15,9 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-describeWatermarkContract('in-memory Lease', async () => memoryWatermark());
+describeLeaseContract('in-memory Lease', async () => memoryLease());
 
-const KEY = { group: LEASE.group, kind: LEASE.kind, ...LEASE_OF_TEST };
+const KEY = { group: LEASE.group, kind: LEASE.kind, ...TEST_LEASE };
 
 /** Waits until no more requests arrive. */
 async function settle(): Promise<void> {
@@ -35,10 +35,10 @@ function withRecord(text: string): (lease: KubeObject) => KubeObject {
   });
 }
 
-describeWatermarkContract('cluster Lease (fake API server)', async () => {
+describeLeaseContract('cluster Lease (fake API server)', async () => {
   server.reset([]);
   server.configure({ isForbidden: () => false });
-  return clusterWatermarkWorld(
+  return clusterLeaseFixture(
     (options) => openOn(server.url, options),
     settle,
     async (text) => server.edit(KEY, withRecord(text)),
@@ -49,7 +49,7 @@ const HELD: KubeObject = {
   apiVersion: 'coordination.k8s.io/v1',
   kind: 'Lease',
   metadata: {
-    ...LEASE_OF_TEST,
+    ...TEST_LEASE,
     uid: 'uid-tick',
     labels: { 'app.kubernetes.io/managed-by': 'minutehand' },
   },
@@ -57,7 +57,7 @@ const HELD: KubeObject = {
 
 function take(holder = 'vm/1/2 3 4') {
   const store = openOn(server.url);
-  return store.watermark({ ...LEASE_OF_TEST, holder }).take();
+  return store.openLease({ ...TEST_LEASE, holder }).take();
 }
 
 describe('a Lease', () => {
@@ -72,7 +72,7 @@ describe('a Lease', () => {
       renewTime: expect.stringMatching(/\.\d{6}Z$/),
       leaseTransitions: 1,
     });
-    if (taken.state === 'taken') await taken.tenure.release(1_781_060_410 as never);
+    if (taken.state === 'taken') await taken.lease.release(1_781_060_410 as never);
     const [left] = server.objects();
     expect(left?.metadata.annotations).toEqual({ 'minutehand.dev/last-completed': '2026-06-10T03:00:10Z' });
     expect(left?.spec).not.toHaveProperty('holderIdentity');

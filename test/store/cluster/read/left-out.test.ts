@@ -1,16 +1,16 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { BACKUP_JOB } from '#api/backups/resources.ts';
-import { gapIn, leftOutOf } from '#core/model/observed.ts';
+import { excludedFieldValue, incompleteReason } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import type { Reach } from '#store/cluster/http/session.ts';
+import type { NamespaceScope } from '#store/cluster/http/session.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import type { Access } from '#test/fakes/api-server/options.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 
 const OVER: FieldValue = { path: ['status', 'phase'], value: 'Succeeded' };
-const ALL: Reach = { namespaces: [], fallback: [] };
+const ALL: NamespaceScope = { namespaces: [], fallback: [] };
 const NAMESPACES = ['blue', 'green', 'pink'];
 
 function backupJob(namespace: string, phase: string): KubeObject {
@@ -28,7 +28,7 @@ afterEach(() => server?.close());
 interface Scene {
   /** Whether the CRD declares `status.phase` as a selectable field. */
   readonly selectable: boolean;
-  readonly reach?: Reach;
+  readonly reach?: NamespaceScope;
   readonly isForbidden?: (access: Access) => boolean;
 }
 
@@ -48,8 +48,8 @@ async function listed({ selectable, reach = ALL, isForbidden = () => false }: Sc
   await store.close();
   if (listing.state !== 'read') return { state: listing.state, asked, diagnostics };
   const phases = listing.objects.map(({ object: { metadata } }) => `${metadata.namespace}/${metadata.name}`);
-  const whole = NAMESPACES.filter((namespace) => gapIn(listing, namespace) === undefined);
-  return { phases, whole, without: leftOutOf(listing), asked, diagnostics };
+  const whole = NAMESPACES.filter((namespace) => incompleteReason(listing, namespace) === undefined);
+  return { phases, whole, without: excludedFieldValue(listing), asked, diagnostics };
 }
 
 function phasesOf(namespaces: readonly string[], ...phases: readonly string[]): readonly string[] {

@@ -9,15 +9,15 @@ import { CRASH_WORLDS as SNAPSHOT_WORLDS } from '#test/system/properties/support
 import type { Tick } from '#test/system/properties/support/tick.ts';
 
 /** Schedules of every kind, each with many pending writes. Both fixtures use the same clock. */
-export const READ_WORLD: readonly KubeObject[] = [
+export const READ_TEST_OBJECTS: readonly KubeObject[] = [
   ...CRASH_WORLD,
   ...(SNAPSHOT_WORLDS['a fan-out that replaces runs with Jobs and trims history and retention'] ?? []),
 ].map(withOwners);
 
 /** The changes of each schedule, keyed by `Kind namespace/name`, with one line per change. */
-export type Done = ReadonlyMap<string, readonly string[]>;
+export type ChangesBySchedule = ReadonlyMap<string, readonly string[]>;
 
-export function doneIn({ report }: Tick): Done {
+export function changesBySchedule({ report }: Tick): ChangesBySchedule {
   return new Map(
     [
       ...report.schedules.map(({ schedule: { key }, applied }) => [key, applied] as const),
@@ -70,7 +70,11 @@ function misdeedsOf(
 }
 
 /** The changes that a tick wrongly made or omitted while it could not read a list. */
-export function misdeeds(type: ResourceType, wanted: Done, found: Done): readonly string[] {
+export function wrongChanges(
+  type: ResourceType,
+  wanted: ChangesBySchedule,
+  found: ChangesBySchedule,
+): readonly string[] {
   const names = new Set([...wanted.keys(), ...found.keys()]);
   return [...names].flatMap((name) => misdeedsOf(name, type, wanted.get(name) ?? [], found.get(name) ?? []));
 }

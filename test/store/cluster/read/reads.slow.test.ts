@@ -2,14 +2,14 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Listing } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Store } from '#store/port.ts';
-import { openStage, type Stage } from '#test/store/cluster/fault-matrix/stage.ts';
+import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultRule, faults, isNextPage } from '#test/support/fault-proxy.ts';
 import { NOW } from '#test/system/properties/support/crash-worlds.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 import { runTick } from '#test/system/properties/support/tick.ts';
 import { TYPES } from '#test/system/scenarios/support/scenario-store.ts';
-import { type Done, doneIn, misdeeds, READ_WORLD } from './read-world.ts';
+import { type ChangesBySchedule, changesBySchedule, READ_TEST_OBJECTS, wrongChanges } from './read-world.ts';
 
 /** Small enough that most lists have several pages. */
 const PAGE = 3;
@@ -20,16 +20,16 @@ const BUDGET_MS = 1_100;
 /** Enough for two attempts, for faults that take real time. */
 const SHORT_BUDGET_MS = 100;
 
-let stage: Stage;
-let undisturbed: Done;
+let stage: ProxiedServer;
+let undisturbed: ChangesBySchedule;
 
 beforeAll(async () => {
-  stage = await openStage();
+  stage = await startProxiedServer();
   stage.server.configure({ pageSize: PAGE, now: NOW });
-  stage.server.reset(READ_WORLD);
-  undisturbed = doneIn(await runTick(openOn(stage.server.url), NOW, MANAGING));
+  stage.server.reset(READ_TEST_OBJECTS);
+  undisturbed = changesBySchedule(await runTick(openOn(stage.server.url), NOW, MANAGING));
 });
-beforeEach(() => stage.server.reset(READ_WORLD));
+beforeEach(() => stage.server.reset(READ_TEST_OBJECTS));
 afterAll(() => stage.close());
 
 /** A fault of a list request, and the list's state if every attempt has that fault. */
@@ -123,7 +123,7 @@ describe.each(TYPES.map((type) => [type.kind, type] as const))('a list of %s', (
         return listing;
       };
       const tick = await runTick({ ...store, list }, NOW, MANAGING);
-      expect(misdeeds(type, undisturbed, doneIn(tick))).toEqual([]);
+      expect(wrongChanges(type, undisturbed, changesBySchedule(tick))).toEqual([]);
       const others = TYPES.slice(1).map(() => 'other read');
       expect(states.toSorted()).toEqual([...others, stateOf(type, trouble)].toSorted());
     },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Attempted } from '#store/cluster/http/client.ts';
-import { newTally } from '#store/cluster/http/tally.ts';
-import { sendPage, tokenIn } from '#store/cluster/read/sent-page.ts';
+import type { RetriedResponse } from '#store/cluster/http/client.ts';
+import { createRequestCounter } from '#store/cluster/http/request-counter.ts';
+import { peekContinueToken, requestPage } from '#store/cluster/read/page-prefetch.ts';
 
 const DECOY = { metadata: { name: 'a', annotations: { note: '"continue":"x"', continue: 'y' } } };
 
@@ -27,7 +27,7 @@ describe('tokenIn', () => {
     ['no token in an empty list', '{"items":[],"metadata":{}}', undefined],
     ['no token in text that is not a list', 'not found', undefined],
   ])('finds %s', (_where, text, token) => {
-    expect(tokenIn(text)).toBe(token);
+    expect(peekContinueToken(text)).toBe(token);
   });
 });
 
@@ -44,13 +44,13 @@ test('the next page is requested before the current one is parsed', async () => 
       const text = texts.get(path) ?? '';
       await atOnce?.(text);
       log.push(`read ${path}`);
-      return { state: 'ok', body: JSON.parse(text), mayHaveArrived: false } satisfies Attempted;
+      return { state: 'ok', body: JSON.parse(text), mayHaveArrived: false } satisfies RetriedResponse;
     },
-    requests: newTally().requests,
+    requests: createRequestCounter().requests,
     close: () => {},
   };
   const pathOf = (token: string | undefined): string => (token === undefined ? '/list' : `/list?${token}`);
-  const first = sendPage({ client, pathOf, isOver: false }, undefined);
+  const first = requestPage({ client, pathOf, isOver: false }, undefined);
   await first.answer;
   const second = first.ahead();
   await second?.answer;
@@ -66,12 +66,12 @@ test('no page is prefetched once the list is abandoned', async () => {
   const client = {
     send: async (_request: unknown, atOnce?: (text: string) => Promise<void>) => {
       await atOnce?.(custom('two'));
-      return { state: 'ok', body: {}, mayHaveArrived: false } satisfies Attempted;
+      return { state: 'ok', body: {}, mayHaveArrived: false } satisfies RetriedResponse;
     },
-    requests: newTally().requests,
+    requests: createRequestCounter().requests,
     close: () => {},
   };
-  const sent = sendPage({ client, pathOf: () => '/list', isOver: true }, undefined);
+  const sent = requestPage({ client, pathOf: () => '/list', isOver: true }, undefined);
   await sent.answer;
   expect(sent.ahead()).toBeUndefined();
 });

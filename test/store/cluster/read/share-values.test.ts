@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { shareValues } from '#store/cluster/read/share-values.ts';
+import { deduplicateInPlace } from '#store/cluster/read/share-values.ts';
 
 test('shareValues reuses equal subtrees of the previous object', () => {
   const [previous, value] = ['a', 'b'].map((name) => ({ name, spec: { ports: [80] } }));
-  shareValues(value, previous);
+  deduplicateInPlace(value, previous);
   expect(value?.spec).toBe(previous?.spec);
 });
 
@@ -26,7 +26,7 @@ test('shareValues never changes the value', () => {
     .map((one) => JSON.stringify([one]));
   const property = fc.property(json, json, (a, b) => {
     const value = JSON.parse(a);
-    shareValues(value, JSON.parse(b));
+    deduplicateInPlace(value, JSON.parse(b));
     expect(value).toEqual(JSON.parse(a));
   });
   fc.assert(property, { seed: 1, numRuns: 500 });

@@ -3,7 +3,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import { failure } from '#test/fakes/api-server/answer.ts';
-import { openStage, type Stage } from '#test/store/cluster/fault-matrix/stage.ts';
+import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 
 const RUN: KubeObject = {
@@ -15,10 +15,10 @@ const RUN: KubeObject = {
 const KEY = keyOf(RUN);
 const MARKS = { 'example.com/cancel': 'yes' };
 
-let stage: Stage;
+let stage: ProxiedServer;
 
 beforeAll(async () => {
-  stage = await openStage();
+  stage = await startProxiedServer();
 });
 beforeEach(() => {
   stage.server.configure({ admit: () => undefined });

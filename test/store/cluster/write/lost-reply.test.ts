@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
-import { openStage, type Stage } from '#test/store/cluster/fault-matrix/stage.ts';
+import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultRule, faults, nthWrite } from '#test/support/fault-proxy.ts';
 
@@ -42,10 +42,10 @@ function withoutSlot(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-let stage: Stage;
+let stage: ProxiedServer;
 
 beforeAll(async () => {
-  stage = await openStage();
+  stage = await startProxiedServer();
 });
 beforeEach(() => stage.server.reset([NIGHTLY]));
 afterAll(() => stage.close());

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { holderText } from '#core/text/holder-text.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { lockHolderText } from '#core/text/holder-text.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 
 describe('holderText', () => {
   test.each([
@@ -10,12 +10,12 @@ describe('holderText', () => {
     ['somebody', 'somebody'],
     ['vm/1a2b/40 x1706 0f1e', 'vm/1a2b/40 x1706 0f1e'],
   ])('formats %s as %s', (holder, text) => {
-    expect(holderText(holder)).toBe(text);
+    expect(lockHolderText(holder)).toBe(text);
   });
 
   test('names this process and omits the random suffix', () => {
-    const holder = lockHolder();
-    const text = holderText(holder);
+    const holder = newLockHolderId();
+    const text = lockHolderText(holder);
     expect(text).toContain(`process ${process.pid} on host `);
     expect(text).not.toContain(holder.split(' ').at(-1) ?? '');
   });

@@ -1,8 +1,8 @@
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { overlapOf } from '#store/directory/files/overlap.ts';
-import { machineFiles } from '#store/directory/files/state-files.ts';
+import { manifestOverlapProblem } from '#store/directory/files/overlap.ts';
+import { nodeFileSystem } from '#store/directory/files/state-files.ts';
 import { memoryFiles } from '#test/fakes/memory-files.ts';
 import { openOn, STATE } from '#test/store/directory/support.ts';
 import { CRON_JOB } from '#test/store/fixtures.ts';
@@ -27,7 +27,7 @@ describe('overlap of the state directory with manifest paths', () => {
     await mkdir(join(cwd, 'other'));
     await symlink('deploy', join(cwd, 'link'));
     const paths = sources.map((path) => join(cwd, path));
-    const found = await overlapOf(machineFiles, join(cwd, state), paths);
+    const found = await manifestOverlapProblem(nodeFileSystem, join(cwd, state), paths);
     if (what === undefined) expect(found).toBeUndefined();
     else expect(found).toContain(what);
   });

@@ -1,15 +1,15 @@
 import { mkdir, readdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { writeWholeFile } from '#store/directory/files/write-whole-file.ts';
+import { writeFileAtomically } from '#store/directory/files/write-whole-file.ts';
 import { type FileFault, memoryFiles } from '#test/fakes/memory-files.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 describe('writeWholeFile', () => {
   test('creates a file, or replaces its whole content', async () => {
     const directory = await temporaryFolder({ 'old.txt': 'a long old text' });
-    await writeWholeFile(join(directory, 'new.txt'), 'new 日本\n');
-    await writeWholeFile(join(directory, 'old.txt'), 'short');
+    await writeFileAtomically(join(directory, 'new.txt'), 'new 日本\n');
+    await writeFileAtomically(join(directory, 'old.txt'), 'short');
     expect(await readFile(join(directory, 'new.txt'), 'utf8')).toBe('new 日本\n');
     expect(await readFile(join(directory, 'old.txt'), 'utf8')).toBe('short');
     expect((await readdir(directory)).sort()).toEqual(['new.txt', 'old.txt']);
@@ -18,7 +18,7 @@ describe('writeWholeFile', () => {
   test('replaces a symlink without modifying its target', async () => {
     const directory = await temporaryFolder({ 'precious.txt': 'mine' });
     await symlink('precious.txt', join(directory, 'out.txt'));
-    await writeWholeFile(join(directory, 'out.txt'), 'report');
+    await writeFileAtomically(join(directory, 'out.txt'), 'report');
     expect(await readFile(join(directory, 'precious.txt'), 'utf8')).toBe('mine');
     expect(await readFile(join(directory, 'out.txt'), 'utf8')).toBe('report');
     await expect(readlink(join(directory, 'out.txt'))).rejects.toMatchObject({ code: 'EINVAL' });
@@ -28,12 +28,12 @@ describe('writeWholeFile', () => {
     const directory = await temporaryFolder({ file: '' });
     await mkdir(join(directory, 'out'));
     await writeFile(join(directory, 'out', 'a'), '');
-    await expect(writeWholeFile(join(directory, 'out'), 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
-    await expect(writeWholeFile('/dev/null', 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
-    await expect(writeWholeFile(join(directory, 'no', 'such'), 'x')).rejects.toMatchObject({
+    await expect(writeFileAtomically(join(directory, 'out'), 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
+    await expect(writeFileAtomically('/dev/null', 'x')).rejects.toMatchObject({ code: 'EFTYPE' });
+    await expect(writeFileAtomically(join(directory, 'no', 'such'), 'x')).rejects.toMatchObject({
       code: 'ENOENT',
     });
-    await expect(writeWholeFile(join(directory, 'file', 'x'), 'x')).rejects.toMatchObject({
+    await expect(writeFileAtomically(join(directory, 'file', 'x'), 'x')).rejects.toMatchObject({
       code: 'ENOTDIR',
     });
     expect((await readdir(directory)).sort()).toEqual(['file', 'out']);
@@ -47,10 +47,10 @@ describe('an interrupted writeWholeFile', () => {
     const first = memoryFiles();
     await first.files.createDirectory('/minutehand-report');
     await first.files.syncDirectory('/');
-    await writeWholeFile(PATH, 'old', first.files);
+    await writeFileAtomically(PATH, 'old', first.files);
     await first.files.syncDirectory('/minutehand-report');
     const disk = first.restart('cut', ({ verb }) => fault(verb));
-    await writeWholeFile(PATH, 'the new text', disk.files).catch(() => {});
+    await writeFileAtomically(PATH, 'the new text', disk.files).catch(() => {});
     return disk.restart('torn').texts().get(PATH);
   }
 
@@ -73,10 +73,10 @@ describe('an interrupted writeWholeFile', () => {
       operation.verb === 'rename' && operation.nth > 5 ? { code: 'ENOSPC' } : undefined,
     );
     await disk.files.createDirectory('/minutehand-report');
-    await writeWholeFile(PATH, 'old', disk.files);
+    await writeFileAtomically(PATH, 'old', disk.files);
     await disk.files.syncDirectory('/');
     await disk.files.syncDirectory('/');
-    await expect(writeWholeFile(PATH, 'new', disk.files)).rejects.toMatchObject({ code: 'ENOSPC' });
+    await expect(writeFileAtomically(PATH, 'new', disk.files)).rejects.toMatchObject({ code: 'ENOSPC' });
     expect([...disk.texts()]).toEqual([[PATH, 'old']]);
   });
 });

@@ -1,6 +1,6 @@
 import { argv, stdout } from 'node:process';
 import { instant } from '#core/time/instant.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { CRON_JOB, cronJob } from '#test/store/fixtures.ts';
 
@@ -10,7 +10,7 @@ const store = await openDirectoryStore({
   complete: true,
   state: argv[2] ?? '',
   now: instant(1_780_000_000),
-  holder: lockHolder(),
+  holder: newLockHolderId(),
   clock: Date.now,
 });
 const prepared = await store.prepare();

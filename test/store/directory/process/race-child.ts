@@ -1,7 +1,7 @@
 import { stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { instant } from '#core/time/instant.ts';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 import type { DirectoryStore } from '#store/directory/open-directory-store.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 
@@ -17,7 +17,7 @@ async function obey(line: string): Promise<string> {
       complete: true,
       state,
       now,
-      holder: lockHolder(),
+      holder: newLockHolderId(),
       clock: Date.now,
     });
     return 'opened';

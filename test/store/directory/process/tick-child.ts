@@ -1,7 +1,7 @@
 import { argv, stdout } from 'node:process';
-import { lockHolder } from '#store/directory/files/holder.ts';
+import { newLockHolderId } from '#store/directory/files/holder.ts';
 import type { StateFiles } from '#store/directory/files/state-files.ts';
-import { machineFiles } from '#store/directory/files/state-files.ts';
+import { nodeFileSystem } from '#store/directory/files/state-files.ts';
 import { runTick } from '#test/store/directory/process/run-tick.ts';
 
 /**
@@ -28,4 +28,4 @@ function audible(files: StateFiles): StateFiles {
 }
 
 const state = argv[2] ?? '';
-for (;;) await runTick({ state, holder: lockHolder(), files: audible(machineFiles) });
+for (;;) await runTick({ state, holder: newLockHolderId(), files: audible(nodeFileSystem) });

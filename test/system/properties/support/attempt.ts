@@ -1,5 +1,5 @@
 import type { Store } from '#store/port.ts';
-import { type Asked, Crash, type Fault, type FaultyStore, faultyStore } from './faulty-store.ts';
+import { Crash, type Fault, type FaultyStore, faultyStore, type WriteRequest } from './faulty-store.ts';
 import type { Tick } from './tick.ts';
 
 export interface Attempt {
@@ -12,8 +12,8 @@ export interface Attempt {
 
 export interface Disturbance {
   /** @returns whether another client acted just before the write */
-  readonly meddle: (write: Asked, index: number) => boolean;
-  readonly faultFor: (write: Asked, index: number) => Fault | undefined;
+  readonly meddle: (write: WriteRequest, index: number) => boolean;
+  readonly faultFor: (write: WriteRequest, index: number) => Fault | undefined;
 }
 
 /** Runs one tick with injected faults. */

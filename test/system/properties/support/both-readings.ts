@@ -9,8 +9,8 @@ import type { Instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { Store } from '#store/port.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
-import { demand } from './ledger.ts';
-import { foresee, read } from './tick.ts';
+import { assertInvariant } from './ledger.ts';
+import { planTick, read } from './tick.ts';
 
 /** Whether the tick skipped reading a schedule's runs. */
 export function isLeftOut(observed: Observed, { type, key }: Pick<ScheduleChanges, 'type' | 'key'>): boolean {
@@ -41,19 +41,19 @@ function checkSchedule(whole: ScheduleChanges, needed: ScheduleChanges, leftOut:
     // For a slot that fires, duplicate events are detected only when they are emitted.
     const events = whole.changes.some(({ verb }) => verb === 'create') ? namesOfEvents(whole) : undefined;
     const same = comparable(whole, events) === comparable(needed, events);
-    demand(same, `${told}: ${JSON.stringify(needed)} where ${JSON.stringify(whole)} is right`);
+    assertInvariant(same, `${told}: ${JSON.stringify(needed)} where ${JSON.stringify(whole)} is right`);
     return;
   }
   const { verdict } = needed;
   for (const member of ['code', 'slot', 'foreseen'] as const) {
     const same = JSON.stringify(verdict[member]) === JSON.stringify(whole.verdict[member]);
-    demand(
+    assertInvariant(
       same,
       `${told}: ${member} of ${JSON.stringify(verdict)} where ${JSON.stringify(whole.verdict)} is right`,
     );
   }
-  demand(whole.changes.every(mayWait), `${told}: ${JSON.stringify(whole.changes)} was put off`);
-  demand(
+  assertInvariant(whole.changes.every(mayWait), `${told}: ${JSON.stringify(whole.changes)} was put off`);
+  assertInvariant(
     needed.changes.every(({ verb }) => verb === 'event'),
     `${told}: ${JSON.stringify(needed.changes)} without its runs`,
   );
@@ -66,7 +66,7 @@ async function checkLargeReading(
   settings: Settings,
   whole: ChangeSet,
 ): Promise<void> {
-  const large = await foresee(largeStore(store), now, settings, 'needed');
+  const large = await planTick(largeStore(store), now, settings, 'needed');
   const urgent = ({ schedules, works }: ChangeSet) => ({
     schedules: schedules.map(({ key, verdict: { code, slot }, changes }) => ({
       key,
@@ -101,16 +101,16 @@ export async function checkBothReadings(store: Store, now: Instant, settings: Se
   const whole = (await read(store, now, settings, 'whole')).reconciliation.changeSet;
   const needed = await read(store, now, settings, 'needed');
   const { changeSet } = needed.reconciliation;
-  demand(whole.schedules.length === changeSet.schedules.length, 'not the same schedules');
+  assertInvariant(whole.schedules.length === changeSet.schedules.length, 'not the same schedules');
   for (const [index, one] of whole.schedules.entries()) {
     const other = changeSet.schedules[index];
     if (other === undefined || keyId(other.key) !== keyId(one.key)) throw new Error('not the same order');
     checkSchedule(one, other, isLeftOut(needed.observed, one));
   }
-  demand(JSON.stringify(whole.works) === JSON.stringify(changeSet.works), 'orders differ');
+  assertInvariant(JSON.stringify(whole.works) === JSON.stringify(changeSet.works), 'orders differ');
   for (const one of changeSet.retention) {
     const same = whole.retention.find(({ key }) => keyId(key) === keyId(one.key));
-    demand(JSON.stringify(same) === JSON.stringify(one), `the retention of ${one.key.name} differs`);
+    assertInvariant(JSON.stringify(same) === JSON.stringify(one), `the retention of ${one.key.name} differs`);
   }
   await checkLargeReading(store, now, settings, whole);
   return needed;

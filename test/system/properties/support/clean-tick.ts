@@ -6,10 +6,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerUid, isEnded } from './cluster.ts';
 import { expect, isTerminating, member, secondsOf } from './expected.ts';
 import {
-  demand,
+  assertInvariant,
   endOf,
+  isPastTtl,
   isRunKind,
-  outlived,
   sceneOf,
   scheduleOf,
   surplusOf,
@@ -18,12 +18,12 @@ import {
 import { isRestoring } from './orders/recovery.ts';
 
 /** Checks that runs of other owners are unchanged. */
-export function checkStrangers(record: TickRecord): void {
+export function checkUnrelatedRuns(record: TickRecord): void {
   // The store never mutates an object, so identity implies equality.
   const after = new Set(record.after);
   for (const object of record.before) {
     if (!isRunKind(object.kind) || record.timetables.has(controllerUid(object) ?? '')) continue;
-    demand(after.has(object), `${object.metadata.name} was touched`);
+    assertInvariant(after.has(object), `${object.metadata.name} was touched`);
   }
 }
 
@@ -35,11 +35,11 @@ function checkOldestFirst(record: TickRecord, runs: readonly KubeObject[], isPol
   const isFailed = (run: KubeObject): boolean => !isPolicy && JSON.stringify(run.status).includes('"Failed"');
   const ended = runs.filter((run) => isEnded(run) && !isTerminating(run));
   const isGone = (run: KubeObject): boolean => deleted.has(run.metadata.uid ?? '');
-  for (const gone of ended.filter((run) => isGone(run) && !outlived(run, record.now))) {
+  for (const gone of ended.filter((run) => isGone(run) && !isPastTtl(run, record.now))) {
     const older = ended.find(
       (run) => !isGone(run) && isFailed(run) === isFailed(gone) && age(run) < age(gone),
     );
-    demand(older === undefined, `${gone.metadata.name} went before ${older?.metadata.name}`);
+    assertInvariant(older === undefined, `${gone.metadata.name} went before ${older?.metadata.name}`);
   }
 }
 
@@ -55,7 +55,7 @@ export function checkCleanTick(
   report: ApplyReport,
   leftOut: ReadonlySet<string> = new Set(),
 ): void {
-  demand(!report.partial, 'an undisturbed tick was partly applied');
+  assertInvariant(!report.partial, 'an undisturbed tick was partly applied');
   for (const [uid, timetable] of record.timetables) {
     const schedule = scheduleOf(record, uid);
     if (schedule === undefined) continue;
@@ -66,27 +66,33 @@ export function checkCleanTick(
     );
     const verdict = verdictOf(changeSet, report, keyId(keyOf(schedule)));
     const told = `${timetable.kind} ${timetable.namespace}/${timetable.name}`;
-    demand(verdict?.code === wanted.verdict, `${told}: ${verdict?.code} where ${wanted.verdict} is right`);
-    demand(verdict?.slot === wanted.slot, `${told}: slot ${verdict?.slot} where ${wanted.slot} is right`);
+    assertInvariant(
+      verdict?.code === wanted.verdict,
+      `${told}: ${verdict?.code} where ${wanted.verdict} is right`,
+    );
+    assertInvariant(
+      verdict?.slot === wanted.slot,
+      `${told}: slot ${verdict?.slot} where ${wanted.slot} is right`,
+    );
     const created = record.writes.filter(
       ({ object, result }) =>
         result === 'done' && object !== undefined && isRunKind(object.kind) && controllerUid(object) === uid,
     );
-    demand(created.length === (wanted.creates ? 1 : 0), `${told}: ${created.length} runs created`);
+    assertInvariant(created.length === (wanted.creates ? 1 : 0), `${told}: ${created.length} runs created`);
     // A schedule whose runs were not read is checked by a later sweep.
     if (leftOut.has(uid)) continue;
     const after = record.after.find(({ metadata }) => metadata.uid === uid);
     const anchor = secondsOf(member(after?.status, 'lastScheduleTime'));
     const before = secondsOf(member(schedule.status, 'lastScheduleTime'));
-    demand(
+    assertInvariant(
       anchor === (wanted.anchor ?? before),
       `${told}: anchor ${anchor} where ${wanted.anchor ?? before} is right`,
     );
     checkOldestFirst(record, scene.runs, timetable.kind === 'EtcdDefragPolicy');
     const left = record.after.filter((run) => isRunKind(run.kind) && controllerUid(run) === uid);
-    demand(surplusOf(timetable, left) === 0, `${told}: more history than its limit`);
-    demand(
-      !left.some((run) => outlived(run, record.now) && !isTerminating(run)),
+    assertInvariant(surplusOf(timetable, left) === 0, `${told}: more history than its limit`);
+    assertInvariant(
+      !left.some((run) => isPastTtl(run, record.now) && !isTerminating(run)),
       `${told}: a run outlived its time`,
     );
   }

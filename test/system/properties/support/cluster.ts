@@ -2,7 +2,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import type { Asked } from './faulty-store.ts';
+import type { WriteRequest } from './faulty-store.ts';
 import { ownerReference, type Progress, runNameOf, runObject, runStatus } from './run-object.ts';
 import type { Act } from './step.ts';
 import { forKind, scheduleObject, specOf, type Timetable } from './timetable.ts';
@@ -216,7 +216,7 @@ export function advance(cluster: Cluster, seconds: number): void {
 }
 
 /** Simulates a race: a run with the same name already exists, either unowned or from our own lost request. */
-export function takeName(cluster: Cluster, { object, key }: Asked, owner: 'none' | 'own'): boolean {
+export function takeName(cluster: Cluster, { object, key }: WriteRequest, owner: 'none' | 'own'): boolean {
   if (object === undefined || cluster.store.objects().some((one) => keyId(keyOf(one)) === keyId(key)))
     return false;
   cluster.born += 1;

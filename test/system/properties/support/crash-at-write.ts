@@ -11,24 +11,28 @@ import { runTick, SETTINGS } from './tick.ts';
 import { RETRIED } from './write-trouble.ts';
 
 /** Storage that successive processes can open. */
-export interface Place {
+export interface ReopenableStore {
   readonly open: (now: Instant) => Promise<Store>;
   /** Wraps the store that a tick uses. */
   readonly between?: (store: Store) => Store;
 }
 
-export function inMemory(objects: readonly KubeObject[], now: Instant): Place {
+export function inMemory(objects: readonly KubeObject[], now: Instant): ReopenableStore {
   const store = memoryStore({ objects, now });
   return { open: async () => store };
 }
 
 /** A store with concurrent writes, whose order depends on the seed. */
-export function inDisorder(objects: readonly KubeObject[], now: Instant, seed: number): Place {
+export function withReorderedWrites(
+  objects: readonly KubeObject[],
+  now: Instant,
+  seed: number,
+): ReopenableStore {
   const store = memoryStore({ objects, now, writesAtOnce: 4 });
   return { open: async () => store, between: (faulty) => interleaved(faulty, seed) };
 }
 
-export function inDirectory(objects: readonly KubeObject[]): Place {
+export function inDirectory(objects: readonly KubeObject[]): ReopenableStore {
   const disk = memoryFiles();
   const clock = { now: 0 };
   return {
@@ -52,7 +56,7 @@ export const FAULTS: Readonly<Record<string, (verb: Write['verb']) => Fault>> = 
   'gets an error for': () => ({ state: 'refuse', kind: 'transient' }),
 };
 
-interface TickOptions extends Pick<Place, 'between'> {
+interface TickOptions extends Pick<ReopenableStore, 'between'> {
   readonly settings?: Settings;
 }
 

@@ -24,12 +24,15 @@ export const RUNS = {
 export const TICKS = 500;
 
 /** `MINUTEHAND_SHORTEST=1` lets a failing history shrink to the ticks that matter. */
-export const SHORTEST = Number(process.env['MINUTEHAND_SHORTEST'] ?? TICKS);
+export const MIN_HISTORY_LENGTH = Number(process.env['MINUTEHAND_SHORTEST'] ?? TICKS);
 
 /** The test timeout in milliseconds, scaled for longer searches. */
-export const PATIENCE = 300_000 * RANDOM_FACTOR;
+export const TIMEOUT_MS = 300_000 * RANDOM_FACTOR;
 
-export function effort(property: keyof typeof RUNS): { readonly seed: number; readonly numRuns: number } {
+export function propertyOptions(property: keyof typeof RUNS): {
+  readonly seed: number;
+  readonly numRuns: number;
+} {
   return {
     seed: Number(process.env['MINUTEHAND_SEED'] ?? SEED),
     numRuns: RUNS[property] * RANDOM_FACTOR,

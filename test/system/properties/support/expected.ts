@@ -65,7 +65,12 @@ function provedSlot(schedule: KubeObject, runs: readonly KubeObject[]): number |
 }
 
 /** The latest slot that is not yet recorded in the status. */
-export function latestSlot({ timetable, schedule, runs, now }: Omit<Scene, 'strangers'>): number | undefined {
+export function latestSlot({
+  timetable,
+  schedule,
+  runs,
+  now,
+}: Omit<ScheduleState, 'strangers'>): number | undefined {
   const when = { expression: timetable.expression, zone: timetable.zone ?? 'UTC' };
   const proved = provedSlot(schedule, runs);
   return latestIn(when, proved === undefined ? anchorOf(schedule) : proved - 1, now);
@@ -80,7 +85,7 @@ export function isResumed(timetable: Timetable, schedule: KubeObject): boolean {
   return timetable.kind === 'EtcdDefragPolicy' && !timetable.suspend && recordedSuspended(schedule);
 }
 
-export interface Scene {
+export interface ScheduleState {
   readonly timetable: Timetable;
   readonly schedule: KubeObject;
   readonly runs: readonly KubeObject[];
@@ -89,7 +94,7 @@ export interface Scene {
   readonly now: number;
 }
 
-export function expect(scene: Scene, isRestoring = false): Expected {
+export function expect(scene: ScheduleState, isRestoring = false): Expected {
   const { timetable, schedule, runs, strangers, now } = scene;
   const slot = latestSlot(scene);
   const proved = provedSlot(schedule, runs);

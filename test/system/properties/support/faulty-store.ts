@@ -30,8 +30,8 @@ export type Fault =
   | { readonly state: 'crash' }
   | { readonly state: 'crashBefore' };
 
-export type Asked = Omit<Write, 'result' | 'live'>;
-export type Intercept = (write: Asked, index: number) => Promise<Fault | undefined>;
+export type WriteRequest = Omit<Write, 'result' | 'live'>;
+export type Intercept = (write: WriteRequest, index: number) => Promise<Fault | undefined>;
 
 export interface FaultyStore extends Store {
   readonly writes: readonly Write[];
@@ -50,7 +50,7 @@ export function faultyStore(inner: Store, intercept: Intercept): FaultyStore {
     dead = true;
     throw new Crash();
   }
-  async function write(asked: Asked, carryOut: () => Promise<WriteResult>): Promise<WriteResult> {
+  async function write(asked: WriteRequest, carryOut: () => Promise<WriteResult>): Promise<WriteResult> {
     // Drop the pending writes of other schedules once the process has died.
     if (dead) throw new Crash();
     const fault = await intercept(asked, index++);

@@ -1,9 +1,9 @@
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { attempt } from './attempt.ts';
 import { checkBothReadings, uidsLeftOut } from './both-readings.ts';
-import { checkCleanTick, checkStrangers } from './clean-tick.ts';
+import { checkCleanTick, checkUnrelatedRuns } from './clean-tick.ts';
 import {
   advance,
   type Cluster,
@@ -14,16 +14,16 @@ import {
   perform,
   takeName,
 } from './cluster.ts';
-import type { Asked, Fault } from './faulty-store.ts';
-import { checkProofs, checkWrites, type Ledger, newLedger, type TickRecord } from './ledger.ts';
+import type { Fault, WriteRequest } from './faulty-store.ts';
+import { checkRecordedBeforeDelete, checkWrites, type Ledger, newLedger, type TickRecord } from './ledger.ts';
 import type { Step, Trouble } from './step.ts';
 import { takeSteps } from './take-steps.ts';
-import { foresee, runTick, SETTINGS } from './tick.ts';
+import { planTick, runTick, SETTINGS } from './tick.ts';
 import type { Timetable } from './timetable.ts';
 import { isRunCreate, isWriteTrouble, writeFault } from './write-trouble.ts';
 
 /** @returns whether another client acted just before the write */
-function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
+function meddle(cluster: Cluster, trouble: Trouble, write: WriteRequest, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
     case 'meddle':
@@ -37,7 +37,7 @@ function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number)
   }
 }
 
-function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefined {
+function faultFor(trouble: Trouble, write: WriteRequest, index: number): Fault | undefined {
   return isWriteTrouble(trouble) ? writeFault(trouble, write, index, isRunCreate(write)) : undefined;
 }
 
@@ -47,7 +47,7 @@ export type Tamper = (store: Store) => Store;
 /** Options for running a history. */
 interface Life {
   readonly tamper: Tamper;
-  readonly reading: Reading;
+  readonly reading: ReadMode;
 }
 
 async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life): Promise<void> {
@@ -76,14 +76,14 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
     writes: faulty.writes,
   };
   checkWrites(record, ledger);
-  checkProofs(record);
+  checkRecordedBeforeDelete(record);
   for (const { verb, result, key } of faulty.writes) {
     if (verb === 'create' && result === 'done') dateCreated(cluster, key);
   }
   if (disturbed || tick === undefined) return;
-  checkStrangers(record);
+  checkUnrelatedRuns(record);
   checkCleanTick(record, tick.changeSet, tick.report, uidsLeftOut(needed));
-  const again = await foresee(store, cluster.now, SETTINGS, life.reading);
+  const again = await planTick(store, cluster.now, SETTINGS, life.reading);
   const left = again.changeSet.schedules.flatMap(({ changes }) => changes);
   if (left.length > 0) throw new Error(`an idle tick would ${left[0]?.verb} ${left[0]?.key.name}`);
 }
@@ -94,7 +94,7 @@ export async function live(
   start: Instant,
   steps: readonly Step[],
   tamper: Tamper = (store) => store,
-  reading: Reading = 'whole',
+  reading: ReadMode = 'whole',
 ): Promise<{ readonly runs: number }> {
   const cluster = newCluster(timetables, start);
   const ledger = newLedger();

@@ -10,7 +10,7 @@ import {
   isTerminating,
   latestSlot,
   member,
-  type Scene,
+  type ScheduleState,
   secondsOf,
   slotOf,
 } from './expected.ts';
@@ -41,7 +41,7 @@ export interface TickRecord {
 
 class Breach extends Error {}
 
-export function demand(condition: boolean, what: string): void {
+export function assertInvariant(condition: boolean, what: string): void {
   if (!condition) throw new Breach(what);
 }
 
@@ -53,7 +53,12 @@ export function scheduleOf(record: TickRecord, uid: string): KubeObject | undefi
   return record.before.find(({ metadata }) => metadata.uid === uid);
 }
 
-export function sceneOf(record: TickRecord, uid: string, timetable: Timetable, schedule: KubeObject): Scene {
+export function sceneOf(
+  record: TickRecord,
+  uid: string,
+  timetable: Timetable,
+  schedule: KubeObject,
+): ScheduleState {
   const runKind = RUN_KINDS[timetable.kind];
   const near = record.before.filter(
     ({ kind, metadata }) => kind === runKind && metadata.namespace === timetable.namespace,
@@ -79,24 +84,27 @@ function checkCreate(record: TickRecord, ledger: Ledger, write: Write, earlier: 
   if (timetable === undefined || schedule === undefined || slot === undefined)
     throw new Breach(`${write.key.name} was created for nobody`);
   const { now } = record;
-  demand(slot <= now, `${write.key.name} is for a future slot`);
-  demand(slot > anchorOf(schedule), `${write.key.name} is for a slot that was settled`);
+  assertInvariant(slot <= now, `${write.key.name} is for a future slot`);
+  assertInvariant(slot > anchorOf(schedule), `${write.key.name} is for a slot that was settled`);
   const scene = sceneOf(record, uid, timetable, schedule);
-  demand(slot === latestSlot(scene), `${write.key.name} is not for the latest real slot`);
-  demand(!isLate(timetable, slot, now), `${write.key.name} is beyond its deadline`);
-  demand(!timetable.suspend && !isResumed(timetable, schedule), `${write.key.name} is for a slot of a pause`);
+  assertInvariant(slot === latestSlot(scene), `${write.key.name} is not for the latest real slot`);
+  assertInvariant(!isLate(timetable, slot, now), `${write.key.name} is beyond its deadline`);
+  assertInvariant(
+    !timetable.suspend && !isResumed(timetable, schedule),
+    `${write.key.name} is for a slot of a pause`,
+  );
   const others = activeOf(scene.runs).filter((run) => slotOf(run) !== slot);
   if (timetable.concurrency === 'Forbid')
-    demand(others.length === 0, `${write.key.name} is beside another run`);
+    assertInvariant(others.length === 0, `${write.key.name} is beside another run`);
   if (timetable.concurrency === 'Replace') {
     const gone = earlier.filter(isOutOfTheWay).map((one) => keyId(one.key));
     const left = others.filter((run) => !isTerminating(run) && !gone.includes(keyId(keyOf(run))));
-    demand(left.length === 0, `${write.key.name} did not replace ${left[0]?.metadata.name}`);
+    assertInvariant(left.length === 0, `${write.key.name} did not replace ${left[0]?.metadata.name}`);
   }
   const made = ledger.made.get(`${uid}/${slot}`) ?? [];
   const living = scene.runs.filter((run) => made.includes(run.metadata.uid ?? ''));
-  demand(living.length === 0, `${write.key.name} exists already`);
-  demand(
+  assertInvariant(living.length === 0, `${write.key.name} exists already`);
+  assertInvariant(
     !made.some((run) => ledger.trimmed.has(run)),
     `${write.key.name} was started again after we deleted it`,
   );
@@ -119,7 +127,7 @@ export function endOf(run: KubeObject): number | undefined {
   return secondsOf(member(run.status, 'completedAt') ?? ended[0]);
 }
 
-export function outlived(run: KubeObject, now: number): boolean {
+export function isPastTtl(run: KubeObject, now: number): boolean {
   const ttl = member(run.spec, 'ttlSecondsAfterFinished');
   const end = isEnded(run) ? endOf(run) : undefined;
   return typeof ttl === 'number' && end !== undefined && end + ttl <= now;
@@ -128,7 +136,7 @@ export function outlived(run: KubeObject, now: number): boolean {
 function checkDelete(record: TickRecord, ledger: Ledger, write: Write): void {
   const run = record.before.find(({ metadata }) => metadata.uid === write.uid);
   if (run === undefined) throw new Breach(`${write.key.name} was deleted unseen`);
-  demand(isRunKind(run.kind), `${write.key.kind} ${write.key.name} was deleted`);
+  assertInvariant(isRunKind(run.kind), `${write.key.kind} ${write.key.name} was deleted`);
   const uid = controllerUid(run) ?? '';
   const timetable = record.timetables.get(uid);
   const schedule = scheduleOf(record, uid);
@@ -137,17 +145,20 @@ function checkDelete(record: TickRecord, ledger: Ledger, write: Write): void {
   const scene = sceneOf(record, uid, timetable, schedule);
   if (!isEnded(run)) {
     const isOdd = member(write.live?.status, 'phase') === 'Verifying';
-    demand(write.live === undefined || !isEnded(write.live), `${write.key.name} ended and was deleted`);
-    demand(!isOdd, `${write.key.name} is in an unknown phase and was deleted`);
-    demand(
+    assertInvariant(
+      write.live === undefined || !isEnded(write.live),
+      `${write.key.name} ended and was deleted`,
+    );
+    assertInvariant(!isOdd, `${write.key.name} is in an unknown phase and was deleted`);
+    assertInvariant(
       timetable.concurrency === 'Replace' && expect(scene).creates,
       `${write.key.name} was unfinished and was deleted`,
     );
     return;
   }
   ledger.trimmed.add(write.uid ?? '');
-  demand(
-    outlived(run, record.now) || surplusOf(timetable, scene.runs) > 0,
+  assertInvariant(
+    isPastTtl(run, record.now) || surplusOf(timetable, scene.runs) > 0,
     `${write.key.name} was deleted without need`,
   );
 }
@@ -158,7 +169,7 @@ function checkApply(record: TickRecord, write: Write): void {
   for (const field of ['lastScheduleTime', 'lastSuccessfulTime']) {
     const old = secondsOf(member(schedule.status, field));
     const next = secondsOf(member(write.fields, field));
-    demand(
+    assertInvariant(
       old === undefined || (next !== undefined && next >= old),
       `${field} of ${write.key.name} went back`,
     );
@@ -171,7 +182,7 @@ function checkAnchor(record: TickRecord, write: Write): void {
   if (next === undefined || next <= record.now) return;
   const old = secondsOf(member(scheduleOf(record, write.uid ?? '')?.status, 'lastScheduleTime'));
   const slots = record.before.filter((run) => controllerUid(run) === write.uid).map(slotOf);
-  demand(next === old || slots.includes(next), `${write.key.name}: an anchor after now`);
+  assertInvariant(next === old || slots.includes(next), `${write.key.name}: an anchor after now`);
 }
 
 /** An anchor may advance only to a slot that has a run, or that the kind skips without one. */
@@ -189,7 +200,7 @@ function checkMove(record: TickRecord, write: Write): void {
   );
   const wanted = expect(sceneOf(record, uid, timetable, schedule));
   const consumed = !wanted.creates && wanted.anchor === next;
-  demand(
+  assertInvariant(
     made || consumed || runs.some(({ metadata }) => metadata.name === name),
     `${write.key.name}: the anchor moved without a run`,
   );
@@ -219,7 +230,7 @@ function slotAndSuccess(run: KubeObject): readonly (readonly [field: string, at:
 }
 
 /** Checks that a run's slot is recorded in the status before the run is deleted. */
-export function checkProofs(record: TickRecord): void {
+export function checkRecordedBeforeDelete(record: TickRecord): void {
   for (const { verb, result, uid, key } of record.writes) {
     const run =
       verb === 'delete' && result === 'done'
@@ -231,7 +242,7 @@ export function checkProofs(record: TickRecord): void {
     if (status === undefined) continue;
     for (const [field, at] of slotAndSuccess(run)) {
       const stored = secondsOf(member(status, field));
-      demand(
+      assertInvariant(
         at === undefined || (stored !== undefined && stored >= at),
         `${key.name} went before its ${field} was kept`,
       );

@@ -1,5 +1,5 @@
 import type fc from 'fast-check';
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
@@ -26,7 +26,7 @@ export async function runShards(
     readonly now: Instant;
     readonly count: number;
     readonly settings: Settings;
-    readonly reading: Reading;
+    readonly reading: ReadMode;
   },
   scheduler: fc.Scheduler,
 ): Promise<readonly Tick[]> {

@@ -1,7 +1,7 @@
 import { NO_CONFIG } from '#app/config/config.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import { runTick as runProductionTick } from '#app/tick/run-tick.ts';
-import { type Tick as DecidedTick, decideTick, type Reading } from '#app/tick/tick.ts';
+import { type Tick as DecidedTick, decideTick, type ReadMode } from '#app/tick/tick.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';
@@ -32,7 +32,7 @@ export async function read(
   store: Store,
   now: Instant,
   settings: Settings,
-  reading: Reading,
+  reading: ReadMode,
   shard?: Shard,
 ): Promise<DecidedTick> {
   const opened = { ...store, diagnostics: () => [] };
@@ -41,11 +41,11 @@ export async function read(
 }
 
 /** Decides without writing. Throws if the change set fails the self-check. */
-export async function foresee(
+export async function planTick(
   store: Store,
   now: Instant,
   settings = SETTINGS,
-  reading: Reading = 'whole',
+  reading: ReadMode = 'whole',
   shard?: Shard,
 ): Promise<Reconciliation> {
   const tick = await read(store, now, settings, reading, shard);
@@ -60,7 +60,7 @@ export async function runTick(
   store: Store,
   now: Instant,
   settings = SETTINGS,
-  reading: Reading = 'whole',
+  reading: ReadMode = 'whole',
   shard?: Shard,
   { lease, ...overrides }: Record<string, unknown> = {},
 ): Promise<Tick> {

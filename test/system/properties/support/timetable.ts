@@ -107,7 +107,7 @@ function someTimetableOf(kind: fc.Arbitrary<Timetable['kind']>): fc.Arbitrary<Ti
 const WITH_JOBS = ['CronJob', 'EtcdDefragPolicy'] as const;
 
 /** Several schedules with distinct names. */
-export function someTimetables(
+export function someSchedules(
   minLength: number,
   maxLength: number,
   kinds: readonly Timetable['kind'][] = WITH_JOBS,

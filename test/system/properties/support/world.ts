@@ -3,7 +3,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject, Metadata } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { type Progress, runNameOf, runObject } from './run-object.ts';
-import { scheduleObject, someTimetables, type Timetable } from './timetable.ts';
+import { scheduleObject, someSchedules, type Timetable } from './timetable.ts';
 
 /** The cluster state that one tick reads. */
 export interface World {
@@ -144,7 +144,7 @@ function unique(objects: readonly KubeObject[]): readonly KubeObject[] {
  */
 export function someWorld(sizes: { readonly min: number; readonly max: number }): fc.Arbitrary<World> {
   return someNow.chain((now) =>
-    someTimetables(sizes.min, sizes.max).chain((timetables) =>
+    someSchedules(sizes.min, sizes.max).chain((timetables) =>
       fc
         .tuple(
           ...timetables.map((timetable) =>

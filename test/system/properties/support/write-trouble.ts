@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { FailureKind } from '#store/port.ts';
-import type { Asked, Fault, Write } from './faulty-store.ts';
+import type { Fault, Write, WriteRequest } from './faulty-store.ts';
 
 /** A fault in a tick's writes. `write` counts from 0. */
 export type WriteTrouble =
@@ -76,14 +76,14 @@ export function isWriteTrouble<Other extends { readonly trouble: string }>(
   return Object.hasOwn(WRITE_TROUBLES, trouble.trouble);
 }
 
-export function isRunCreate({ verb, type }: Asked): boolean {
+export function isRunCreate({ verb, type }: WriteRequest): boolean {
   return verb === 'create' && type.kind !== 'Event';
 }
 
 /** @param isRun whether the write would create a run */
 export function writeFault(
   trouble: WriteTrouble,
-  { verb }: Asked,
+  { verb }: WriteRequest,
   index: number,
   isRun: boolean,
 ): Fault | undefined {

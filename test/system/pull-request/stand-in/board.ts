@@ -13,7 +13,7 @@ export interface Pull {
 }
 
 /** The mock host's state. It is kept in a file because each request is a new process. */
-export interface Board {
+export interface HostState {
   readonly comments: readonly Comment[];
   readonly pulls: readonly Pull[];
   /** Every request in order, such as `POST repos/team/gitops/issues/7/comments`. */
@@ -22,7 +22,7 @@ export interface Board {
   readonly brokenFrom?: number;
 }
 
-export const EMPTY_BOARD: Board = { comments: [], pulls: [], calls: [] };
+export const EMPTY_HOST_STATE: HostState = { comments: [], pulls: [], calls: [] };
 
 function boardPath(): string {
   const path = process.env['STAND_IN_BOARD'];
@@ -30,28 +30,28 @@ function boardPath(): string {
   return path;
 }
 
-export function readBoard(): Board {
+export function readHostState(): HostState {
   return JSON.parse(readFileSync(boardPath(), 'utf8'));
 }
 
 /** Saves the state and records the request. */
-export function keepBoard(board: Board, call: string): void {
+export function saveHostState(board: HostState, call: string): void {
   writeFileSync(boardPath(), JSON.stringify({ ...board, calls: [...board.calls, call] }));
 }
 
-export function withComment(board: Board, author: string, body: string): Board {
+export function withComment(board: HostState, author: string, body: string): HostState {
   const id = Math.max(100, ...board.comments.map((one) => one.id)) + 1;
   return { ...board, comments: [...board.comments, { id, author, body }] };
 }
 
-export function withBody(board: Board, id: number, body: string): Board | undefined {
+export function withBody(board: HostState, id: number, body: string): HostState | undefined {
   if (!board.comments.some((one) => one.id === id)) return undefined;
   return { ...board, comments: board.comments.map((one) => (one.id === id ? { ...one, body } : one)) };
 }
 
 /** One page, or undefined if the list fails there. */
 export function pageOf<Item>(
-  board: Board,
+  board: HostState,
   items: readonly Item[],
   query: URLSearchParams,
 ): readonly Item[] | undefined {

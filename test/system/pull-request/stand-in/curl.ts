@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
-  type Board,
   type Comment,
   fail,
-  keepBoard,
+  type HostState,
   pageOf,
-  readBoard,
+  readHostState,
+  saveHostState,
   withBody,
   withComment,
 } from './board.ts';
@@ -52,18 +52,18 @@ function shown({ id, author, body: text }: Comment): object {
   return { id, author: { username: author }, body: text, system: false };
 }
 
-function write(board: Board | undefined): void {
+function write(board: HostState | undefined): void {
   if (board === undefined) refuse(404);
-  keepBoard(board, `${request} ${path}`);
+  saveHostState(board, `${request} ${path}`);
   print({});
 }
 
-const board = readBoard();
+const board = readHostState();
 const [, note] = /^projects\/7\/merge_requests\/7\/notes(?:\/(\d+))?$/.exec(path) ?? [];
 const isNotes = path === 'projects/7/merge_requests/7/notes';
 if (request === 'GET' && path === 'user') print({ username: BOT });
 else if (request === 'GET' && isNotes) {
-  keepBoard(board, `GET ${path} page ${url.searchParams.get('page')}`);
+  saveHostState(board, `GET ${path} page ${url.searchParams.get('page')}`);
   const found = pageOf(board, board.comments.map(shown), url.searchParams);
   if (found === undefined) refuse(502);
   print(found);

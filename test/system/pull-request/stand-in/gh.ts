@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
-  type Board,
   type Comment,
   fail,
-  keepBoard,
+  type HostState,
   pageOf,
-  readBoard,
+  readHostState,
+  saveHostState,
   withBody,
   withComment,
 } from './board.ts';
@@ -56,8 +56,8 @@ function shown({ id, author, body }: Comment): object {
 }
 
 /** Prints all pages as consecutive arrays, as gh does. */
-function list(board: Board, items: readonly object[]): void {
-  keepBoard(board, `GET ${path}`);
+function list(board: HostState, items: readonly object[]): void {
+  saveHostState(board, `GET ${path}`);
   for (let page = Number(url.searchParams.get('page') ?? '1'); ; page += 1) {
     url.searchParams.set('page', String(page));
     const found = pageOf(board, items, url.searchParams);
@@ -67,19 +67,19 @@ function list(board: Board, items: readonly object[]): void {
   }
 }
 
-function pullsOf({ pulls }: Board): readonly object[] {
+function pullsOf({ pulls }: HostState): readonly object[] {
   return pulls
     .filter(({ head }) => head.label === url.searchParams.get('head'))
     .map(({ number, head }) => ({ number, head: { sha: head.sha, repo: { full_name: head.repository } } }));
 }
 
-function write(board: Board | undefined): void {
+function write(board: HostState | undefined): void {
   if (board === undefined) fail('gh: HTTP 404: Not Found', 1);
-  keepBoard(board, `${method} ${path}`);
+  saveHostState(board, `${method} ${path}`);
   print({});
 }
 
-const board = readBoard();
+const board = readHostState();
 const body = fields.get('body') ?? '';
 const comments = /^repos\/([^/]+\/[^/]+)\/issues\/\d+\/comments$/.exec(path)?.[1] === repository;
 const [, of, comment] = /^repos\/([^/]+\/[^/]+)\/issues\/comments\/(\d+)$/.exec(path) ?? [];

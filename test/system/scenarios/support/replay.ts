@@ -1,14 +1,14 @@
 import type { OpenedStore } from '#app/ports.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { fieldOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import type { Scenario, TickPlan } from './scenario.ts';
-import { openStore, refusing } from './scenario-store.ts';
+import { openStore, withRejectedWrites } from './scenario-store.ts';
 
 /** Converts a scenario's settings to a configuration file. */
 function configOf({ graceSeconds, settings }: TickPlan): string {
@@ -25,9 +25,9 @@ function configOf({ graceSeconds, settings }: TickPlan): string {
     ...Object.fromEntries(
       Object.entries(modes)
         .filter(([id]) => known.includes(id))
-        .map(([id, mode]) => [fieldOf(id), mode]),
+        .map(([id, mode]) => [configKeyOf(id), mode]),
     ),
-    ...Object.fromEntries(Object.entries(kept).map(([id, mode]) => [fieldOf(id), { retention: mode }])),
+    ...Object.fromEntries(Object.entries(kept).map(([id, mode]) => [configKeyOf(id), { retention: mode }])),
     ...Object.fromEntries(sections),
     defaults: { grace: `${graceSeconds}s`, timeZone: defaultTimeZone ?? 'UTC', dst },
     budgets: { maxCreates: settings.maxCreates, maxDeletes: settings.maxDeletes },
@@ -35,7 +35,7 @@ function configOf({ graceSeconds, settings }: TickPlan): string {
 }
 
 /** A command's output on the source and on its capture. */
-export interface Twice {
+export interface OutputPair {
   readonly of: string;
   readonly source: string;
   readonly replay: string;
@@ -43,7 +43,7 @@ export interface Twice {
 
 export interface Replay {
   readonly captured: CliResult;
-  readonly pairs: readonly Twice[];
+  readonly pairs: readonly OutputPair[];
 }
 
 const CONFIG = 'config.json';
@@ -79,7 +79,7 @@ export async function replayOn(
       throw new Error('no manifests are read');
     },
   };
-  const pairs: Twice[] = [];
+  const pairs: OutputPair[] = [];
   for (const verb of verbs) {
     pairs.push({
       of: verb.join(' '),
@@ -91,7 +91,7 @@ export async function replayOn(
 }
 
 function opened(store: MemoryStore, tick: TickPlan): OpenedStore {
-  return { ...refusing(store, tick.refuse), diagnostics: () => [] };
+  return { ...withRejectedWrites(store, tick.refuse), diagnostics: () => [] };
 }
 
 /** Runs every tick of a scenario on a fake cluster, and first compares its plan with that of a capture. */

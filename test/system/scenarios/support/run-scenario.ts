@@ -1,5 +1,5 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
-import { type ReadForDrivers, readForDrivers } from '#app/tick/read-for-drivers.ts';
+import { type DriverReadResults, readForDrivers } from '#app/tick/read-for-drivers.ts';
 import { hasChanges } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';
 import type { Settings } from '#core/kind/kind.ts';
@@ -15,7 +15,7 @@ import type { Store } from '#store/port.ts';
 import { crashSweep } from './crash-sweep.ts';
 import { describeTick, type TickText } from './describe-tick.ts';
 import type { Scenario, TickPlan } from './scenario.ts';
-import { disturb, openStore, readAll, refusing, reordered } from './scenario-store.ts';
+import { applyConcurrentEdits, openStore, readAll, reordered, withRejectedWrites } from './scenario-store.ts';
 
 /** One tick's description, and the invariants that it violated. */
 export interface TickResult {
@@ -35,7 +35,7 @@ function settingsOf({ graceSeconds, settings }: TickPlan): Settings {
 }
 
 /** Decides a scenario's tick from the objects that were read. */
-export function decide(observed: Observed, tick: TickPlan, beside: ReadForDrivers = {}): Reconciliation {
+export function decide(observed: Observed, tick: TickPlan, beside: DriverReadResults = {}): Reconciliation {
   const { besides: _besides, ...forDrivers } = beside;
   return reconcile({
     ...forDrivers,
@@ -52,10 +52,10 @@ export function decide(observed: Observed, tick: TickPlan, beside: ReadForDriver
 async function look(
   store: Store,
   tick: TickPlan,
-): Promise<Awaited<ReturnType<typeof readAll>> & { readonly beside: ReadForDrivers }> {
+): Promise<Awaited<ReturnType<typeof readAll>> & { readonly beside: DriverReadResults }> {
   const read = await readAll(store);
   const { observed } = read;
-  const beside = await readForDrivers(refusing(store, tick.refuse), {
+  const beside = await readForDrivers(withRejectedWrites(store, tick.refuse), {
     observed,
     referents: referentsOf(observed),
     settings: settingsOf(tick),
@@ -116,8 +116,8 @@ async function runTick(
     besides: beside.besides ?? [],
   });
   const shuffled = decide(reordered(observed), tick, beside);
-  disturb(store, tick.meanwhile);
-  const report = await applyChangeSet(refusing(store, tick.refuse), reconciliation);
+  applyConcurrentEdits(store, tick.meanwhile);
+  const report = await applyChangeSet(withRejectedWrites(store, tick.refuse), reconciliation);
   const after = store.objects();
   const broken = [
     ...problems.map(({ what }) => what),

@@ -1,4 +1,4 @@
-import { obsoleteVersion } from '#app/validate/obsolete-version.ts';
+import { obsoleteVersionDiagnostic } from '#app/validate/obsolete-version.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, type Observed, typeId } from '#core/model/observed.ts';
@@ -86,7 +86,10 @@ export function openStore(objects: readonly KubeObject[], tick: TickPlan): Memor
 }
 
 /** Applies other clients' edits during a tick. */
-export function disturb(store: Pick<MemoryStore, 'objects' | 'put'>, edit: TickPlan['edit']): void {
+export function applyConcurrentEdits(
+  store: Pick<MemoryStore, 'objects' | 'put'>,
+  edit: TickPlan['edit'],
+): void {
   if (Object.keys(edit).length === 0) return;
   const before = store.objects();
   for (const object of edited(before, edit)) if (!before.includes(object)) store.put(object);
@@ -105,7 +108,7 @@ export async function readAll(
       continue;
     }
     const objects = listing.objects.filter((source) => {
-      const found = obsoleteVersion(source, TYPES);
+      const found = obsoleteVersionDiagnostic(source, TYPES);
       if (found !== undefined) obsolete.push(found);
       return found === undefined;
     });
@@ -125,7 +128,7 @@ export function reordered(observed: Observed): Observed {
 }
 
 /** Wraps the store so that the writes named in `refuse` fail. */
-export function refusing(store: Store, refuse: TickPlan['refuse']): Store {
+export function withRejectedWrites(store: Store, refuse: TickPlan['refuse']): Store {
   function answer(verb: string, key: ObjectKey, write: () => Promise<WriteResult>): Promise<WriteResult> {
     const failure = refuse[`${verb} ${key.name}`];
     return failure === undefined ? write() : Promise.resolve({ ok: false, failure });

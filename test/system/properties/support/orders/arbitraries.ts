@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { someStart } from '#test/system/properties/support/snapshot/grown-world.ts';
-import { someTimetables } from '#test/system/properties/support/timetable.ts';
+import { someSchedules } from '#test/system/properties/support/timetable.ts';
 import type { OrderHistory } from './history.ts';
 import { CLASSES } from './objects.ts';
 import { someClass, someStep } from './step.ts';
@@ -9,7 +9,7 @@ import { someClass, someStep } from './step.ts';
 const KINDS = ['Plan', 'Plan', 'Plan', 'CronJob'] as const;
 
 const someBeginning = fc.record({
-  timetables: someTimetables(2, 5, KINDS),
+  timetables: someSchedules(2, 5, KINDS),
   classes: fc.record(Object.fromEntries(CLASSES.map((name) => [name, someClass]))),
 });
 

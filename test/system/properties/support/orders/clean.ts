@@ -4,9 +4,9 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerUid } from '#test/system/properties/support/cluster.ts';
 import { isTerminating, member } from '#test/system/properties/support/expected.ts';
-import { demand } from '#test/system/properties/support/ledger.ts';
+import { assertInvariant } from '#test/system/properties/support/ledger.ts';
 import { isBackup, isOrder } from './cluster.ts';
-import { phaseOf, readyReason, type SlotOutcome, slotOutcome } from './expected.ts';
+import { expectedOutcome, type OrderOutcome, phaseOf, readyReason } from './expected.ts';
 import { type OrderRecord, sceneOf } from './ledger.ts';
 
 /** A tick reports orders in these states only if it writes something for them. */
@@ -29,22 +29,25 @@ function madeFor({ writes }: OrderRecord, order: KubeObject, kind: string): numb
 function checkStatus(
   record: OrderRecord,
   { after, order }: { readonly after: KubeObject; readonly order: KubeObject },
-  { state, phase, reason }: SlotOutcome,
+  { state, phase, reason }: OrderOutcome,
   told: string,
 ): void {
-  demand(phaseOf(after) === phase, `${told}: phase ${String(phaseOf(after))} where ${phase} is right`);
+  assertInvariant(
+    phaseOf(after) === phase,
+    `${told}: phase ${String(phaseOf(after))} where ${phase} is right`,
+  );
   const given = readyReason(after);
-  demand(given === reason, `${told}: ${String(given)} where ${reason} is right`);
+  assertInvariant(given === reason, `${told}: ${String(given)} where ${reason} is right`);
   if (phase !== 'Succeeded' || order.kind !== 'BackupJob') return;
   const backup = member(member(after.status, 'backupRef'), 'name');
-  demand(backup === order.metadata.name, `${told}: it points to Backup ${String(backup)}`);
+  assertInvariant(backup === order.metadata.name, `${told}: it points to Backup ${String(backup)}`);
   if (state !== 'finished') checkRestorePoint(record, order, told);
 }
 
 function checkOrder(record: OrderRecord, works: ChangeSet['works'], order: KubeObject): void {
   const { kind, metadata } = order;
   const told = `${kind} ${metadata.namespace}/${metadata.name}`;
-  const fate = slotOutcome(sceneOf(record, order));
+  const fate = expectedOutcome(sceneOf(record, order));
   const work = works.find(({ key }) => keyId(key) === keyId(keyOf(order)));
   // A finished RestoreJob without a record gets one.
   if (
@@ -54,20 +57,20 @@ function checkOrder(record: OrderRecord, works: ChangeSet['works'], order: KubeO
   )
     return;
   const said = SILENT.includes(fate.state) && fate.phase === undefined ? undefined : fate.state;
-  demand(work?.state === said, `${told}: ${work?.state} where ${fate.state} is right`);
+  assertInvariant(work?.state === said, `${told}: ${work?.state} where ${fate.state} is right`);
   const after = record.after.find((one) => isOrder(one) && one.metadata.uid === metadata.uid);
   if (fate.state === 'releasing') {
     const left = after?.metadata.finalizers ?? [];
-    demand(!left.includes(CLEANUP), `${told}: it was not freed`);
+    assertInvariant(!left.includes(CLEANUP), `${told}: it was not freed`);
     return;
   }
   if (after === undefined) throw new Error(`${told} is gone`);
-  if (fate.phase === undefined) demand(after === order, `${told}: it was touched`);
+  if (fate.phase === undefined) assertInvariant(after === order, `${told}: it was touched`);
   else checkStatus(record, { after, order }, fate, told);
   const jobs = madeFor(record, order, 'Job');
-  demand(jobs === (fate.starts === true ? 1 : 0), `${told}: ${jobs} Jobs were started`);
+  assertInvariant(jobs === (fate.starts === true ? 1 : 0), `${told}: ${jobs} Jobs were started`);
   const backups = madeFor(record, order, 'Backup');
-  demand(backups === (fate.keeps === true ? 1 : 0), `${told}: ${backups} Backups were recorded`);
+  assertInvariant(backups === (fate.keeps === true ? 1 : 0), `${told}: ${backups} Backups were recorded`);
 }
 
 /** Checks that Backups are unchanged, except that a terminating one loses its finalizer. */
@@ -76,9 +79,10 @@ function checkBackups(record: OrderRecord): void {
     const { name, uid } = backup.metadata;
     const after = record.after.find((one) => isBackup(one) && one.metadata.uid === uid);
     const waits = isTerminating(backup) && (backup.metadata.finalizers ?? []).includes(CLEANUP);
-    if (waits) demand(!(after?.metadata.finalizers ?? []).includes(CLEANUP), `Backup ${name} was not freed`);
+    if (waits)
+      assertInvariant(!(after?.metadata.finalizers ?? []).includes(CLEANUP), `Backup ${name} was not freed`);
     else
-      demand(
+      assertInvariant(
         sameValue([after?.spec, after?.status], [backup.spec, backup.status]) ||
           phaseOf(backup) === undefined,
         `Backup ${name} was touched`,
@@ -93,7 +97,7 @@ function checkRestorePoint(record: OrderRecord, order: KubeObject, told: string)
     (one) => isBackup(one) && one.metadata.name === name && one.metadata.namespace === namespace,
   );
   const phase = backup === undefined ? undefined : phaseOf(backup);
-  demand(phase === 'Ready' || phase === 'Failed', `${told}: its Backup is ${String(phase)}`);
+  assertInvariant(phase === 'Ready' || phase === 'Failed', `${told}: its Backup is ${String(phase)}`);
 }
 
 /** Checks that a fault-free tick starts, tracks and finishes every order as the model expects. */
@@ -109,5 +113,5 @@ export function checkOrdersIdle(record: OrderRecord, { works }: Pick<ChangeSet, 
   const left = works.find(
     ({ uid, key, changes }) => changes.length > 0 && known.has(uid) && !(isMoved && isOrder(key)),
   );
-  demand(left === undefined, `an idle tick would ${left?.changes[0]?.verb} for ${left?.key.name}`);
+  assertInvariant(left === undefined, `an idle tick would ${left?.changes[0]?.verb} for ${left?.key.name}`);
 }

@@ -20,26 +20,26 @@ import {
 } from './objects.ts';
 
 /** The settings at one instant. The model reads these, never the objects built from them. */
-export interface Authors {
+export interface ClusterSettings {
   readonly classes: ReadonlyMap<string, ClassDraft>;
   readonly strategies: ReadonlySet<string>;
   /** The namespaces that have the application. */
   readonly applications: ReadonlySet<string>;
 }
 
-export interface Cluster extends BaseCluster, Authors {
+export interface Cluster extends BaseCluster, ClusterSettings {
   readonly classes: Map<string, ClassDraft>;
   readonly strategies: Set<string>;
   readonly applications: Set<string>;
 }
 
 /** The initial state of a history. */
-export interface Beginning {
+export interface InitialState {
   readonly timetables: readonly Timetable[];
   readonly classes: Readonly<Record<string, ClassDraft>>;
 }
 
-export function newCluster({ timetables, classes }: Beginning, start: Instant): Cluster {
+export function newCluster({ timetables, classes }: InitialState, start: Instant): Cluster {
   const cluster: Cluster = {
     ...newBaseCluster(timetables, start),
     classes: new Map(),
@@ -53,7 +53,7 @@ export function newCluster({ timetables, classes }: Beginning, start: Instant): 
 }
 
 /** A copy that later actions do not change. */
-export function authorsOf({ classes, strategies, applications }: Cluster): Authors {
+export function settingsOf({ classes, strategies, applications }: Cluster): ClusterSettings {
   return {
     classes: new Map(classes),
     strategies: new Set(strategies),
@@ -67,12 +67,12 @@ export function find({ store }: BaseCluster, wanted: KubeObject): KubeObject | u
 
 /** Replaces an object's spec, or creates the object. */
 function apply(cluster: BaseCluster, object: KubeObject): void {
-  if (find(cluster, object) === undefined) plant(cluster, object);
+  if (find(cluster, object) === undefined) createObject(cluster, object);
   else cluster.store.edit(keyOf(object), (old) => ({ ...old, spec: object.spec ?? {} }));
 }
 
 /** Creates an object with a new uid. */
-export function plant(cluster: BaseCluster, object: KubeObject): void {
+export function createObject(cluster: BaseCluster, object: KubeObject): void {
   cluster.born += 1;
   const { kind, metadata } = object;
   const uid = `uid-${kind}-${metadata.name}-${cluster.born}`;
@@ -120,7 +120,7 @@ export function isBackup({ kind }: KubeObject): boolean {
 const HOUR = 3600;
 
 /** Simulates the garbage collector and users: deletes objects whose controller is gone, and old Backups. */
-export function clearAway({ store, now }: Cluster, dice: number): void {
+export function collectGarbage({ store, now }: Cluster, dice: number): void {
   const objects = store.objects();
   const uids = new Set(objects.map(({ metadata }) => metadata.uid));
   let die = dice;

@@ -1,21 +1,21 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerUid } from '#test/system/properties/support/cluster.ts';
 import { isTerminating, member, secondsOf } from '#test/system/properties/support/expected.ts';
-import type { Authors } from './cluster.ts';
+import type { ClusterSettings } from './cluster.ts';
 import type { ClassDraft } from './objects.ts';
 import { jobOf } from './perform.ts';
 import { isRestoring, lostPhase } from './recovery.ts';
 
 /** One order as a tick finds it. */
-export interface Scene {
+export interface OrderState {
   readonly order: KubeObject;
-  readonly authors: Authors;
+  readonly authors: ClusterSettings;
   readonly objects: readonly KubeObject[];
   readonly now: number;
 }
 
 /** The expected result of a fault-free tick for one order, computed independently of the code under test. */
-export interface SlotOutcome {
+export interface OrderOutcome {
   /** The state that the tick reports. */
   readonly state: string;
   /** The phase afterwards. If absent, the order must be unchanged. */
@@ -60,12 +60,12 @@ export function jobEnd(job: KubeObject): 'Complete' | 'Failed' | undefined {
   return types.includes('Complete') ? 'Complete' : types.includes('Failed') ? 'Failed' : undefined;
 }
 
-export function ownJob({ order, objects }: Pick<Scene, 'order' | 'objects'>): KubeObject | undefined {
+export function ownJob({ order, objects }: Pick<OrderState, 'order' | 'objects'>): KubeObject | undefined {
   const job = jobOf(objects, order);
   return job !== undefined && controllerUid(job) === order.metadata.uid ? job : undefined;
 }
 
-function backupNamed({ order, objects }: Scene, name: unknown): KubeObject | undefined {
+function backupNamed({ order, objects }: OrderState, name: unknown): KubeObject | undefined {
   return objects.find(
     ({ kind, metadata }) =>
       kind === 'Backup' && metadata.name === name && metadata.namespace === order.metadata.namespace,
@@ -73,7 +73,7 @@ function backupNamed({ order, objects }: Scene, name: unknown): KubeObject | und
 }
 
 /** Classifies the Backup that has the order's name. */
-function recordOf(scene: Scene): 'none' | 'own' | 'leaving' | 'taken' {
+function recordOf(scene: OrderState): 'none' | 'own' | 'leaving' | 'taken' {
   const { name, uid } = scene.order.metadata;
   const backup = backupNamed(scene, name);
   if (backup === undefined) return 'none';
@@ -82,30 +82,30 @@ function recordOf(scene: Scene): 'none' | 'own' | 'leaving' | 'taken' {
 }
 
 function ends(
-  scene: Scene,
+  scene: OrderState,
   phase: 'Succeeded' | 'Failed',
-  more: Pick<SlotOutcome, 'keeps'> = {},
-): SlotOutcome {
+  more: Pick<OrderOutcome, 'keeps'> = {},
+): OrderOutcome {
   const sort = scene.order.kind === 'BackupJob' ? 'Backup' : 'Restore';
   const reason = `${sort}${phase === 'Succeeded' ? 'Completed' : 'Failed'}`;
   return { state: phase.toLowerCase(), phase, reason, ...more };
 }
 
 /** A started order waits 30 minutes for a missing dependency. */
-function waits(scene: Scene, reason: string): SlotOutcome {
+function waits(scene: OrderState, reason: string): OrderOutcome {
   const since = secondsOf(member(scene.order.status, 'startedAt')) ?? scene.now;
   if (scene.now > since + PATIENCE) return ends(scene, 'Failed');
   return { state: 'waiting', phase: 'Running', reason };
 }
 
 /** An order that has not started waits indefinitely, or for 30 minutes from `since`. */
-function pends(scene: Scene, reason: string, since?: number): SlotOutcome {
+function pends(scene: OrderState, reason: string, since?: number): OrderOutcome {
   if (secondsOf(member(scene.order.status, 'startedAt')) !== undefined) return waits(scene, reason);
   if (since !== undefined && scene.now > since + PATIENCE) return ends(scene, 'Failed');
   return { state: 'pending', phase: 'Pending', reason };
 }
 
-function ofOwnJob(scene: Scene, job: KubeObject): SlotOutcome {
+function ofOwnJob(scene: OrderState, job: KubeObject): OrderOutcome {
   const end = jobEnd(job);
   if (end === 'Failed') return ends(scene, 'Failed');
   if (end === undefined) return { state: 'running', phase: 'Running', reason: 'JobCreated' };
@@ -124,7 +124,7 @@ function ofOwnJob(scene: Scene, job: KubeObject): SlotOutcome {
 }
 
 /** The outcome once the class or Backup has been resolved. */
-function starts(scene: Scene, strategy: unknown, bucket: unknown): SlotOutcome {
+function starts(scene: OrderState, strategy: unknown, bucket: unknown): OrderOutcome {
   const { order, objects, authors } = scene;
   const job = jobOf(objects, order);
   if (job !== undefined) return isTerminating(job) ? waits(scene, 'NameConflict') : ends(scene, 'Failed');
@@ -138,7 +138,7 @@ function starts(scene: Scene, strategy: unknown, bucket: unknown): SlotOutcome {
   return { state: 'started', phase: 'Running', reason: 'JobCreated', starts: true };
 }
 
-function ofClass(scene: Scene): SlotOutcome {
+function ofClass(scene: OrderState): OrderOutcome {
   const draft = classOfOrder(scene);
   switch (draft?.binding) {
     case undefined:
@@ -154,7 +154,10 @@ function ofClass(scene: Scene): SlotOutcome {
   }
 }
 
-export function classOfOrder({ order, authors }: Pick<Scene, 'order' | 'authors'>): ClassDraft | undefined {
+export function classOfOrder({
+  order,
+  authors,
+}: Pick<OrderState, 'order' | 'authors'>): ClassDraft | undefined {
   return authors.classes.get(String(member(order.spec, 'backupClassName')));
 }
 
@@ -167,11 +170,11 @@ export function takenBy(backup: KubeObject): Pick<ClassDraft, 'bucket'> & { read
   return { strategy, bucket: typeof bucket === 'string' ? bucket : undefined };
 }
 
-export function sourceOf(scene: Scene): KubeObject | undefined {
+export function sourceOf(scene: OrderState): KubeObject | undefined {
   return backupNamed(scene, member(member(scene.order.spec, 'backupRef'), 'name'));
 }
 
-function ofBackup(scene: Scene): SlotOutcome {
+function ofBackup(scene: OrderState): OrderOutcome {
   const backup = sourceOf(scene);
   const phase = backup === undefined ? undefined : (phaseOf(backup) ?? 'Ready');
   if (phase === 'Failed') return ends(scene, 'Failed');
@@ -189,14 +192,14 @@ function ofBackup(scene: Scene): SlotOutcome {
 }
 
 /** Only the cleanup finalizer is removed, and only if the Job or Backup shows that the order is ours. */
-function leaves(scene: Scene): SlotOutcome {
+function leaves(scene: OrderState): OrderOutcome {
   const { order } = scene;
   const carries = (order.metadata.finalizers ?? []).includes(CLEANUP);
   const isOurs = ownJob(scene) !== undefined || sourceOf(scene) !== undefined;
   return { state: order.kind === 'RestoreJob' && carries && isOurs ? 'releasing' : 'deleting' };
 }
 
-export function slotOutcome(scene: Scene): SlotOutcome {
+export function expectedOutcome(scene: OrderState): OrderOutcome {
   const { order } = scene;
   if (isTerminating(order)) return leaves(scene);
   if (isOver(order)) return { state: 'finished' };
@@ -211,7 +214,7 @@ export function slotOutcome(scene: Scene): SlotOutcome {
 }
 
 /** A BackupJob does not start during a restore, or if an earlier Plan of the same name created it. */
-function stopped(scene: Scene): SlotOutcome | undefined {
+function stopped(scene: OrderState): OrderOutcome | undefined {
   const { order, objects } = scene;
   const { name, namespace, annotations = {} } = order.metadata;
   const planName = member(member(order.spec, 'planRef'), 'name');
@@ -230,7 +233,7 @@ function stopped(scene: Scene): SlotOutcome | undefined {
 }
 
 /** A finished order gets its result back, and a restore that may have run waits. */
-function ofEarlierRun(scene: Scene): SlotOutcome | undefined {
+function ofEarlierRun(scene: OrderState): OrderOutcome | undefined {
   const { order } = scene;
   const { name, uid } = order.metadata;
   const lost = lostPhase(order);

@@ -1,4 +1,4 @@
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -6,7 +6,7 @@ import type { Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { type Attempt, attempt } from '#test/system/properties/support/attempt.ts';
 import { checkBothReadings, uidsLeftOut } from '#test/system/properties/support/both-readings.ts';
-import { checkCleanTick, checkStrangers } from '#test/system/properties/support/clean-tick.ts';
+import { checkCleanTick, checkUnrelatedRuns } from '#test/system/properties/support/clean-tick.ts';
 import {
   advance,
   controllerUid,
@@ -16,21 +16,28 @@ import {
   letTimePass,
   takeName,
 } from '#test/system/properties/support/cluster.ts';
-import type { Asked, Fault } from '#test/system/properties/support/faulty-store.ts';
+import type { Fault, WriteRequest } from '#test/system/properties/support/faulty-store.ts';
 import {
-  checkProofs,
+  assertInvariant,
+  checkRecordedBeforeDelete,
   checkWrites,
-  demand,
   type Ledger,
   newLedger,
   type TickRecord,
 } from '#test/system/properties/support/ledger.ts';
 import { takeSteps } from '#test/system/properties/support/take-steps.ts';
-import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { unreadable } from '#test/system/properties/support/unreadable.ts';
 import { isRunCreate, isWriteTrouble, writeFault } from '#test/system/properties/support/write-trouble.ts';
 import { checkOrders, checkOrdersIdle } from './clean.ts';
-import { authorsOf, type Beginning, type Cluster, clearAway, isOrder, newCluster } from './cluster.ts';
+import {
+  type Cluster,
+  collectGarbage,
+  type InitialState,
+  isOrder,
+  newCluster,
+  settingsOf,
+} from './cluster.ts';
 import {
   checkOrderWrites,
   isForOrder,
@@ -42,7 +49,7 @@ import { perform } from './perform.ts';
 import type { Step, Trouble } from './step.ts';
 
 /** @returns whether another client acted just before the write */
-function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
+function meddle(cluster: Cluster, trouble: Trouble, write: WriteRequest, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
     case 'meddle':
@@ -56,7 +63,7 @@ function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number)
   }
 }
 
-function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefined {
+function faultFor(trouble: Trouble, write: WriteRequest, index: number): Fault | undefined {
   return isWriteTrouble(trouble) ? writeFault(trouble, write, index, isRunCreate(write)) : undefined;
 }
 
@@ -67,7 +74,7 @@ export type Tamper = (store: Store) => Store;
 interface Life {
   readonly settings: Settings;
   readonly tamper: Tamper;
-  readonly reading: Reading;
+  readonly reading: ReadMode;
 }
 
 interface Ledgers {
@@ -92,7 +99,7 @@ async function attemptStep(cluster: Cluster, trouble: Trouble, life: Life): Prom
 function prepare(cluster: Cluster, { advance: seconds, dice, acts }: Step): void {
   advance(cluster, seconds);
   letTimePass(cluster, dice);
-  clearAway(cluster, dice);
+  collectGarbage(cluster, dice);
   for (const act of acts) perform(cluster, act);
 }
 
@@ -115,7 +122,7 @@ async function takeStep(cluster: Cluster, ledgers: Ledgers, step: Step, life: Li
 async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, life: Life): Promise<void> {
   const { store, now } = cluster;
   const timetables = new Map(cluster.timetables);
-  const authors = authorsOf(cluster);
+  const authors = settingsOf(cluster);
   const before = store.objects();
   const needed = life.reading === 'needed' ? await checkBothReadings(store, now, life.settings) : undefined;
   const { tick, faulty, disturbed } = await attemptStep(cluster, trouble, life);
@@ -123,17 +130,17 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
   const record: TickRecord = { ...base, writes: faulty.writes.filter((write) => !isForOrder(write)) };
   const orders: OrderRecord = { ...base, authors, writes: faulty.writes.filter(isForOrder) };
   checkWrites(record, ledgers.runs);
-  checkProofs(record);
+  checkRecordedBeforeDelete(record);
   checkOrderWrites(orders, ledgers.orders);
   for (const { verb, result, key } of faulty.writes) {
     if (verb === 'create' && result === 'done') dateCreated(cluster, key);
   }
   if (disturbed || tick === undefined) return;
-  checkStrangers({ ...record, before: before.filter((one) => isStranger(one, orders)) });
+  checkUnrelatedRuns({ ...record, before: before.filter((one) => isStranger(one, orders)) });
   const leftOut = uidsLeftOut(needed);
   checkCleanTick(record, tick.changeSet, tick.report, leftOut);
   checkOrders(orders, tick.changeSet);
-  const { changeSet } = await foresee(store, now, life.settings, life.reading);
+  const { changeSet } = await planTick(store, now, life.settings, life.reading);
   // A namespace's Jobs are read as soon as it has an open order.
   const read = changeSet.schedules.filter(({ uid }) => !leftOut.has(uid));
   // A Plan reacts to the end of a backup or restore in the next tick.
@@ -141,7 +148,7 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
   const [left] = read
     .filter(({ key }) => key.kind !== 'Plan' || !busy.has(key.namespace))
     .flatMap(({ changes }) => changes);
-  demand(left === undefined, `an idle tick would ${left?.verb} ${left?.key.name}`);
+  assertInvariant(left === undefined, `an idle tick would ${left?.verb} ${left?.key.name}`);
   checkOrdersIdle(orders, changeSet);
 }
 
@@ -172,7 +179,7 @@ async function rest(cluster: Cluster, ledgers: Ledgers, life: Life): Promise<voi
   }
   advance(cluster, 1);
   await tickOnce(cluster, ledgers, { trouble: 'none' }, life);
-  const { changeSet } = await foresee(cluster.store, cluster.now, life.settings, 'whole');
+  const { changeSet } = await planTick(cluster.store, cluster.now, life.settings, 'whole');
   // A time to live that expired after the sweep waits for the next one, with its event.
   const [left] = changeSet.schedules
     .flatMap(({ changes }) => changes)
@@ -185,17 +192,17 @@ async function rest(cluster: Cluster, ledgers: Ledgers, life: Life): Promise<voi
         change.fields.lastScheduleTime !== change.before.lastScheduleTime,
     )
     .filter((change) => change.verb !== 'delete' || change.reason !== 'TimeToLive');
-  demand(left === undefined, `a sweep later one would still ${left?.verb} ${left?.key.name}`);
+  assertInvariant(left === undefined, `a sweep later one would still ${left?.verb} ${left?.key.name}`);
 }
 
-export interface Lived {
+export interface HistoryResult {
   readonly runs: number;
   readonly orders: OrderLedger;
 }
 
 /** One generated history, with an optional deadline for Plans and an optional idle period at the end. */
 export interface OrderHistory {
-  readonly beginning: Beginning;
+  readonly beginning: InitialState;
   readonly deadline: number | undefined;
   readonly start: Instant;
   readonly steps: readonly Step[];
@@ -205,9 +212,9 @@ export interface OrderHistory {
 /** Runs a history. Throws at the first tick that violates an invariant, and names that tick. */
 export async function live(
   { beginning, deadline, start, steps, rests }: OrderHistory,
-  reading: Reading,
+  reading: ReadMode,
   tamper: Tamper = (store) => store,
-): Promise<Lived> {
+): Promise<HistoryResult> {
   const settings =
     deadline === undefined ? SETTINGS : { ...SETTINGS, deadlines: { 'backup-plan': deadline } };
   const timetables = beginning.timetables.map((one) => (one.kind === 'Plan' ? { ...one, deadline } : one));

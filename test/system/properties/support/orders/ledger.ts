@@ -2,16 +2,16 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerUid } from '#test/system/properties/support/cluster.ts';
 import { isTerminating, member } from '#test/system/properties/support/expected.ts';
 import type { Write } from '#test/system/properties/support/faulty-store.ts';
-import { demand, type TickRecord } from '#test/system/properties/support/ledger.ts';
-import { type Authors, isOrder } from './cluster.ts';
+import { assertInvariant, type TickRecord } from '#test/system/properties/support/ledger.ts';
+import { type ClusterSettings, isOrder } from './cluster.ts';
 import {
   classOfOrder,
   isOver,
   isRecorded,
   jobEnd,
+  type OrderState,
   ownJob,
   phaseOf,
-  type Scene,
   sourceOf,
   takenBy,
 } from './expected.ts';
@@ -20,7 +20,7 @@ import { lostPhase } from './recovery.ts';
 
 /** A tick's record with only the writes for orders. */
 export interface OrderRecord extends TickRecord {
-  readonly authors: Authors;
+  readonly authors: ClusterSettings;
 }
 
 interface Started {
@@ -66,7 +66,7 @@ function orderWith({ before }: OrderRecord, uid: string | undefined): KubeObject
   return before.find((one) => isOrder(one) && one.metadata.uid === uid);
 }
 
-export function sceneOf({ before, authors, now }: OrderRecord, order: KubeObject): Scene {
+export function sceneOf({ before, authors, now }: OrderRecord, order: KubeObject): OrderState {
   return { order, authors, objects: before, now };
 }
 
@@ -84,7 +84,7 @@ function samePinned(a: Pinned, b: Pinned): boolean {
 }
 
 /** The strategy and bucket in the class or Backup, as the tick read them. */
-function wantedOf(scene: Scene): Pinned | undefined {
+function wantedOf(scene: OrderState): Pinned | undefined {
   if (scene.order.kind === 'BackupJob') return classOfOrder(scene);
   const backup = sourceOf(scene);
   return backup === undefined ? undefined : takenBy(backup);
@@ -96,18 +96,24 @@ function checkJob(record: OrderRecord, ledger: OrderLedger, job: KubeObject): vo
   const uid = controllerUid(job) ?? '';
   const order = orderWith(record, uid);
   if (order === undefined) throw new Error(`Job ${name} was started for no order`);
-  demand(name === jobNameOf(order), `Job ${name} is not named after its order`);
-  demand(!isTerminating(order), `Job ${name} was started for an order that is being deleted`);
-  demand(!isOver(order), `Job ${name} was started for an order that is over`);
+  assertInvariant(name === jobNameOf(order), `Job ${name} is not named after its order`);
+  assertInvariant(!isTerminating(order), `Job ${name} was started for an order that is being deleted`);
+  assertInvariant(!isOver(order), `Job ${name} was started for an order that is over`);
   const scene = sceneOf(record, order);
   const wanted = wantedOf(scene);
   const pinned = pinnedOf(job);
-  demand(wanted !== undefined && samePinned(wanted, pinned), `Job ${name} was made from something else`);
-  demand(ownJob(scene) === undefined, `Job ${name} was started beside itself`);
+  assertInvariant(
+    wanted !== undefined && samePinned(wanted, pinned),
+    `Job ${name} was made from something else`,
+  );
+  assertInvariant(ownJob(scene) === undefined, `Job ${name} was started beside itself`);
   const earlier = ledger.started.get(uid) ?? [];
   for (const { job: other, told } of earlier) {
-    demand(!told, `Job ${name} was started a second time`);
-    demand(!record.before.some(({ metadata }) => metadata.uid === other), `Job ${name} was started twice`);
+    assertInvariant(!told, `Job ${name} was started a second time`);
+    assertInvariant(
+      !record.before.some(({ metadata }) => metadata.uid === other),
+      `Job ${name} was started twice`,
+    );
   }
   const made = record.after.find(
     ({ kind, metadata }) =>
@@ -123,20 +129,20 @@ function checkBackup(record: OrderRecord, ledger: OrderLedger, backup: KubeObjec
   const { name, annotations, ownerReferences, labels } = backup.metadata;
   const order = orderWith(record, annotations?.[OWNER_MARK]);
   if (order === undefined) throw new Error(`Backup ${name} is of no order`);
-  demand(name === order.metadata.name, `Backup ${name} is not named after its order`);
-  demand(ownerReferences === undefined, `Backup ${name} has an owner`);
-  demand(!isOver(order), `Backup ${name} is of an order that is over`);
+  assertInvariant(name === order.metadata.name, `Backup ${name} is not named after its order`);
+  assertInvariant(ownerReferences === undefined, `Backup ${name} has an owner`);
+  assertInvariant(!isOver(order), `Backup ${name} is of an order that is over`);
   const job = ownJob(sceneOf(record, order));
   if (job === undefined || jobEnd(job) !== 'Complete')
     throw new Error(`Backup ${name} was recorded before its Job was done`);
   const done = member(job.status, 'completionTime');
-  demand(member(backup.spec, 'takenAt') === done, `Backup ${name} does not say when it was taken`);
+  assertInvariant(member(backup.spec, 'takenAt') === done, `Backup ${name} does not say when it was taken`);
   const plan = member(member(order.spec, 'planRef'), 'name');
-  demand(labels?.['backups.cozystack.io/plan'] === plan, `Backup ${name} is of another Plan`);
+  assertInvariant(labels?.['backups.cozystack.io/plan'] === plan, `Backup ${name} is of another Plan`);
   const pinned = ledger.pinned.get(job.metadata.uid ?? '');
   // Nothing is known about a Job that another client created first.
   if (pinned !== undefined)
-    demand(samePinned(pinned, takenBy(backup)), `Backup ${name} does not tell what ran`);
+    assertInvariant(samePinned(pinned, takenBy(backup)), `Backup ${name} does not tell what ran`);
   ledger.backups += 1;
 }
 
@@ -144,15 +150,15 @@ function checkPhase(record: OrderRecord, ledger: OrderLedger, write: Write): voi
   const { key, live, fields, uid } = write;
   const order = orderWith(record, uid);
   if (order === undefined || live === undefined) throw new Error(`${key.name} was written unseen`);
-  demand(!isOver(live), `${key.kind} ${key.name} was over and was written`);
+  assertInvariant(!isOver(live), `${key.kind} ${key.name} was over and was written`);
   const phase = member(fields, 'phase');
   const told = String(member(fields, 'message') ?? '');
   if (phase === 'Pending')
-    demand(phaseOf(live) !== 'Running', `${key.kind} ${key.name} went back to Pending`);
+    assertInvariant(phaseOf(live) !== 'Running', `${key.kind} ${key.name} went back to Pending`);
   if (phase === 'Succeeded' && lostPhase(order) !== phase) checkSuccess(record, order);
-  if (phase === 'Failed') demand(told !== '', `${key.kind} ${key.name} failed without a word`);
+  if (phase === 'Failed') assertInvariant(told !== '', `${key.kind} ${key.name} failed without a word`);
   if (phase === 'Succeeded' || phase === 'Failed') {
-    demand(member(fields, 'completedAt') !== undefined, `${key.name} ended at no time`);
+    assertInvariant(member(fields, 'completedAt') !== undefined, `${key.name} ended at no time`);
     ledger.ended.set(phase, (ledger.ended.get(phase) ?? 0) + 1);
   }
   const isReported = isRecorded({ ...order, status: { ...(fields ?? {}) } });
@@ -162,7 +168,7 @@ function checkPhase(record: OrderRecord, ledger: OrderLedger, write: Write): voi
 function checkSuccess(record: OrderRecord, order: KubeObject): void {
   const { name, uid, namespace } = order.metadata;
   const job = ownJob(sceneOf(record, order));
-  demand(job !== undefined && jobEnd(job) === 'Complete', `${name} succeeded without its Job`);
+  assertInvariant(job !== undefined && jobEnd(job) === 'Complete', `${name} succeeded without its Job`);
   if (order.kind !== 'BackupJob') return;
   const made = [...record.writes].some(
     ({ verb, result, key }) => verb === 'create' && result === 'done' && key.name === name,
@@ -174,15 +180,21 @@ function checkSuccess(record: OrderRecord, order: KubeObject): void {
       metadata.namespace === namespace &&
       metadata.annotations?.[OWNER_MARK] === uid,
   );
-  demand(made || there, `${name} succeeded without a restore point`);
+  assertInvariant(made || there, `${name} succeeded without a restore point`);
 }
 
 function checkRelease(record: OrderRecord, { key, live }: Write): void {
-  demand(live !== undefined && isTerminating(live), `${key.name} was freed though nobody deletes it`);
+  assertInvariant(
+    live !== undefined && isTerminating(live),
+    `${key.name} was freed though nobody deletes it`,
+  );
   const left = record.before.find(({ metadata }) => metadata.uid === live?.metadata.uid);
   const others = (left?.metadata.finalizers ?? []).filter((one) => one === 'example.org/hold');
   const after = record.after.find(({ metadata }) => metadata.uid === live?.metadata.uid);
-  demand(others.length === 0 || after !== undefined, `${key.name} was freed of somebody else's finalizer`);
+  assertInvariant(
+    others.length === 0 || after !== undefined,
+    `${key.name} was freed of somebody else's finalizer`,
+  );
 }
 
 /** Marks Jobs as unrecorded if their order has lost its status. */

@@ -4,7 +4,7 @@ import { APPLICATION } from '#test/system/properties/support/timetable.ts';
 export const GROUP = 'backups.cozystack.io';
 const OURS = 'jobdriver.backups.cozystack.io';
 
-/** The namespaces of `someTimetables`. */
+/** The namespaces of `someSchedules`. */
 export const NAMESPACES = ['harbor', 'vault-a', 'vault-b'] as const;
 export const CLASSES = ['silver', 'gold'] as const;
 export const STRATEGIES = ['dump', 'copy'] as const;

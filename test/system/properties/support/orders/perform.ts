@@ -10,13 +10,13 @@ import {
 import { runStatus } from '#test/system/properties/support/run-object.ts';
 import {
   type Cluster,
+  createObject,
   dropApplication,
   dropClass,
   dropStrategy,
   find,
   isBackup,
   isOrder,
-  plant,
   setApplication,
   setClass,
   setStrategy,
@@ -90,7 +90,7 @@ function actOnOrder(cluster: Cluster, { act }: OnOrder, order: KubeObject): void
       if (job !== undefined) cluster.store.remove(keyOf(job));
       break;
     case 'squatJob':
-      if (job === undefined) plant(cluster, strangerJob(order));
+      if (job === undefined) createObject(cluster, strangerJob(order));
       break;
   }
 }
@@ -124,7 +124,7 @@ function restore(cluster: Cluster, { namespace, name, backup }: Extract<OrderAct
   const here = cluster.store.objects().filter((one) => isBackup(one) && one.metadata.namespace === namespace);
   const source = pick(here, backup)?.metadata.name ?? 'never-taken';
   const order = restoreJobObject(namespace, name, source);
-  if (find(cluster, order) === undefined) plant(cluster, order);
+  if (find(cluster, order) === undefined) createObject(cluster, order);
 }
 
 function planAt({ store }: Cluster, index: number): KubeObject | undefined {
@@ -170,7 +170,7 @@ export function perform(cluster: Cluster, act: OrderAct): void {
       break;
     case 'orderByHand': {
       const order = backupJobObject(act.namespace, act.name, act.backupClass);
-      if (find(cluster, order) === undefined) plant(cluster, order);
+      if (find(cluster, order) === undefined) createObject(cluster, order);
       break;
     }
     case 'restore':

@@ -2,19 +2,19 @@ import type { KubeObject } from '#core/object/object.ts';
 import {
   claimObject,
   jobObject,
+  type PolicySettings,
   policyObject,
-  type Recipe,
   repositoryObject,
   runObject,
+  type ScheduleSettings,
   scheduleObject,
-  type Timetable,
   timeText,
 } from './objects.ts';
 import { type Progress, statusOf } from './operator.ts';
 
 /* Schedules, policies and runs that share a namespace with the other test objects, but nothing else. */
 
-const RECIPE: Recipe = {
+const RECIPE: PolicySettings = {
   tier: undefined,
   suspend: false,
   repositories: ['apart-nas'],
@@ -22,7 +22,7 @@ const RECIPE: Recipe = {
   keep: 1,
 };
 
-const MINUTELY: Timetable = {
+const MINUTELY: ScheduleSettings = {
   name: 'apart-named',
   aim: { policy: 'apart-data' },
   cron: '* * * * *',
@@ -35,20 +35,20 @@ const MINUTELY: Timetable = {
   failedLimit: 1,
 };
 
-const HELD: Timetable = {
+const HELD: ScheduleSettings = {
   ...MINUTELY,
   name: 'apart-held',
   aim: { policy: 'apart-busy' },
   concurrency: 'Forbid',
 };
-const SELECTING: Timetable = { ...MINUTELY, name: 'apart-selecting', aim: { tier: 'apart' } };
+const SELECTING: ScheduleSettings = { ...MINUTELY, name: 'apart-selecting', aim: { tier: 'apart' } };
 
-export function isApart(name: string): boolean {
+export function isUnrelated(name: string): boolean {
   return name.startsWith('apart-');
 }
 
 /** A schedule whose pinned slot was five minutes ago. */
-function schedule(timetable: Timetable, minute: number): KubeObject {
+function schedule(timetable: ScheduleSettings, minute: number): KubeObject {
   const status = {
     lastSchedule: { at: timeText(minute - 360) },
     nextSchedule: { at: timeText(minute - 300), cron: timetable.cron, timezone: 'Asia/Kolkata' },
@@ -56,7 +56,7 @@ function schedule(timetable: Timetable, minute: number): KubeObject {
   return scheduleObject(timetable, `uid-${timetable.name}`, minute - 7200, status);
 }
 
-function run({ name }: Timetable, policy: string, slot: number, progress: Progress): KubeObject {
+function run({ name }: ScheduleSettings, policy: string, slot: number, progress: Progress): KubeObject {
   return runObject({
     name: `${name}-${timeText(slot).replace(/\D/g, '')}`,
     policy,
@@ -70,7 +70,7 @@ function run({ name }: Timetable, policy: string, slot: number, progress: Progre
 }
 
 /** Three schedules: one that replaces, prunes and fires, one that is held, and one with a policy selector. */
-export function apartObjects(now: number): readonly KubeObject[] {
+export function unrelatedObjects(now: number): readonly KubeObject[] {
   const minute = Math.floor(now / 60) * 60;
   const running = run(MINUTELY, 'apart-data', minute - 360, 'running');
   return [

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Defaults, Recipe, Timetable } from './objects.ts';
+import type { Defaults, PolicySettings, ScheduleSettings } from './objects.ts';
 
 const OFTEN = [
   '* * * * *',
@@ -34,7 +34,7 @@ export const someDeadline = fc.option(fc.constantFrom(0, 30, 120, 600, 3600, 86_
 });
 export const someConcurrency = fc.constantFrom('Allow', 'Forbid', 'Replace', undefined);
 export const someFailedLimit = fc.option(fc.constantFrom(0, 1, 2), { nil: undefined });
-export const someAim = fc.oneof(
+export const somePolicyTarget = fc.oneof(
   fc.record({ policy: fc.constantFrom(...POLICIES) }),
   fc.record({ tier: fc.constantFrom(...TIERS) }),
 );
@@ -51,7 +51,7 @@ export const someTier = fc.constantFrom(...TIERS, 'gold', undefined);
 
 export const someDefaults: fc.Arbitrary<Defaults> = fc.record({ zone: someZone, jitter: someJitter });
 
-export const someRecipe: fc.Arbitrary<Recipe> = fc.record({
+export const somePolicySettings: fc.Arbitrary<PolicySettings> = fc.record({
   tier: someTier,
   suspend: fc.constantFrom(false, false, false, true),
   repositories: someRepositories,
@@ -59,9 +59,9 @@ export const someRecipe: fc.Arbitrary<Recipe> = fc.record({
   keep: someKeep,
 });
 
-const someTimetable: fc.Arbitrary<Timetable> = fc.record({
+const someTimetable: fc.Arbitrary<ScheduleSettings> = fc.record({
   name: fc.constantFrom(...SCHEDULES),
-  aim: someAim,
+  aim: somePolicyTarget,
   cron: someCron,
   zone: someZone,
   jitter: someJitter,
@@ -73,9 +73,9 @@ const someTimetable: fc.Arbitrary<Timetable> = fc.record({
 });
 
 /** The initial state of a history. */
-export interface Beginning {
-  readonly timetables: readonly Timetable[];
-  readonly recipes: Readonly<Record<string, Recipe>>;
+export interface InitialState {
+  readonly timetables: readonly ScheduleSettings[];
+  readonly recipes: Readonly<Record<string, PolicySettings>>;
   readonly defaults: Readonly<Record<string, Defaults>>;
   /** The label `disk` of each PVC. */
   readonly claims: Readonly<Record<string, string>>;
@@ -85,13 +85,13 @@ function recordOf<T>(keys: readonly string[], values: fc.Arbitrary<T>): fc.Arbit
   return fc.record(Object.fromEntries(keys.map((key) => [key, values])));
 }
 
-export const someBeginning: fc.Arbitrary<Beginning> = fc.record({
+export const someInitialState: fc.Arbitrary<InitialState> = fc.record({
   timetables: fc.uniqueArray(someTimetable, {
     minLength: 2,
     maxLength: SCHEDULES.length,
     selector: ({ name }) => name,
   }),
-  recipes: recordOf(POLICIES, someRecipe),
+  recipes: recordOf(POLICIES, somePolicySettings),
   defaults: recordOf(REPOSITORIES, someDefaults),
   claims: recordOf(CLAIMS, fc.constantFrom(...DISKS)),
 });

@@ -4,12 +4,20 @@ import type { Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { member } from '#test/system/properties/support/expected.ts';
-import { demand } from '#test/system/properties/support/ledger.ts';
+import { assertInvariant } from '#test/system/properties/support/ledger.ts';
 import { type Expected, expect } from './expected.ts';
 import { type Ledger, tallyOf } from './ledger.ts';
 import { sceneOf, snapshotsIn, type TickRecord } from './record.ts';
-import { isTerminating, isUnfinished, ownerOf, ownRuns, recordedAt, type Scene, slotOf } from './scene.ts';
-import { type Judged, judge, settle } from './tally.ts';
+import {
+  isTerminating,
+  isUnfinished,
+  ownerOf,
+  ownRuns,
+  recordedAt,
+  type ScheduleState,
+  slotOf,
+} from './scene.ts';
+import { countResults, recordResults, type SlotResults } from './tally.ts';
 import { failedRuns, outdated } from './trim.ts';
 
 function verdictOf(changeSet: ChangeSet, report: ApplyReport, id: string): Verdict | undefined {
@@ -18,7 +26,7 @@ function verdictOf(changeSet: ChangeSet, report: ApplyReport, id: string): Verdi
 }
 
 function same(what: string, is: unknown, wanted: unknown): void {
-  demand(
+  assertInvariant(
     JSON.stringify(is) === JSON.stringify(wanted),
     `${what}: ${JSON.stringify(is)} where ${JSON.stringify(wanted)} is right`,
   );
@@ -37,7 +45,7 @@ function checkConditions(
   told: string,
   after: KubeObject | undefined,
   { hold }: Expected,
-  scene: Scene,
+  scene: ScheduleState,
 ): void {
   const blocked = hold === 'BlockedOnUnreadableRun';
   same(
@@ -60,7 +68,7 @@ function checkConditions(
   same(`${told} Ready`, ready, scene.timetable.suspend ? 'True Suspended' : 'True Scheduled');
 }
 
-function checkScore(told: string, after: KubeObject | undefined, judged: Judged): void {
+function checkScore(told: string, after: KubeObject | undefined, judged: SlotResults): void {
   same(`${told} failures`, member(after?.status, 'consecutiveFailures'), judged.failures);
   same(`${told} success`, recordedAt(after, 'lastSuccessfulSchedule'), judged.success);
 }
@@ -72,7 +80,7 @@ function checkWritten(told: string, record: TickRecord, uid: string, wanted: Exp
   );
   same(`${told} creates`, created, wanted.creates);
   const there = new Set(snapshotsIn(record.after).map(({ metadata }) => metadata.name));
-  demand(
+  assertInvariant(
     created.every((name) => there.has(name)),
     `${told}: a run that was created is not there`,
   );
@@ -92,13 +100,13 @@ const NOBODY: KubeObject = { apiVersion: '', kind: '', metadata: { name: '' } };
 function checkHistoryLimit(
   told: string,
   record: TickRecord,
-  scene: Scene,
-  { success, newest, open }: Judged & Pick<Expected, 'open'>,
+  scene: ScheduleState,
+  { success, newest, open }: SlotResults & Pick<Expected, 'open'>,
 ): void {
   const left = failedRuns(scene, snapshotsIn(record.after));
   const settledTo = Math.max(success ?? Number.NEGATIVE_INFINITY, newest);
   const spared = left.map(slotOf).filter((slot) => slot === open || (slot ?? 0) > settledTo);
-  demand(
+  assertInvariant(
     left.length - spared.length <= (scene.timetable.failedLimit ?? 10),
     `${told}: more failed runs than its limit`,
   );
@@ -110,7 +118,7 @@ function checkRetention(record: TickRecord, owed: ReadonlySet<string>): void {
   for (const run of outdated(record)) {
     const kept = stayed.get(run.metadata.uid);
     const isProtected = owed.has(`${ownerOf(run)} ${slotOf(run)}`);
-    demand(
+    assertInvariant(
       kept === undefined || isTerminating(kept) || isProtected,
       `${run.metadata.name} is beyond its retention and stayed`,
     );
@@ -124,7 +132,7 @@ export function checkCleanTick(
   changeSet: ChangeSet,
   report: ApplyReport,
 ): void {
-  demand(!report.partial, 'an undisturbed tick was partly applied');
+  assertInvariant(!report.partial, 'an undisturbed tick was partly applied');
   const claimed = new Set<string>();
   const owed = new Set<string>();
   const byName = [...record.authors.timetables].sort(([, a], [, b]) => (a.name < b.name ? -1 : 1));
@@ -146,9 +154,9 @@ export function checkCleanTick(
     const runs = ownRuns(scene).filter(({ metadata }) => !wanted.victims.includes(metadata.name));
     // A slot is open as long as runs are created for it.
     const open = wanted.creates.length > 0 ? wanted.slot : wanted.open;
-    const judged = judge(tally, runs, open);
+    const judged = countResults(tally, runs, open);
     checkScore(told, after, judged);
-    settle(tally, judged);
+    recordResults(tally, judged);
     checkConditions(told, after, wanted, scene);
     checkHistoryLimit(told, record, scene, { ...judged, open });
     if (open !== undefined) owed.add(`${uid} ${open}`);
@@ -157,13 +165,13 @@ export function checkCleanTick(
   checkRetention(record, owed);
 }
 
-function tells(schedule: KubeObject | undefined, { success, failures }: Judged): boolean {
+function tells(schedule: KubeObject | undefined, { success, failures }: SlotResults): boolean {
   const recorded = member(schedule?.status, 'consecutiveFailures') ?? 0;
   return recorded === failures && recordedAt(schedule, 'lastSuccessfulSchedule') === success;
 }
 
 /** After a tick with faults, the recorded results must be either unchanged or fully up to date. */
-export function checkDisturbedScores(record: TickRecord, ledger: Ledger): void {
+export function checkResultsAfterFault(record: TickRecord, ledger: Ledger): void {
   for (const uid of record.authors.timetables.keys()) {
     const scene = sceneOf(record, uid);
     const after = record.after.find(({ metadata }) => metadata.uid === uid);
@@ -176,12 +184,12 @@ export function checkDisturbedScores(record: TickRecord, ledger: Ledger): void {
     const runs = ownRuns(scene);
     const uncancelled = runs.filter((run) => !isUnfinished(run) || left.has(run.metadata.uid));
     const judgements = [due.open, due.slot, undefined].flatMap((open) =>
-      [runs, uncancelled].map((some) => judge(tally, some, open)),
+      [runs, uncancelled].map((some) => countResults(tally, some, open)),
     );
     const right = judgements.find((judged) => tells(after, judged));
-    if (right !== undefined) settle(tally, right);
+    if (right !== undefined) recordResults(tally, right);
     else
-      demand(
+      assertInvariant(
         tells(after, { ...tally, failures: tally.counted.length }),
         `${scene.timetable.name}: a wrong score`,
       );

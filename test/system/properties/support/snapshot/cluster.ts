@@ -2,25 +2,25 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
-import type { Beginning } from './arbitraries.ts';
+import type { InitialState } from './arbitraries.ts';
 import {
   claimObject,
   type Defaults,
+  type PolicySettings,
   policyObject,
-  type Recipe,
   repositoryObject,
+  type ScheduleSettings,
   scheduleObject,
   scheduleSpec,
-  type Timetable,
   timeText,
 } from './objects.ts';
-import type { Authors } from './scene.ts';
+import type { ClusterSettings } from './scene.ts';
 
 /** A simulated cluster, with the settings from which its objects were built. */
-export interface Cluster extends Authors {
+export interface Cluster extends ClusterSettings {
   readonly store: MemoryStore;
-  readonly timetables: Map<string, Timetable>;
-  readonly recipes: Map<string, Recipe>;
+  readonly timetables: Map<string, ScheduleSettings>;
+  readonly recipes: Map<string, PolicySettings>;
   readonly leaving: Set<string>;
   readonly defaults: Map<string, Defaults>;
   readonly claims: Map<string, string>;
@@ -28,7 +28,7 @@ export interface Cluster extends Authors {
   born: number;
 }
 
-export function newCluster(beginning: Beginning, start: Instant): Cluster {
+export function newCluster(beginning: InitialState, start: Instant): Cluster {
   const cluster: Cluster = {
     store: memoryStore({ now: start }),
     timetables: new Map(),
@@ -47,7 +47,7 @@ export function newCluster(beginning: Beginning, start: Instant): Cluster {
 }
 
 /** A copy that later actions do not change. */
-export function authorsOf({ timetables, recipes, leaving, defaults, claims }: Cluster): Authors {
+export function settingsOf({ timetables, recipes, leaving, defaults, claims }: Cluster): ClusterSettings {
   return {
     timetables: new Map(timetables),
     recipes: new Map(recipes),
@@ -89,14 +89,14 @@ export function removeNamed(cluster: Cluster, kind: string, name: string): void 
 }
 
 /** Creates a schedule with a new uid, the current time and no status. */
-function plantSchedule(cluster: Cluster, timetable: Timetable): void {
+function plantSchedule(cluster: Cluster, timetable: ScheduleSettings): void {
   cluster.born += 1;
   const uid = `uid-${timetable.name}-${cluster.born}`;
   cluster.store.put(scheduleObject(timetable, uid, cluster.now));
   cluster.timetables.set(uid, timetable);
 }
 
-export function editSchedule(cluster: Cluster, uid: string, change: Partial<Timetable>): void {
+export function editSchedule(cluster: Cluster, uid: string, change: Partial<ScheduleSettings>): void {
   const before = cluster.timetables.get(uid);
   const object = cluster.store.objects().find(({ metadata }) => metadata.uid === uid);
   if (before === undefined || object === undefined) return;
@@ -117,7 +117,7 @@ export function recreateSchedule(cluster: Cluster, uid: string): void {
   plantSchedule(cluster, timetable);
 }
 
-export function setPolicy(cluster: Cluster, name: string, recipe: Recipe): void {
+export function setPolicy(cluster: Cluster, name: string, recipe: PolicySettings): void {
   if (cluster.leaving.has(name)) return;
   cluster.recipes.set(name, recipe);
   apply(cluster, policyObject(name, recipe));

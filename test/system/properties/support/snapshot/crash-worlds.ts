@@ -4,24 +4,24 @@ import {
   claimObject,
   GROUP,
   jobObject,
+  type PolicySettings,
   PRUNED_BY,
   policyObject,
-  type Recipe,
   repositoryObject,
   runObject,
+  type ScheduleSettings,
   scheduleObject,
-  type Timetable,
   timeText,
 } from './objects.ts';
 import { type Progress, statusOf } from './operator.ts';
 import { planOf } from './plan.ts';
-import type { Authors } from './scene.ts';
+import type { ClusterSettings } from './scene.ts';
 
 const SLOT = 1_781_060_400; // 2026-06-10T03:00:00Z
 const HOUR = 3600;
 export const NOW = instant(SLOT + 10);
 
-const BASE: Timetable = {
+const BASE: ScheduleSettings = {
   name: 'hourly',
   aim: { tier: 'gold' },
   cron: '0 * * * *',
@@ -34,7 +34,7 @@ const BASE: Timetable = {
   failedLimit: 1,
 };
 
-const RECIPE: Recipe = {
+const RECIPE: PolicySettings = {
   tier: 'gold',
   suspend: false,
   repositories: ['nas'],
@@ -42,14 +42,14 @@ const RECIPE: Recipe = {
   keep: 1,
 };
 
-const RECIPES: Readonly<Record<string, Recipe>> = {
+const RECIPES: Readonly<Record<string, PolicySettings>> = {
   data: RECIPE,
   media: { ...RECIPE, repositories: ['nas', 'offsite'], source: { disk: 'fast' } },
   apart: { ...RECIPE, tier: undefined },
 };
 const CLAIMS = { files: 'fast', pictures: 'fast' };
 
-const AUTHORS: Authors = {
+const AUTHORS: ClusterSettings = {
   timetables: new Map(),
   recipes: new Map(Object.entries(RECIPES)),
   leaving: new Set(),
@@ -67,7 +67,7 @@ const POLICIES: readonly KubeObject[] = Object.entries(RECIPES).map(([name, reci
 );
 
 /** A schedule whose last recorded slot was `hoursAgo` hours ago. */
-function settled(timetable: Timetable, hoursAgo: number, more: Record<string, Json> = {}): KubeObject {
+function settled(timetable: ScheduleSettings, hoursAgo: number, more: Record<string, Json> = {}): KubeObject {
   const pin = { at: timeText(SLOT - (hoursAgo - 1) * HOUR), cron: '0 * * * *', timezone: 'UTC', jitter: '0' };
   const status = { lastSchedule: { at: timeText(SLOT - hoursAgo * HOUR) }, nextSchedule: pin, ...more };
   return scheduleObject(timetable, `uid-${timetable.name}`, SLOT - 48 * HOUR, status);
@@ -75,7 +75,7 @@ function settled(timetable: Timetable, hoursAgo: number, more: Record<string, Js
 
 /** The Snapshots of an earlier slot, each with its own progress. Running ones have a Job. */
 function slotRuns(
-  timetable: Timetable,
+  timetable: ScheduleSettings,
   hoursAgo: number,
   progresses: readonly (Progress | 'fresh')[],
 ): readonly KubeObject[] {
@@ -117,7 +117,7 @@ function leaving(policy: KubeObject): KubeObject {
   return { ...policy, metadata };
 }
 
-const SINGLE: Timetable = { ...BASE, name: 'single', aim: { policy: 'apart' }, concurrency: 'Forbid' };
+const SINGLE: ScheduleSettings = { ...BASE, name: 'single', aim: { policy: 'apart' }, concurrency: 'Forbid' };
 
 function pausedStatus(): Record<string, Json> {
   const lastTransitionTime = timeText(SLOT - 5 * HOUR);

@@ -1,12 +1,12 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { secondsOf } from '#test/system/properties/support/expected.ts';
-import { type DueWindow, nextSlot, owingBehind, owingFrom, type When } from './owing.ts';
+import { type DueWindow, dueSlotsAfter, dueSlotsFrom, nextSlot, type When } from './owing.ts';
 import { type Plan, planOf } from './plan.ts';
 import { isStale, whenOf } from './resolve.ts';
 import {
   isMarked,
   isOwn,
-  isParked,
+  isQueued,
   isTerminating,
   isUnfinished,
   ownerOf,
@@ -14,7 +14,7 @@ import {
   phaseOf,
   policyOf,
   recordedAt,
-  type Scene,
+  type ScheduleState,
   slotOf,
   targetOf,
 } from './scene.ts';
@@ -50,12 +50,12 @@ export interface Due extends DueWindow {
   readonly proved: number | undefined;
 }
 
-function createdAt(scene: Scene): number {
+function createdAt(scene: ScheduleState): number {
   return secondsOf(scene.schedule.metadata.creationTimestamp) ?? Number.NaN;
 }
 
 /** The newest slot with a run of ours. A run that is deleted before it finishes does not count. */
-function provedFrom(scene: Scene, anchor: number): number | undefined {
+function provedFrom(scene: ScheduleState, anchor: number): number | undefined {
   const slots = ownRuns(scene)
     .filter((run) => isMarked(run) && !(isTerminating(run) && isUnfinished(run)))
     .flatMap((run) => slotOf(run) ?? [])
@@ -63,7 +63,7 @@ function provedFrom(scene: Scene, anchor: number): number | undefined {
   return slots.length === 0 ? undefined : Math.max(...slots);
 }
 
-function isFirst({ timetable, schedule }: Scene): boolean {
+function isFirst({ timetable, schedule }: ScheduleState): boolean {
   const untouched =
     recordedAt(schedule, 'nextSchedule') === undefined && recordedAt(schedule, 'lastSchedule') === undefined;
   return timetable.runOnCreate && !timetable.suspend && untouched;
@@ -72,29 +72,29 @@ function isFirst({ timetable, schedule }: Scene): boolean {
 const NEVER = Number.NEGATIVE_INFINITY;
 
 /** Due slots start at the pin, after the last firing, or at the newest slot that ran without being recorded. */
-function dueSlotsOf(when: When, pin: number, scene: Scene): DueWindow & Pick<Due, 'proved'> {
+function dueSlotsOf(when: When, pin: number, scene: ScheduleState): DueWindow & Pick<Due, 'proved'> {
   const { now } = scene;
   const last = recordedAt(scene.schedule, 'lastSchedule') ?? NEVER;
   const proved = provedFrom(scene, Math.max(pin - 1, last));
-  if (proved !== undefined) return { ...owingFrom(when, proved, false, now), proved };
+  if (proved !== undefined) return { ...dueSlotsFrom(when, proved, false, now), proved };
   // A clock that was set back makes no slot due a second time.
-  return { ...(last >= pin ? owingBehind(when, last, now) : owingFrom(when, pin, false, now)), proved };
+  return { ...(last >= pin ? dueSlotsAfter(when, last, now) : dueSlotsFrom(when, pin, false, now)), proved };
 }
 
-const known = new WeakMap<Scene, Due>();
+const known = new WeakMap<ScheduleState, Due>();
 
-export function dueOf(scene: Scene): Due {
+export function dueOf(scene: ScheduleState): Due {
   const due = known.get(scene) ?? findDue(scene);
   known.set(scene, due);
   return due;
 }
 
-function findDue(scene: Scene): Due {
+function findDue(scene: ScheduleState): Due {
   const { now } = scene;
   const when = whenOf(scene);
   const created = createdAt(scene);
   if (isFirst(scene)) {
-    const owing = owingFrom(when, created, true, now);
+    const owing = dueSlotsFrom(when, created, true, now);
     const proved = provedFrom(scene, created - 1);
     const next = created > now ? created : nextSlot(when, now, now)?.at;
     return { ...owing, next, when, first: true, repins: false, proved };
@@ -111,14 +111,14 @@ function findDue(scene: Scene): Due {
   return { ...dueSlotsOf(when, pin, scene), when, first: false, repins: false };
 }
 
-function isLate({ timetable, now }: Scene, slot: number): boolean {
+function isLate({ timetable, now }: ScheduleState, slot: number): boolean {
   const { deadline } = timetable;
   if (deadline === undefined) return false;
   return deadline < 0 || now - slot > Math.max(deadline, GRACE);
 }
 
 /** Which of a slot's expected runs exist. */
-export interface Census {
+export interface SlotRuns {
   readonly plan: Plan;
   readonly missing: readonly string[];
   readonly existing: readonly string[];
@@ -127,7 +127,7 @@ export interface Census {
   readonly taken: readonly string[];
 }
 
-function censusOf(scene: Scene, slot: number): Census {
+function censusOf(scene: ScheduleState, slot: number): SlotRuns {
   const plan = planOf(scene, slot);
   const byName = new Map(scene.runs.map((run) => [run.metadata.name, run]));
   const ours = ownRuns(scene).filter((run) => slotOf(run) === slot);
@@ -164,7 +164,7 @@ function isEarlier(run: KubeObject, slot: number): boolean {
 }
 
 /** The concurrency policies, including the precedence of hold reasons. */
-export function gateOf(scene: Scene, slot: number, first: boolean): Gate {
+export function gateOf(scene: ScheduleState, slot: number, first: boolean): Gate {
   const { timetable, runs, uid } = scene;
   const policy = timetable.concurrency ?? 'Forbid';
   if (policy === 'Allow') return OPEN;
@@ -181,12 +181,12 @@ export function gateOf(scene: Scene, slot: number, first: boolean): Gate {
   if (active.some((run) => phaseOf(run) === 'odd')) return { hold: 'BlockedOnUnreadableRun', victims: [] };
   if (others.length > 0) return { hold: 'OtherRunActive', victims: [] };
   if (policy === 'Forbid') return active.length > 0 ? { hold: 'RunActive', victims: [] } : OPEN;
-  if (active.some(isParked)) return { hold: 'WaitingForRepositorySlot', victims: [] };
+  if (active.some(isQueued)) return { hold: 'WaitingForRepositorySlot', victims: [] };
   return { hold: undefined, victims: active.map(({ metadata }) => metadata.name).sort() };
 }
 
 /** Suspended policies are left out. */
-function planTargets({ timetable, authors }: Scene): readonly string[] {
+function planTargets({ timetable, authors }: ScheduleState): readonly string[] {
   const { aim } = timetable;
   const names = 'policy' in aim ? [aim.policy] : [...authors.recipes.keys()];
   return names.filter((name) => {
@@ -196,14 +196,14 @@ function planTargets({ timetable, authors }: Scene): readonly string[] {
   });
 }
 
-function recordedSuspended({ schedule }: Scene): boolean {
+function recordedSuspended({ schedule }: ScheduleState): boolean {
   return JSON.stringify(schedule.status ?? {}).includes('"reason":"Suspended"');
 }
 
 type SlotOutcome = Pick<Expected, 'verdict'> & Partial<Expected>;
 
 /** The outcome of the latest due slot. The first matching rule wins. */
-function slotOutcome(scene: Scene, due: Due, slot: number, kept: number | undefined): SlotOutcome {
+function slotOutcome(scene: ScheduleState, due: Due, slot: number, kept: number | undefined): SlotOutcome {
   const census = censusOf(scene, slot);
   const { missing, existing, leaving, taken, plan } = census;
   const { next, first } = due;
@@ -224,8 +224,8 @@ function slotOutcome(scene: Scene, due: Due, slot: number, kept: number | undefi
 
 /** A partly started slot is not complete, so its missing runs determine the verdict. */
 function collided(
-  { claimed }: Scene,
-  { missing, taken, leaving, plan, victims }: Census & Pick<Gate, 'victims'>,
+  { claimed }: ScheduleState,
+  { missing, taken, leaving, plan, victims }: SlotRuns & Pick<Gate, 'victims'>,
   settled: Partial<Expected>,
   waits: Partial<Expected>,
 ): SlotOutcome {
@@ -239,13 +239,13 @@ function collided(
 }
 
 /** A pin stays while its slot waits, unless it expires. */
-function keptPin(scene: Scene, { owed, first, next }: Due): number | undefined {
+function keptPin(scene: ScheduleState, { owed, first, next }: Due): number | undefined {
   const pin = recordedAt(scene.schedule, 'nextSchedule');
   if (first || owed[0] === undefined || !isLate(scene, owed[0])) return pin;
   return owed.find((at) => !isLate(scene, at)) ?? next;
 }
 
-export function expect(scene: Scene): Expected {
+export function expect(scene: ScheduleState): Expected {
   const due = dueOf(scene);
   const { schedule, timetable } = scene;
   const pin = recordedAt(schedule, 'nextSchedule');

@@ -1,18 +1,18 @@
-import type { Reading } from '#app/tick/tick.ts';
+import type { ReadMode } from '#app/tick/tick.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { type Attempt, attempt } from '#test/system/properties/support/attempt.ts';
 import { checkBothReadings, isLeftOut } from '#test/system/properties/support/both-readings.ts';
-import type { Asked, Fault, Write } from '#test/system/properties/support/faulty-store.ts';
-import { demand } from '#test/system/properties/support/ledger.ts';
+import type { Fault, Write, WriteRequest } from '#test/system/properties/support/faulty-store.ts';
+import { assertInvariant } from '#test/system/properties/support/ledger.ts';
 import { takeSteps } from '#test/system/properties/support/take-steps.ts';
-import { foresee, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { unreadable } from '#test/system/properties/support/unreadable.ts';
 import { isWriteTrouble, writeFault } from '#test/system/properties/support/write-trouble.ts';
-import type { Beginning } from './arbitraries.ts';
-import { checkCleanTick, checkDisturbedScores } from './clean.ts';
-import { advance, authorsOf, type Cluster, dateCreated, newCluster } from './cluster.ts';
+import type { InitialState } from './arbitraries.ts';
+import { checkCleanTick, checkResultsAfterFault } from './clean.ts';
+import { advance, type Cluster, dateCreated, newCluster, settingsOf } from './cluster.ts';
 import { checkWrites, type Ledger, newLedger, remember } from './ledger.ts';
 import { admit, letTimePass } from './operator.ts';
 import { endRun, perform } from './perform.ts';
@@ -24,7 +24,7 @@ import type { Step, Trouble } from './step.ts';
 export const MANAGING = { ...SETTINGS, retention: { 'snapshot-policy': 'manage' } } as const;
 
 /** @returns whether another client acted just before the write */
-function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number): boolean {
+function meddle(cluster: Cluster, trouble: Trouble, write: WriteRequest, index: number): boolean {
   if (isWriteTrouble(trouble)) return false;
   switch (trouble.trouble) {
     case 'meddle':
@@ -38,7 +38,7 @@ function meddle(cluster: Cluster, trouble: Trouble, write: Asked, index: number)
   }
 }
 
-function faultFor(trouble: Trouble, write: Asked, index: number): Fault | undefined {
+function faultFor(trouble: Trouble, write: WriteRequest, index: number): Fault | undefined {
   return isWriteTrouble(trouble)
     ? writeFault(trouble, write, index, write.verb === 'create' && write.type.kind === 'Snapshot')
     : undefined;
@@ -50,7 +50,7 @@ export type Tamper = (store: Store) => Store;
 /** Options for running a history. */
 interface Life {
   readonly tamper: Tamper;
-  readonly reading: Reading;
+  readonly reading: ReadMode;
 }
 
 async function attemptStep(cluster: Cluster, trouble: Trouble, life: Life): Promise<Attempt> {
@@ -80,7 +80,7 @@ function reversed(store: Store): Store {
 
 async function foreseenReversed(cluster: Cluster, dice: number): Promise<string | undefined> {
   if (dice % 4 !== 0) return undefined;
-  return JSON.stringify((await foresee(reversed(cluster.store), cluster.now, MANAGING)).changeSet);
+  return JSON.stringify((await planTick(reversed(cluster.store), cluster.now, MANAGING)).changeSet);
 }
 
 function changedFields(before: JsonObject, after: JsonObject): string {
@@ -96,8 +96,12 @@ function changedFields(before: JsonObject, after: JsonObject): string {
  * Checks that a repeated tick has nothing to do. A schedule may still proceed if this tick deleted the run that
  * blocked it. One that was created after the current time, or whose timing is ambiguous, may need two ticks.
  */
-async function checkIdle({ store, now }: Cluster, writes: readonly Write[], reading: Reading): Promise<void> {
-  const { changeSet } = await foresee(store, now, MANAGING, reading);
+async function checkIdle(
+  { store, now }: Cluster,
+  writes: readonly Write[],
+  reading: ReadMode,
+): Promise<void> {
+  const { changeSet } = await planTick(store, now, MANAGING, reading);
   const deleted = writes.flatMap(({ verb, live }) => (verb === 'delete' && live !== undefined ? [live] : []));
   const born = new Set(
     store
@@ -111,7 +115,10 @@ async function checkIdle({ store, now }: Cluster, writes: readonly Write[], read
   );
   const [left] = [...settled, ...changeSet.retention].flatMap(({ changes }) => [...changes]);
   const fields = left?.verb === 'apply' ? changedFields(left.before, left.fields) : '';
-  demand(left === undefined, `an idle tick would ${left?.verb} ${left?.key.kind} ${left?.key.name}${fields}`);
+  assertInvariant(
+    left === undefined,
+    `an idle tick would ${left?.verb} ${left?.key.kind} ${left?.key.name}${fields}`,
+  );
 }
 
 /** Advances time and performs the step's actions before its tick. */
@@ -131,7 +138,7 @@ function receive(cluster: Cluster, writes: readonly Write[], dice: number): void
 }
 
 /** Runs one step without checking invariants. */
-export async function pass(cluster: Cluster, step: Step): Promise<void> {
+export async function runUncheckedStep(cluster: Cluster, step: Step): Promise<void> {
   prepare(cluster, step);
   const { faulty } = await attemptStep(cluster, step.trouble, { tamper: (store) => store, reading: 'whole' });
   receive(cluster, faulty.writes, step.dice);
@@ -142,7 +149,7 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
   const { store } = cluster;
   const { trouble } = step;
   const unread = trouble.trouble === 'unread' ? trouble.kind : undefined;
-  const authors = { ...authorsOf(cluster), unread };
+  const authors = { ...settingsOf(cluster), unread };
   const before = store.objects();
   const { reading } = life;
   const isPlain = trouble.trouble === 'none' && reading === 'whole';
@@ -153,12 +160,12 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
   const { writes } = faulty;
   const record: TickRecord = { now: cluster.now, authors, before, after: store.objects(), writes };
   if (other !== undefined && tick !== undefined)
-    demand(other === JSON.stringify(tick.changeSet), 'the order of the input changed something');
+    assertInvariant(other === JSON.stringify(tick.changeSet), 'the order of the input changed something');
   checkWrites(record, ledger);
   // All schedules share one namespace, so either all or none of them wait for a sweep.
   if (leavesOut === true)
-    demand(!writes.some(({ type }) => type.kind !== 'Event'), 'a write without its runs');
-  else if (disturbed || tick === undefined) checkDisturbedScores(record, ledger);
+    assertInvariant(!writes.some(({ type }) => type.kind !== 'Event'), 'a write without its runs');
+  else if (disturbed || tick === undefined) checkResultsAfterFault(record, ledger);
   else {
     checkCleanTick(record, ledger, tick.changeSet, tick.report);
     await checkIdle(cluster, writes, reading);
@@ -168,12 +175,12 @@ async function takeStep(cluster: Cluster, ledger: Ledger, step: Step, life: Life
 }
 
 /** Lives through a history; throws at the first tick that breaks a promise, with its number. */
-export async function live(
-  beginning: Beginning,
+export async function runHistory(
+  beginning: InitialState,
   start: Instant,
   steps: readonly Step[],
   tamper: Tamper = (store) => store,
-  reading: Reading = 'whole',
+  reading: ReadMode = 'whole',
 ): Promise<{ readonly runs: number }> {
   const cluster = newCluster(beginning, start);
   const ledger = newLedger();

@@ -1,9 +1,9 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { member, secondsOf } from '#test/system/properties/support/expected.ts';
 import type { Write } from '#test/system/properties/support/faulty-store.ts';
-import { demand } from '#test/system/properties/support/ledger.ts';
+import { assertInvariant } from '#test/system/properties/support/ledger.ts';
 import { dueOf, gateOf } from './expected.ts';
-import { PRUNED_BY, type Timetable } from './objects.ts';
+import { PRUNED_BY, type ScheduleSettings } from './objects.ts';
 import { baseAt } from './owing.ts';
 import { planOf } from './plan.ts';
 import { sceneOf, type TickRecord } from './record.ts';
@@ -14,7 +14,7 @@ import {
   ownerOf,
   phaseOf,
   recordedAt,
-  type Scene,
+  type ScheduleState,
   slotOf,
   targetOf,
 } from './scene.ts';
@@ -55,33 +55,33 @@ export function tallyOf({ tallies }: Ledger, uid: string): Tally {
   return tally;
 }
 
-function sceneFor(record: TickRecord, uid: string, what: string): Scene {
+function sceneFor(record: TickRecord, uid: string, what: string): ScheduleState {
   const scene = sceneOf(record, uid);
   if (scene === undefined) throw new Error(`${what} is for no schedule`);
   return scene;
 }
 
-function isLate({ deadline }: Timetable, slot: number, now: number): boolean {
+function isLate({ deadline }: ScheduleSettings, slot: number, now: number): boolean {
   return deadline !== undefined && (deadline < 0 || now - slot > Math.max(deadline, 90));
 }
 
-function checkSlot(scene: Scene, slot: number, name: string): void {
+function checkSlot(scene: ScheduleState, slot: number, name: string): void {
   const { now, timetable, schedule } = scene;
   const due = dueOf(scene);
-  demand(slot <= now, `${name} is for a future slot`);
-  demand(!timetable.suspend, `${name} was created while suspended`);
-  demand(!due.repins, `${name} was created before a pin was written`);
+  assertInvariant(slot <= now, `${name} is for a future slot`);
+  assertInvariant(!timetable.suspend, `${name} was created while suspended`);
+  assertInvariant(!due.repins, `${name} was created before a pin was written`);
   const pin = recordedAt(schedule, 'nextSchedule');
   const created = secondsOf(schedule.metadata.creationTimestamp);
-  demand(
+  assertInvariant(
     due.first ? slot === created : pin !== undefined && slot >= pin,
     `${name} is for a slot before the pin`,
   );
-  demand(slot === due.owed.at(-1), `${name} is not for the latest owed slot`);
+  assertInvariant(slot === due.owed.at(-1), `${name} is not for the latest owed slot`);
   if (due.first) return;
-  demand(!isLate(timetable, slot, now), `${name} is beyond its deadline`);
+  assertInvariant(!isLate(timetable, slot, now), `${name} is beyond its deadline`);
   const paused = JSON.stringify(schedule.status ?? {}).includes('"reason":"Suspended"');
-  demand(!paused, `${name} is for a slot of a pause`);
+  assertInvariant(!paused, `${name} is for a slot of a pause`);
 }
 
 /** Whether a run to be replaced was deleted, was missing or had already finished. */
@@ -92,12 +92,12 @@ function isOutOfTheWay({ verb, result, live, uid }: Write): boolean {
   return verb === 'delete' && result === 'done';
 }
 
-function checkGate(scene: Scene, slot: number, write: Write, earlier: readonly Write[]): void {
+function checkGate(scene: ScheduleState, slot: number, write: Write, earlier: readonly Write[]): void {
   const { hold, victims } = gateOf(scene, slot, dueOf(scene).first);
-  demand(hold === undefined, `${write.key.name} was created in spite of ${hold}`);
+  assertInvariant(hold === undefined, `${write.key.name} was created in spite of ${hold}`);
   const gone = new Set(earlier.filter(isOutOfTheWay).map(({ key }) => key.name));
   const left = victims.find((victim) => !gone.has(victim));
-  demand(left === undefined, `${write.key.name} did not replace ${left}`);
+  assertInvariant(left === undefined, `${write.key.name} did not replace ${left}`);
 }
 
 /**
@@ -107,14 +107,14 @@ function checkGate(scene: Scene, slot: number, write: Write, earlier: readonly W
 function checkOnce(record: TickRecord, ledger: Ledger, run: KubeObject, id: string): void {
   const { name } = run.metadata;
   for (const made of ledger.made.get(id) ?? []) {
-    demand(!ledger.deleted.has(made.run), `${name} was started again after we deleted it`);
+    assertInvariant(!ledger.deleted.has(made.run), `${name} was started again after we deleted it`);
     const lives = record.before.some(({ metadata }) => metadata.uid === made.run);
-    demand(!lives, `${name} was started beside the run of its slot`);
-    demand(!made.told, `${name} was started a second time`);
+    assertInvariant(!lives, `${name} was started beside the run of its slot`);
+    assertInvariant(!made.told, `${name} was started a second time`);
   }
 }
 
-function checkBase(scene: Scene, ledger: Ledger, run: KubeObject, slot: number): void {
+function checkBase(scene: ScheduleState, ledger: Ledger, run: KubeObject, slot: number): void {
   const when = whenOf(scene);
   const base = dueOf(scene).first ? slot : (baseAt(when, slot) ?? slot);
   const id = `${scene.uid}|${targetOf(run)}|${base}`;
@@ -127,13 +127,13 @@ function checkBase(scene: Scene, ledger: Ledger, run: KubeObject, slot: number):
 function checkCreate(record: TickRecord, ledger: Ledger, write: Write, earlier: readonly Write[]): void {
   const { object, key } = write;
   if (object === undefined || key.kind === 'Event') return;
-  demand(key.kind === 'Snapshot', `a ${key.kind} was created`);
+  assertInvariant(key.kind === 'Snapshot', `a ${key.kind} was created`);
   const slot = slotOf(object);
   const scene = sceneFor(record, ownerOf(object) ?? '', key.name);
   if (slot === undefined) throw new Error(`${key.name} carries no slot`);
   checkSlot(scene, slot, key.name);
   const wanted = planOf(scene, slot).runs.map(({ name }) => name);
-  demand(wanted.includes(key.name), `${key.name} is wanted by no target`);
+  assertInvariant(wanted.includes(key.name), `${key.name} is wanted by no target`);
   checkGate(scene, slot, write, earlier);
   const id = `${scene.uid}|${targetOf(object)}|${slot}`;
   checkOnce(record, ledger, object, id);
@@ -153,11 +153,11 @@ function checkJobDelete(record: TickRecord, { live, key }: Write): void {
 function checkVictim(record: TickRecord, run: KubeObject, what: string): void {
   const scene = sceneFor(record, ownerOf(run) ?? '', what);
   const slot = dueOf(scene).owed.at(-1);
-  demand(slot !== undefined, `${what} was replaced by nothing`);
+  assertInvariant(slot !== undefined, `${what} was replaced by nothing`);
   const { victims, hold } = gateOf(scene, slot ?? 0, dueOf(scene).first);
-  demand(hold === undefined, `${what} was replaced in spite of ${hold}`);
-  demand(victims.includes(run.metadata.name), `${what} was replaced and is no victim`);
-  demand((slotOf(run) ?? 0) < (slot ?? 0), `${what} is of the same or of a later slot`);
+  assertInvariant(hold === undefined, `${what} was replaced in spite of ${hold}`);
+  assertInvariant(victims.includes(run.metadata.name), `${what} was replaced and is no victim`);
+  assertInvariant((slotOf(run) ?? 0) < (slot ?? 0), `${what} is of the same or of a later slot`);
 }
 
 function checkDelete(record: TickRecord, ledger: Ledger, write: Write): void {
@@ -168,9 +168,9 @@ function checkDelete(record: TickRecord, ledger: Ledger, write: Write): void {
   }
   if (live === undefined || key.kind !== 'Snapshot') throw new Error(`${key.kind} ${key.name} was deleted`);
   const mark = live.metadata.annotations?.[PRUNED_BY];
-  demand(!isTerminating(live), `${key.name} was deleted a second time`);
+  assertInvariant(!isTerminating(live), `${key.name} was deleted a second time`);
   if (mark === 'replaced-run') {
-    demand(
+    assertInvariant(
       ['waiting', 'running'].includes(phaseOf(live)),
       `${key.name} was replaced at phase ${phaseOf(live)}`,
     );
@@ -200,22 +200,31 @@ const OWN_FIELDS = [
 function checkApply(record: TickRecord, { key, uid, fields }: Write): void {
   const { schedule } = sceneFor(record, uid ?? '', `the status of ${key.name}`);
   const foreign = Object.keys(fields ?? {}).filter((field) => !OWN_FIELDS.includes(field));
-  demand(foreign.length === 0, `${key.name}: fields of somebody else were written: ${foreign.join(', ')}`);
+  assertInvariant(
+    foreign.length === 0,
+    `${key.name}: fields of somebody else were written: ${foreign.join(', ')}`,
+  );
   for (const field of ['lastSchedule', 'lastSuccessfulSchedule', 'lastFailedSchedule']) {
     const old = recordedAt(schedule, field);
     const next = secondsOf(member(member(fields, field), 'at'));
-    demand(old === undefined || (next !== undefined && next >= old), `${field} of ${key.name} went back`);
+    assertInvariant(
+      old === undefined || (next !== undefined && next >= old),
+      `${field} of ${key.name} went back`,
+    );
   }
 }
 
 const MARKS: readonly unknown[] = ['replaced-run', 'failed-history', 'retention', null];
 
 function checkAnnotate({ key, annotations, live }: Write): void {
-  demand(key.kind === 'Snapshot', `${key.kind} ${key.name} was annotated`);
+  assertInvariant(key.kind === 'Snapshot', `${key.kind} ${key.name} was annotated`);
   const [[name, value] = [], ...more] = Object.entries(annotations ?? {});
-  demand(name === PRUNED_BY && more.length === 0 && MARKS.includes(value), `${key.name} was given ${name}`);
+  assertInvariant(
+    name === PRUNED_BY && more.length === 0 && MARKS.includes(value),
+    `${key.name} was given ${name}`,
+  );
   if (value === null && live !== undefined)
-    demand(!isUnfinished(live) && !isTerminating(live), `${key.name} lost its mark at work`);
+    assertInvariant(!isUnfinished(live) && !isTerminating(live), `${key.name} lost its mark at work`);
 }
 
 /** Checks the invariants that hold for every write, even with faults. */

@@ -13,7 +13,7 @@ export const SCHEDULE_LABEL = `${GROUP}/schedule`;
 const API_VERSION = `${GROUP}/v1alpha1`;
 
 /** The settings of a SnapshotSchedule. All of them share one namespace. */
-export interface Timetable {
+export interface ScheduleSettings {
   readonly name: string;
   /** One policy by name, or all policies with this `tier` label. */
   readonly aim: { readonly policy: string } | { readonly tier: string };
@@ -28,7 +28,7 @@ export interface Timetable {
 }
 
 /** A SnapshotPolicy. */
-export interface Recipe {
+export interface PolicySettings {
   readonly tier: string | undefined;
   readonly suspend: boolean;
   /** Repository names. Each repository gets its own Snapshot. */
@@ -54,7 +54,7 @@ export function without(members: Record<string, Json | undefined>): { readonly [
   return Object.fromEntries(kept);
 }
 
-export function scheduleSpec(timetable: Timetable): Json {
+export function scheduleSpec(timetable: ScheduleSettings): Json {
   const { aim } = timetable;
   return without({
     ...('policy' in aim
@@ -95,7 +95,7 @@ function object(
 }
 
 export function scheduleObject(
-  timetable: Timetable,
+  timetable: ScheduleSettings,
   uid: string,
   created: number,
   status?: Json,
@@ -108,7 +108,7 @@ export function scheduleObject(
   };
 }
 
-function policySpec({ suspend, repositories, source, keep }: Recipe): Json {
+function policySpec({ suspend, repositories, source, keep }: PolicySettings): Json {
   const refs = repositories.map((name): Json => ({ kind: 'Repository', name }));
   const [only] = refs;
   return without({
@@ -123,7 +123,7 @@ function policySpec({ suspend, repositories, source, keep }: Recipe): Json {
   });
 }
 
-export function policyObject(name: string, recipe: Recipe): KubeObject {
+export function policyObject(name: string, recipe: PolicySettings): KubeObject {
   const labels = recipe.tier === undefined ? undefined : { tier: recipe.tier };
   return object('SnapshotPolicy', name, { spec: policySpec(recipe) }, labels);
 }

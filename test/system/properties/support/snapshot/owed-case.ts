@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import {
+  type PolicySettings,
   policyObject,
-  type Recipe,
   repositoryObject,
   runObject,
+  type ScheduleSettings,
   scheduleObject,
-  type Timetable,
   timeText,
   without,
 } from './objects.ts';
@@ -27,7 +27,7 @@ export interface Recorded {
 }
 
 /** One schedule with due slots. */
-export interface OwedCase {
+export interface DueSlotsCase {
   readonly now: Instant;
   readonly grace: number;
   readonly when: When;
@@ -146,7 +146,7 @@ const someCase = fc.record({
 
 type CaseSeed = typeof someCase extends fc.Arbitrary<infer T> ? T : never;
 
-const RECIPE: Recipe = {
+const RECIPE: PolicySettings = {
   tier: undefined,
   suspend: false,
   repositories: ['nas'],
@@ -179,7 +179,7 @@ function pinRecord(seed: CaseSeed, pin: number): Json {
   });
 }
 
-function caseOf(seed: CaseSeed): OwedCase {
+function caseOf(seed: CaseSeed): DueSlotsCase {
   const now = instant((parseInstant(`${seed.day}T00:00:00Z`) ?? 0) + seed.second);
   const when: When = {
     expression: seed.cron,
@@ -187,7 +187,7 @@ function caseOf(seed: CaseSeed): OwedCase {
     seed: seed.uid,
     window: seed.window?.seconds ?? 0,
   };
-  const timetable: Timetable = {
+  const timetable: ScheduleSettings = {
     name: 'nightly',
     aim: { policy: 'data' },
     cron: seed.cron,
@@ -229,4 +229,4 @@ function caseOf(seed: CaseSeed): OwedCase {
 }
 
 /** Schedules with all kinds of pins, near clock changes. */
-export const someOwedCase: fc.Arbitrary<OwedCase> = someCase.map(caseOf);
+export const someDueSlotsCase: fc.Arbitrary<DueSlotsCase> = someCase.map(caseOf);

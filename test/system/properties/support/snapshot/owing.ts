@@ -69,7 +69,7 @@ export interface DueWindow {
  * The due slots from `first` up to now, and the next slot. `first` is due even if the expression does not produce
  * it. Only slots with a later base slot then follow, so that none runs twice. With `alone`, only `first` is due.
  */
-export function owingFrom(when: When, first: number, alone: boolean, now: number): DueWindow {
+export function dueSlotsFrom(when: When, first: number, alone: boolean, now: number): DueWindow {
   if (first > now) return { owed: [], next: first };
   const named = !alone && baseAt(when, first) !== undefined;
   if (named) {
@@ -81,8 +81,8 @@ export function owingFrom(when: When, first: number, alone: boolean, now: number
 }
 
 /** The due slots after an instant that is already recorded. */
-export function owingBehind(when: When, settled: number, now: number): DueWindow {
-  const { owed, next } = owingFrom(when, Math.min(settled, now), false, now);
+export function dueSlotsAfter(when: When, settled: number, now: number): DueWindow {
+  const { owed, next } = dueSlotsFrom(when, Math.min(settled, now), false, now);
   if (settled <= now) return { owed: owed.filter((at) => at > settled), next };
   const named = baseAt(when, settled) !== undefined;
   return { owed: [], next: nextSlot(when, settled, named ? undefined : settled)?.at };

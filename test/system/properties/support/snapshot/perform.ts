@@ -16,7 +16,7 @@ import {
 import { runObject } from './objects.ts';
 import { deleteRun, FINALIZER, move, setFinalizers, vanish } from './operator.ts';
 import { nextSlot, slotsIn } from './owing.ts';
-import { planOf, type Wanted } from './plan.ts';
+import { type ExpectedRun, planOf } from './plan.ts';
 import { whenOf } from './resolve.ts';
 import { isTerminating, isUnfinished, ownerOf } from './scene.ts';
 import type { Act } from './step.ts';
@@ -82,7 +82,7 @@ function addRun(
     readonly owner?: string;
     readonly controller?: string;
     readonly phase?: string;
-    readonly wanted?: Wanted;
+    readonly wanted?: ExpectedRun;
   },
 ): void {
   if (objectNamed(cluster, 'Snapshot', name) !== undefined) return;

@@ -1,9 +1,9 @@
 import { nameHash } from './fnv.ts';
-import { NAMESPACE, type Recipe, timeText } from './objects.ts';
-import { type Authors, type Scene, targetsOf, usableRecipe } from './scene.ts';
+import { NAMESPACE, type PolicySettings, timeText } from './objects.ts';
+import { type ClusterSettings, type ScheduleState, targetsOf, usablePolicy } from './scene.ts';
 
 /** One Snapshot that a slot should create. */
-export interface Wanted {
+export interface ExpectedRun {
   readonly name: string;
   readonly policy: string;
   readonly claim: string | undefined;
@@ -11,7 +11,7 @@ export interface Wanted {
 }
 
 export interface Plan {
-  readonly runs: readonly Wanted[];
+  readonly runs: readonly ExpectedRun[];
   /** Targets that are unusable now. The slot stays due for them. */
   readonly blocked: readonly string[];
 }
@@ -33,18 +33,21 @@ function nameOf(base: string, claim: string | undefined, repository: string | un
   return parts.join('-');
 }
 
-function claimsOf({ source }: Recipe, { claims }: Authors): readonly (string | undefined)[] {
+function claimsOf({ source }: PolicySettings, { claims }: ClusterSettings): readonly (string | undefined)[] {
   if ('claim' in source) return [undefined];
   return [...claims].flatMap(([name, disk]) => (disk === source.disk ? [name] : [])).sort();
 }
 
 /** The Snapshots that a slot should create. */
-export function planOf({ timetable, authors }: Pick<Scene, 'timetable' | 'authors'>, slot: number): Plan {
+export function planOf(
+  { timetable, authors }: Pick<ScheduleState, 'timetable' | 'authors'>,
+  slot: number,
+): Plan {
   const stamp = timeText(slot).replace(/\D/g, '');
-  const runs: Wanted[] = [];
+  const runs: ExpectedRun[] = [];
   const blocked: string[] = [];
   for (const policy of targetsOf(timetable, authors)) {
-    const recipe = usableRecipe(policy, authors);
+    const recipe = usablePolicy(policy, authors);
     if (recipe === undefined) blocked.push(policy);
     if (recipe === undefined || recipe.suspend) continue;
     const owner = 'policy' in timetable.aim ? timetable.name : `${timetable.name}-${policy}`;

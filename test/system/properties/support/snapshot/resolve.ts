@@ -1,7 +1,7 @@
 import { member, secondsOf } from '#test/system/properties/support/expected.ts';
-import type { Timetable } from './objects.ts';
+import type { ScheduleSettings } from './objects.ts';
 import type { When } from './owing.ts';
-import { type Authors, type Scene, targetsOf, usableRecipe } from './scene.ts';
+import { type ClusterSettings, type ScheduleState, targetsOf, usablePolicy } from './scene.ts';
 
 const SECONDS: Readonly<Record<string, number>> = {
   '0': 0,
@@ -22,12 +22,12 @@ interface Inherited {
 }
 
 /** Undefined if a policy or repository is missing. */
-function inherited(timetable: Timetable, authors: Authors): Inherited | undefined {
+function inherited(timetable: ScheduleSettings, authors: ClusterSettings): Inherited | undefined {
   if (authors.unread === 'SnapshotPolicy') return undefined;
   const zones = new Set<string>();
   const windows = new Set<number | undefined>();
   for (const target of targetsOf(timetable, authors)) {
-    const recipe = usableRecipe(target, authors);
+    const recipe = usablePolicy(target, authors);
     if (recipe === undefined) return undefined;
     // A directly referenced policy still provides its zone while it is suspended.
     if (recipe.suspend && !('policy' in timetable.aim)) continue;
@@ -50,13 +50,13 @@ interface Pinned {
   readonly jitter: unknown;
 }
 
-function pinnedOf({ schedule }: Scene): Pinned {
+function pinnedOf({ schedule }: ScheduleState): Pinned {
   const pin = member(schedule.status, 'nextSchedule');
   return { cron: member(pin, 'cron'), zone: member(pin, 'timezone'), jitter: member(pin, 'jitter') };
 }
 
 /** The effective time zone and jitter. Inherited values that cannot be looked up keep their recorded value. */
-export function whenOf(scene: Scene): When {
+export function whenOf(scene: ScheduleState): When {
   const { timetable, authors, uid } = scene;
   const found = inherited(timetable, authors);
   const { zone, jitter } = pinnedOf(scene);
@@ -72,7 +72,7 @@ export function whenOf(scene: Scene): When {
 }
 
 /** Whether the pin was computed from outdated settings. */
-export function isStale(scene: Scene, when: When): boolean {
+export function isStale(scene: ScheduleState, when: When): boolean {
   const { cron, zone, jitter } = pinnedOf(scene);
   if (cron !== undefined && cron !== when.expression) return true;
   if (zone !== undefined && zone !== when.zone) return true;

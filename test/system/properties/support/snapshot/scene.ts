@@ -3,17 +3,17 @@ import { member, secondsOf } from '#test/system/properties/support/expected.ts';
 import {
   type Defaults,
   OWNER_MARK,
-  type Recipe,
+  type PolicySettings,
   SCHEDULE_LABEL,
+  type ScheduleSettings,
   SLOT_MARK,
-  type Timetable,
 } from './objects.ts';
 
 /** The settings at one instant. The models read these, never the objects built from them. */
-export interface Authors {
+export interface ClusterSettings {
   /** By the uid of the schedule. */
-  readonly timetables: ReadonlyMap<string, Timetable>;
-  readonly recipes: ReadonlyMap<string, Recipe>;
+  readonly timetables: ReadonlyMap<string, ScheduleSettings>;
+  readonly recipes: ReadonlyMap<string, PolicySettings>;
   /** Policies under deletion. */
   readonly leaving: ReadonlySet<string>;
   readonly defaults: ReadonlyMap<string, Defaults>;
@@ -23,10 +23,10 @@ export interface Authors {
 }
 
 /** One schedule as a tick finds it. */
-export interface Scene {
+export interface ScheduleState {
   readonly uid: string;
-  readonly timetable: Timetable;
-  readonly authors: Authors;
+  readonly timetable: ScheduleSettings;
+  readonly authors: ClusterSettings;
   readonly schedule: KubeObject;
   /** Every Snapshot. */
   readonly runs: readonly KubeObject[];
@@ -66,7 +66,7 @@ export function isUnfinished(run: KubeObject): boolean {
   return ['waiting', 'running', 'odd'].includes(phaseOf(run));
 }
 
-export function isParked(run: KubeObject): boolean {
+export function isQueued(run: KubeObject): boolean {
   return phaseOf(run) === 'waiting' && JSON.stringify(run.status ?? {}).includes('"WaitingForSlot"');
 }
 
@@ -91,11 +91,11 @@ export function slotOf(run: KubeObject): number | undefined {
 }
 
 /** Both the schedule label and the owner uid must match. */
-export function isOwn(run: KubeObject, uid: string, timetable: Timetable): boolean {
+export function isOwn(run: KubeObject, uid: string, timetable: ScheduleSettings): boolean {
   return run.metadata.labels?.[SCHEDULE_LABEL] === timetable.name && ownerOf(run) === uid;
 }
 
-export function ownRuns({ runs, uid, timetable }: Scene): readonly KubeObject[] {
+export function ownRuns({ runs, uid, timetable }: ScheduleState): readonly KubeObject[] {
   return runs.filter((run) => isOwn(run, uid, timetable));
 }
 
@@ -123,12 +123,15 @@ export function recordedAt(schedule: KubeObject | undefined, field: string): num
 }
 
 /** The policies that a schedule selects, or the one that it names even if that is missing. */
-export function targetsOf({ aim }: Timetable, { recipes }: Authors): readonly string[] {
+export function targetsOf({ aim }: ScheduleSettings, { recipes }: ClusterSettings): readonly string[] {
   if ('policy' in aim) return [aim.policy];
   return [...recipes].flatMap(([name, { tier }]) => (tier === aim.tier ? [name] : [])).sort();
 }
 
 /** The policy, if it exists and is not terminating. */
-export function usableRecipe(name: string, { recipes, leaving }: Authors): Recipe | undefined {
+export function usablePolicy(
+  name: string,
+  { recipes, leaving }: ClusterSettings,
+): PolicySettings | undefined {
   return leaving.has(name) ? undefined : recipes.get(name);
 }

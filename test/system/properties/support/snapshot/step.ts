@@ -6,7 +6,6 @@ import {
   DISKS,
   POLICIES,
   REPOSITORIES,
-  someAim,
   someConcurrency,
   someCron,
   someDeadline,
@@ -14,13 +13,14 @@ import {
   someFailedLimit,
   someJitter,
   someKeep,
-  someRecipe,
+  somePolicySettings,
+  somePolicyTarget,
   someRepositories,
   someSource,
   someTier,
   someZone,
 } from './arbitraries.ts';
-import type { Defaults, Recipe, Timetable } from './objects.ts';
+import type { Defaults, PolicySettings, ScheduleSettings } from './objects.ts';
 
 const RUN_ACTS = [
   'deleteRun',
@@ -36,11 +36,11 @@ const RUN_ACTS = [
 
 /** Another client's action on the cluster. Numbers select an object, modulo the count. */
 export type Act =
-  | { readonly act: 'editSchedule'; readonly schedule: number; readonly change: Partial<Timetable> }
+  | { readonly act: 'editSchedule'; readonly schedule: number; readonly change: Partial<ScheduleSettings> }
   | { readonly act: 'recreateSchedule'; readonly schedule: number }
-  | { readonly act: 'editPolicy'; readonly policy: string; readonly change: Partial<Recipe> }
+  | { readonly act: 'editPolicy'; readonly policy: string; readonly change: Partial<PolicySettings> }
   | { readonly act: 'dropPolicy'; readonly policy: string; readonly held: boolean }
-  | { readonly act: 'addPolicy'; readonly policy: string; readonly recipe: Recipe }
+  | { readonly act: 'addPolicy'; readonly policy: string; readonly recipe: PolicySettings }
   | { readonly act: 'setRepository'; readonly repository: string; readonly defaults: Defaults }
   | { readonly act: 'dropRepository'; readonly repository: string }
   | { readonly act: 'setClaim'; readonly claim: string; readonly disk: string }
@@ -94,7 +94,7 @@ const someAdvance = fc.oneof(
   { weight: 1, arbitrary: fc.integer({ min: -5000, max: -300 }) },
 );
 
-const someChange: fc.Arbitrary<Partial<Timetable>> = fc.oneof(
+const someChange: fc.Arbitrary<Partial<ScheduleSettings>> = fc.oneof(
   fc.record({ suspend: fc.boolean() }),
   fc.record({ suspend: fc.constant(false) }),
   fc.record({ cron: someCron }),
@@ -103,10 +103,10 @@ const someChange: fc.Arbitrary<Partial<Timetable>> = fc.oneof(
   fc.record({ deadline: someDeadline }),
   fc.record({ concurrency: someConcurrency }),
   fc.record({ failedLimit: someFailedLimit }),
-  fc.record({ aim: someAim }),
+  fc.record({ aim: somePolicyTarget }),
 );
 
-const someRecipeChange: fc.Arbitrary<Partial<Recipe>> = fc.oneof(
+const someRecipeChange: fc.Arbitrary<Partial<PolicySettings>> = fc.oneof(
   fc.record({ tier: someTier }),
   fc.record({ suspend: fc.boolean() }),
   fc.record({ repositories: someRepositories }),
@@ -142,7 +142,11 @@ const someAct: fc.Arbitrary<Act> = fc.oneof(
   },
   {
     weight: 3,
-    arbitrary: fc.record({ act: fc.constant('addPolicy'), policy: somePolicy, recipe: someRecipe } as const),
+    arbitrary: fc.record({
+      act: fc.constant('addPolicy'),
+      policy: somePolicy,
+      recipe: somePolicySettings,
+    } as const),
   },
   {
     weight: 3,

@@ -57,7 +57,7 @@ function outcomeOf(ends: readonly End[], owed: boolean): End {
   return ends.includes('ok') ? 'ok' : 'none';
 }
 
-export interface Judged extends Score {
+export interface SlotResults extends Score {
   readonly counted: readonly number[];
   readonly newest: number;
 }
@@ -82,7 +82,11 @@ function countable(slots: readonly Outcome[]): readonly number[] {
  * Counts the failed slots after the newest success, in order and up to the first open slot. Counted slots are
  * never reconsidered. `owed` is the slot whose runs are not all created yet.
  */
-export function judge(tally: Tally, runs: readonly KubeObject[], owed: number | undefined): Judged {
+export function countResults(
+  tally: Tally,
+  runs: readonly KubeObject[],
+  owed: number | undefined,
+): SlotResults {
   const slots = [...endsBySlot(tally, runs)]
     .map(([slot, ends]): Outcome => ({ slot, outcome: outcomeOf(ends, slot === owed) }))
     .filter(({ slot }) => slot > tally.newest)
@@ -100,7 +104,7 @@ export function judge(tally: Tally, runs: readonly KubeObject[], owed: number | 
 }
 
 /** Stores the result once a status has recorded it. */
-export function settle(tally: Tally, { success, counted, newest }: Judged): void {
+export function recordResults(tally: Tally, { success, counted, newest }: SlotResults): void {
   tally.success = success;
   tally.counted = counted;
   tally.newest = newest;

@@ -1,9 +1,18 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { member } from '#test/system/properties/support/expected.ts';
-import { demand } from '#test/system/properties/support/ledger.ts';
+import { assertInvariant } from '#test/system/properties/support/ledger.ts';
 import { GROUP } from './objects.ts';
 import { sceneOf, snapshotsIn, type TickRecord } from './record.ts';
-import { endOf, isOwn, isTerminating, ownerOf, phaseOf, policyOf, type Scene, slotOf } from './scene.ts';
+import {
+  endOf,
+  isOwn,
+  isTerminating,
+  ownerOf,
+  phaseOf,
+  policyOf,
+  type ScheduleState,
+  slotOf,
+} from './scene.ts';
 
 function nameOf({ metadata }: KubeObject): string {
   return metadata.name;
@@ -16,7 +25,10 @@ function newestFirst(a: KubeObject, b: KubeObject): number {
 }
 
 /** A schedule's failed runs that stored no data, newest first. */
-export function failedRuns({ uid, timetable }: Scene, runs: readonly KubeObject[]): readonly KubeObject[] {
+export function failedRuns(
+  { uid, timetable }: ScheduleState,
+  runs: readonly KubeObject[],
+): readonly KubeObject[] {
   return runs
     .filter(
       (run) =>
@@ -64,17 +76,23 @@ function checkHistory(record: TickRecord, live: KubeObject): void {
   const name = nameOf(live);
   const scene = sceneOf(record, ownerOf(live) ?? '');
   if (scene === undefined) throw new Error(`${name} of no schedule was taken for history`);
-  demand(isOwn(live, scene.uid, scene.timetable), `${name} of somebody else was taken for history`);
-  demand(phaseOf(live) === 'failed', `${name} was taken for history at phase ${phaseOf(live)}`);
-  demand(member(live.status, 'snapshot') === undefined, `${name} has a snapshot and was taken for history`);
+  assertInvariant(isOwn(live, scene.uid, scene.timetable), `${name} of somebody else was taken for history`);
+  assertInvariant(phaseOf(live) === 'failed', `${name} was taken for history at phase ${phaseOf(live)}`);
+  assertInvariant(
+    member(live.status, 'snapshot') === undefined,
+    `${name} has a snapshot and was taken for history`,
+  );
   const kept = failedRuns(scene, scene.runs).slice(0, scene.timetable.failedLimit ?? 10);
-  demand(!kept.map(nameOf).includes(name), `${name} is within the history and was deleted`);
+  assertInvariant(!kept.map(nameOf).includes(name), `${name} is within the history and was deleted`);
 }
 
 function checkRetention(record: TickRecord, live: KubeObject): void {
   const name = nameOf(live);
-  demand(isCandidate(live), `${name} is nothing for a retention and was deleted`);
-  demand(outdated(record).map(nameOf).includes(name), `${name} is within the retention and was deleted`);
+  assertInvariant(isCandidate(live), `${name} is nothing for a retention and was deleted`);
+  assertInvariant(
+    outdated(record).map(nameOf).includes(name),
+    `${name} is within the retention and was deleted`,
+  );
 }
 
 /** Checks that only a history limit or retention deletes a finished run, and annotates the reason first. */

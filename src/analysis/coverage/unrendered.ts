@@ -1,0 +1,156 @@
+import { CLAIM, keyIn } from '#core/kind/backup-rules.ts';
+import { type JsonLeaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
+import { keyId, keyText } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+
+/** A chart or other input that was not rendered, with what its values reveal about storage and backups. */
+export interface UnrenderedInput {
+  readonly input: UnresolvedInput;
+  /** The display name. */
+  readonly name: string;
+  /** Undefined if it can deploy to any namespace. */
+  readonly namespace: string | undefined;
+  /** The namespace of its objects that do not set one. */
+  readonly destination: string | undefined;
+  /** The input can create other objects, as a HelmRelease or Kustomization does. */
+  readonly deploys: boolean;
+  readonly claims: readonly ObjectKey[];
+  /** The paths of the values that request storage. */
+  readonly storage: readonly string[];
+  /**
+   * The scope of the backup that the input seems to define. `dump` is a CronJob, which rarely backs up a plain
+   * claim.
+   */
+  readonly backups: 'dump' | 'namespace' | 'cluster' | undefined;
+  readonly mentions: (name: string) => boolean;
+  /** The names of its release and chart. Undefined if it is not a chart, and so can contain anything. */
+  readonly chartNames: readonly string[] | undefined;
+  /** The names that its values give to objects. */
+  readonly objectNames: readonly string[];
+}
+
+const DELIVERY_GROUP = /fluxcd|^argoproj\.io$|^helm\.cattle\.io$/;
+const SINGLE_OBJECT = ['unsupported-kind', 'unset-variable', 'unknown-variable'];
+const REMOTE = ['other-repository', 'remote-base'];
+const STORAGE = /(?:persist|storage|volumeClaim|pvc).*\.(?:size|storage)$|persistence\.enabled$/i;
+const BACKUP_KIND = /\bkind: *["']?(?:SnapshotSchedule|ReplicationSource|ScheduledBackup|RecurringJob)\b/;
+const BACKUP_WORD = /backup|snapshot|volsync|kopiur|k8up|velero|longhorn|recurringJob|\btrigger\b/i;
+const CLUSTER_WIDE = /velero|longhorn|recurringJob/i;
+const BACKUP_APP = /backup|volsync|kopiur|k8up|velero|longhorn/i;
+const CHART_NAME = /(?:^|\.)(?:chart|releaseName|(?:full)?nameOverride)$/;
+const OBJECT_NAME = /\.(?:metadata\.name|persistence\.(?:claimName|name)|forceRename)$/;
+
+function textsAt(leaves: readonly JsonLeaf[], pattern: RegExp): readonly string[] {
+  return leaves.flatMap(({ label, value }) =>
+    typeof value === 'string' && pattern.test(label) ? value : [],
+  );
+}
+
+function chartNamesOf(
+  { object, reason, message }: UnresolvedInput,
+  leaves: readonly JsonLeaf[],
+): UnrenderedInput['chartNames'] {
+  if (reason !== 'remote-chart' && object?.kind !== 'HelmRelease') return undefined;
+  const chart = /\bchart \S+\/([\w.-]+)/.exec(message)?.[1];
+  return [object?.name, chart, ...textsAt(leaves, CHART_NAME)].flatMap((name) => name || []);
+}
+
+function storagePaths(leaves: readonly JsonLeaf[]): readonly string[] {
+  const parentOf = (label: string): string => label.slice(0, label.lastIndexOf('.') + 1);
+  const unused = leaves
+    .filter(({ label, value }) => (value ? /\.existingClaim$/ : /\.enabled$/).test(label))
+    .map(({ label }) => parentOf(label));
+  const paths = leaves
+    .filter(
+      ({ label, value }) => value && STORAGE.test(label) && !unused.some((one) => label.startsWith(one)),
+    )
+    .map(({ label }) =>
+      label.replace(/^.*?\bvalues(?:Inline|Object)?\.|(?:\.spec)?(?:\.resources\.requests)?\.\w+$/g, ''),
+    );
+  return [...new Set(paths)];
+}
+
+function backupScope(
+  { object, reason }: UnresolvedInput,
+  leaves: readonly JsonLeaf[],
+): UnrenderedInput['backups'] {
+  // The contents of another repository are unknown, so guess from its name and URL.
+  const address = [object?.name, ...textsAt(leaves, /\.(?:path|url|repoURL)$/)].join(' ');
+  if (reason === 'other-repository' && BACKUP_APP.test(address))
+    return CLUSTER_WIDE.test(address) ? 'cluster' : 'namespace';
+  const texts = leaves.flatMap(({ label, value }) => {
+    const kind = BACKUP_KIND.exec(label.endsWith('kind') ? `kind: ${value}` : String(value));
+    if (kind) return kind[0];
+    const text = `${object?.kind} ${object?.name} ${label}`;
+    return (looksLikeCron(value) || /\.(?:schedule|cron)$/.test(label)) && BACKUP_WORD.test(text) ? text : [];
+  });
+  if (texts.length === 0) return undefined;
+  if (texts.every((text) => /cronjob/i.test(text))) return 'dump';
+  return texts.some((text) => CLUSTER_WIDE.test(text)) ? 'cluster' : 'namespace';
+}
+
+export function inspectUnrendered(input: UnresolvedInput): UnrenderedInput {
+  const { object, reason, file, content } = input;
+  const leaves = leavesOf(content);
+  const setting = (label: string): string | undefined =>
+    leaves.find((leaf) => leaf.label === label && leaf.value)?.value?.toString();
+  const deploys =
+    object === undefined || DELIVERY_GROUP.test(object.group) || !SINGLE_OBJECT.includes(reason);
+  const isLocal = !deploys || object?.kind === 'HelmRelease';
+  const namespace = setting('spec.targetNamespace') ?? (isLocal ? object?.namespace || 'default' : undefined);
+  const release = setting('spec.releaseName') ?? object?.name ?? file;
+  const mounted = leaves
+    .filter(({ label, value }) => label.endsWith('.existingClaim') && typeof value === 'string')
+    .map(({ value }) => String(value).replace(/\{\{ *\.Release\.Name *\}\}/, release))
+    .filter((name) => /^[a-z\d][a-z\d.-]*$/.test(name));
+  return {
+    input,
+    name: object === undefined ? file : keyText(object),
+    namespace,
+    destination: namespace ?? setting('spec.destination.namespace'),
+    deploys,
+    claims: namespace === undefined ? [] : mounted.map((name) => keyIn(CLAIM, namespace, name)),
+    storage: deploys ? storagePaths(leaves) : [],
+    backups: reason === 'unset-variable' ? undefined : backupScope(input, leaves),
+    mentions: (name) => `-${name}-`.includes(`-${release}-`) || mounted.includes(name),
+    chartNames: chartNamesOf(input, leaves),
+    objectNames: textsAt(leaves, OBJECT_NAME),
+  };
+}
+
+export function canDeployToNamespace({ namespace }: UnrenderedInput, key: ObjectKey): boolean {
+  return namespace === undefined || namespace === key.namespace;
+}
+
+/** Whether there is evidence that the input creates the object, such as a word that their names share. */
+export function evidentlyCreates(hidden: UnrenderedInput, key: ObjectKey): boolean {
+  if (hidden.input.id === keyId(key)) return true;
+  if (!hidden.deploys || !canDeployToNamespace(hidden, key)) return false;
+  if (hidden.objectNames.includes(key.name)) return true;
+  if (key.kind !== CLAIM.kind) return sharesWord(hidden, key);
+  const isMounted = hidden.claims.some(({ name }) => name === key.name);
+  return !isMounted && hidden.storage.length > 0 && sharesWord(hidden, key);
+}
+
+function sharesWord({ chartNames, input }: UnrenderedInput, { name }: ObjectKey): boolean {
+  const words = name.split('-');
+  return (chartNames ?? [input.object?.name ?? '']).some((one) =>
+    one.split('-').some((word) => words.includes(word)),
+  );
+}
+
+export function mayCreate(hidden: UnrenderedInput, key: ObjectKey): boolean {
+  if (evidentlyCreates(hidden, key)) return true;
+  if (!hidden.deploys || !canDeployToNamespace(hidden, key) || hidden.input.reason === 'missing-path')
+    return false;
+  const isClaim = key.kind === CLAIM.kind;
+  // A name that ends in a number may be a replica's claim, created by an operator that the chart installs.
+  if (isClaim && /-\d+$/.test(key.name)) return true;
+  if (hidden.chartNames === undefined)
+    // Most remote manifests install CRDs or operators.
+    return (
+      !REMOTE.includes(hidden.input.reason) || hidden.destination === key.namespace || sharesWord(hidden, key)
+    );
+  // The defaults of a chart can request storage, unless its values supply the claims.
+  return isClaim && hidden.claims.length === 0 && sharesWord(hidden, key);
+}

@@ -1,0 +1,153 @@
+import type { ScheduleChanges } from '#core/change/change-set.ts';
+import type { Driver, OrderPlan } from '#core/kind/driver.ts';
+import type { Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import type { Observed } from '#core/model/observed.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import type { ConcurrencyPool, RunEnd } from '#core/run/lifecycle.ts';
+import type { PartPlay } from '#core/run/pod-simulator.ts';
+import type { ExtendedDays } from '#core/slot/extended-days.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { Zone } from '#core/time/zone.ts';
+import type { RunChange, SimulatedCluster } from './cluster.ts';
+import type { Durations, RunDuration } from './duration.ts';
+import type { OrderSummary } from './orders/order-recorder.ts';
+import type { PodResultRules } from './orders/pod-results.ts';
+import type { SlotRecorder } from './slot-recorder.ts';
+import type { QueuedRuns } from './tally.ts';
+import type { WakeQueue } from './wake-queue.ts';
+
+export interface SimulationInput {
+  readonly observed: Observed;
+  readonly kinds: readonly ScheduleKind[];
+  readonly settings: Settings;
+  readonly extend?: ExtendedDays;
+  /** The simulation covers [from, until). */
+  readonly from: Instant;
+  readonly until: Instant;
+  /** The second of the minute at which ticks start. */
+  readonly tickOffsetSeconds: number;
+  readonly durations: Durations;
+  /** The outcome of every run. */
+  readonly end: RunEnd;
+  /** Managed Jobs, both standalone and created by schedules. */
+  readonly played?: SimulatedOrders;
+  /** Starts every run at once, regardless of concurrency limits. */
+  readonly ignoresPools?: true;
+}
+
+export interface SimulatedSchedule {
+  /** The changes planned in the first tick. */
+  readonly changes: ScheduleChanges;
+  readonly recorder: SlotRecorder;
+  readonly schedule: Schedule | undefined;
+  readonly duration: RunDuration | undefined;
+  /** By the pool's `keyId`. */
+  readonly queued: Map<string, QueuedRuns>;
+  zone: Zone | undefined;
+}
+
+export interface ScheduledRunEnd {
+  /** `typeId` of the run. */
+  readonly type: string;
+  readonly id: string;
+  readonly uid: string | undefined;
+  readonly at: Instant;
+  readonly line: SimulatedSchedule | undefined;
+}
+
+export interface RunLaunch {
+  readonly kind: ScheduleKind;
+  readonly run: KubeObject;
+  readonly line: SimulatedSchedule | undefined;
+  readonly seconds: number;
+}
+
+/** The runs that occupy a pool or wait for it. Entries stay until they are found to be finished or deleted. */
+export interface PoolState {
+  readonly pool: ConcurrencyPool;
+  active: readonly RunLaunch[];
+  readonly queued: (RunLaunch & { readonly since: Instant })[];
+}
+
+export interface SimState {
+  readonly input: SimulationInput;
+  readonly cluster: SimulatedCluster;
+  readonly agenda: WakeQueue;
+  readonly schedules: ReadonlyMap<string, SimulatedSchedule>;
+  /** Schedule ids by run key. */
+  readonly watchers: Map<string, Set<string>>;
+  /** Schedules with a waiting slot, by run type. Any run of that type can affect them. */
+  readonly waiting: Map<string, Set<string>>;
+  /** Keyed by the first tick that sees them. */
+  readonly endings: Map<Instant, ScheduledRunEnd[]>;
+  /** By the pool's `keyId`. */
+  readonly pools: Map<string, PoolState>;
+  /** The first tick at or after an instant. */
+  readonly tickAt: (at: Instant) => Instant;
+  readonly orders: OrderSimulator | undefined;
+}
+
+export function watchKey(type: string, key: string): string {
+  return `${type} ${key}`;
+}
+
+export function addToSetMap<K>(sets: Map<K, Set<string>>, key: K, id: string): void {
+  const ids = sets.get(key);
+  if (ids === undefined) sets.set(key, new Set([id]));
+  else ids.add(id);
+}
+
+/** Schedules an evaluation of every schedule that watches these runs. */
+export function wakeWatchers(
+  { watchers, waiting, agenda }: Pick<SimState, 'watchers' | 'waiting' | 'agenda'>,
+  changes: readonly RunChange[],
+  tick: Instant,
+): void {
+  for (const { type, keys } of changes) {
+    const concerned = keys.flatMap((key) => [...(watchers.get(watchKey(type, key)) ?? [])]);
+    for (const id of [...concerned, ...(waiting.get(type) ?? [])]) agenda.wake(id, tick);
+  }
+}
+
+export function scheduleRunEnd(
+  { endings, tickAt }: Pick<SimState, 'endings' | 'tickAt'>,
+  ending: ScheduledRunEnd,
+): void {
+  const tick = tickAt(ending.at);
+  const known = endings.get(tick);
+  if (known === undefined) endings.set(tick, [ending]);
+  else known.push(ending);
+}
+
+export interface OrderToSimulate {
+  readonly type: ResourceType;
+  readonly object: KubeObject;
+  /** Set if the order is already finished. */
+  readonly over?: OrderPlan;
+}
+
+/** Orders whose pods are simulated. */
+export interface SimulatedOrders {
+  readonly driver: Driver;
+  readonly play: PartPlay;
+  /** The orders that exist at the start. */
+  readonly orders: readonly OrderToSimulate[];
+  readonly parts: readonly KubeObject[];
+  readonly ends: PodResultRules;
+}
+
+/** The simulation of managed Jobs and their pods. */
+export interface OrderSimulator {
+  /** Whether the run is a simulated order, which ends with its pods. */
+  readonly simulates: (run: KubeObject) => boolean;
+  /** Adds an initial or newly created order. A new order is first seen by the next tick. */
+  readonly add: (order: OrderToSimulate, line: SimulatedSchedule | undefined, at: Instant) => void;
+  /** Schedules an evaluation of a changed order. */
+  readonly wake: (id: string, tick: Instant) => void;
+  /** Finishes the pods that end by this tick. Call it before `decide`. */
+  readonly finishPods: (tick: Instant) => void;
+  /** Reconciles the orders that are due in this tick, and returns whether there were any. */
+  readonly decide: (tick: Instant) => boolean;
+  readonly close: (until: Instant) => readonly OrderSummary[];
+}

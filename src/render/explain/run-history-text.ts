@@ -1,0 +1,107 @@
+import type { Explanation, LastRun, ManualRun, RunSummary } from '#analysis/explain/explanation.ts';
+import { listed, plural } from '#core/text/plural.ts';
+import { distanceText, spanText } from '#core/text/span-text.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { Fact } from '#render/plan/verdict-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { momentText } from '#render/text/moment-text.ts';
+
+const MAX_MANUAL_RUNS = 5;
+
+/** Uses the phase name of the run's own API. */
+export function runPhaseText({ phase, phaseText, terminating }: RunSummary): string {
+  return `${phaseText === '' ? phase : escapeText(phaseText)}${terminating ? ', being deleted' : ''}`;
+}
+
+/** With `--now` in the past, a run's slot can be in the future and after its end time. */
+function takenText({ slot, finishedAt }: LastRun, now: Instant): string {
+  if (finishedAt !== undefined) {
+    const taken = finishedAt - slot;
+    return `ended ${spanText(taken)} ${taken < 0 ? 'before' : 'after'} its slot`;
+  }
+  if (slot === now) return 'its slot is now';
+  return `its slot ${slot > now ? 'is' : 'was'} ${distanceText(slot - now)}`;
+}
+
+function lastRunText(run: LastRun, { now, timing }: Explanation): string {
+  const slot = momentText(run.slot, timing.zone);
+  return `${escapeText(run.name)}, ${runPhaseText(run)}, slot ${slot}, ${takenText(run, now)}`;
+}
+
+function manualRunText({ finishedAt, madeAt, ...run }: ManualRun, { now, timing }: Explanation): string {
+  const what = `${escapeText(run.name)}, ${runPhaseText(run)}`;
+  if (madeAt === undefined) return what;
+  const taken = finishedAt === undefined ? undefined : finishedAt - madeAt;
+  const end =
+    taken === undefined || taken < 0 ? distanceText(madeAt - now) : `ended ${spanText(taken)} later`;
+  return `${what}, created ${momentText(madeAt, timing.zone)}, ${end}`;
+}
+
+function manualFacts(explanation: Explanation): readonly Fact[] {
+  const { byHand } = explanation;
+  const older = byHand.length - MAX_MANUAL_RUNS;
+  return [
+    ...byHand.slice(0, MAX_MANUAL_RUNS).map((run, index) => ({
+      label: index === 0 ? 'manual' : '',
+      text: manualRunText(run, explanation),
+    })),
+    ...(older > 0 ? [{ label: '', text: `and ${plural(older, 'older one')}` }] : []),
+  ];
+}
+
+function lastRunFact(explanation: Explanation): Fact {
+  const { lastRun, byHand } = explanation;
+  const none = byHand.length === 0 ? 'none found' : 'no scheduled run found';
+  return { label: 'last run', text: lastRun === undefined ? none : lastRunText(lastRun, explanation) };
+}
+
+function unfinishedFacts({ active, byHand }: Explanation): readonly Fact[] {
+  if (active.length === 0) return [];
+  const made = new Set(byHand.map(({ name }) => name));
+  const names = active.map((name) => `${escapeText(name)}${made.has(name) ? ' (manual)' : ''}`);
+  return [{ label: 'unfinished', text: listed(names) }];
+}
+
+function anchorFact({ at, from }: Explanation['anchor'], { timing }: Explanation): Fact {
+  const moment = momentText(at, timing.zone);
+  switch (from) {
+    case 'status':
+      return { label: 'anchor', text: `${moment}, the last recorded slot` };
+    case 'creation':
+      return { label: 'anchor', text: `${moment}, the creation time; no slot is recorded yet` };
+    case 'assumed':
+      return { label: 'anchor', text: `${moment}, assumed because the creation time is unknown` };
+    case 'pin':
+      return { label: 'pinned', text: `${moment}, the next slot to run` };
+    case 'now':
+      return { label: 'pinned', text: 'none; the next tick records the next slot' };
+  }
+}
+
+export function runHistoryFacts(explanation: Explanation): readonly Fact[] {
+  const { anchor, proved, lastSuccess, timing, now } = explanation;
+  return [
+    anchorFact(anchor, explanation),
+    ...(proved === undefined
+      ? []
+      : [
+          {
+            label: 'unrecorded',
+            text: `${momentText(proved, timing.zone)}, its run exists but is not recorded in the status`,
+          },
+        ]),
+    lastRunFact(explanation),
+    ...manualFacts(explanation),
+    {
+      label: 'last success',
+      text:
+        lastSuccess === undefined
+          ? 'none is known'
+          : `${momentText(lastSuccess, timing.zone)}, ${distanceText(lastSuccess - now)}`,
+    },
+    ...(explanation.failures === undefined || explanation.failures === 0
+      ? []
+      : [{ label: 'failures', text: `${plural(explanation.failures, 'slot')} in a row` }]),
+    ...unfinishedFacts(explanation),
+  ];
+}

@@ -1,0 +1,97 @@
+import type { SlotBand, SlotCount, SlotMark, TimelineMark } from '#analysis/timeline/marks.ts';
+import type { SlotCode } from '#analysis/timeline/slots.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
+import { listed, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { clockText, momentText } from '#render/text/moment-text.ts';
+import { suspendedSlotsText } from './row-text.ts';
+import { mostImportantStyle, SLOT_STYLES, type SlotStyle, slotStyleOf } from './slot-styles.ts';
+
+export function styleOfMark(piece: TimelineMark): SlotStyle {
+  switch (piece.shape) {
+    case 'mark':
+      return slotStyleOf(piece.code, piece.phase);
+    case 'band':
+      return mostImportantStyle(piece.counts.map(({ code, phase }) => slotStyleOf(code, phase)));
+    case 'rest':
+      return slotStyleOf(piece.code);
+  }
+}
+
+export function usedSlotStyles({ rows }: Timeline): readonly SlotStyle[] {
+  const used = new Set(rows.flatMap(({ days }) => days.flat()).map((piece) => styleOfMark(piece).id));
+  return SLOT_STYLES.filter(({ id }) => used.has(id));
+}
+
+/** The legend entry for bars, if there are any. */
+export function barLegendText({ rows }: Timeline): string | undefined {
+  const isThere = rows.some(({ days }) => days.flat().some(({ shape }) => shape === 'band'));
+  return isThere ? 'a bar with a number: that many slots' : undefined;
+}
+
+function runsText({ code, runs = [], phase }: SlotMark): readonly string[] {
+  if (runs.length === 0) return [];
+  const names = listed(runs.map(escapeText));
+  const word = runs.length === 1 ? 'run' : 'runs';
+  if (code === 'ran' && phase !== undefined) return [`${word} ${names} (${phase})`];
+  if (code === 'held') return [`by ${names}`];
+  return [code === 'fired' ? `it would start ${word} ${names}` : `${word} ${names}`];
+}
+
+function pauseDetail(codes: readonly { readonly code: SlotCode }[], row: TimelineRow): readonly string[] {
+  return codes.some(({ code }) => code === 'suspended') ? [suspendedSlotsText(row)].filter(Boolean) : [];
+}
+
+function markDetail(mark: SlotMark, row: TimelineRow): readonly string[] {
+  const { slot, until, by, base, note, told } = mark;
+  const { zone } = row;
+  return [
+    ...pauseDetail([mark], row),
+    ...(until === undefined
+      ? []
+      : [`some time up to ${momentText(until, zone)}, determined once the object has a uid`]),
+    ...runsText(mark),
+    ...(by === undefined ? [] : [`by ${momentText(by, zone)}`]),
+    ...(base === undefined ? [] : [`base ${clockText(base, zone)} and ${spanText(slot - base)} of jitter`]),
+    ...(told === undefined ? [] : [escapeText(`${told.reason}: ${told.note}`)]),
+    ...(note === undefined ? [] : [escapeText(note)]),
+  ];
+}
+
+function countText({ code, phase, count }: SlotCount): string {
+  return `${count} ${slotStyleOf(code, phase).label}`;
+}
+
+function bandDetail({ count, step, counts, provisional }: SlotBand, row: TimelineRow): readonly string[] {
+  const every = step === undefined ? '' : `, every ${spanText(step)}`;
+  return [
+    `${plural(count, 'slot')}${every}`,
+    ...(counts.length > 1 ? [counts.map(countText).join(', ')] : []),
+    ...pauseDetail(counts, row),
+    ...(provisional ? ['determined once the object has a uid'] : []),
+  ];
+}
+
+/** Returns escaped details other than the time and outcome. */
+export function markDetailText(piece: TimelineMark, row: TimelineRow): string {
+  switch (piece.shape) {
+    case 'mark':
+      return markDetail(piece, row).join('; ');
+    case 'band':
+      return bandDetail(piece, row).join('; ');
+    case 'rest':
+      return '';
+  }
+}
+
+export function slotCountOfMark(piece: TimelineMark): number {
+  switch (piece.shape) {
+    case 'mark':
+      return 1;
+    case 'band':
+      return piece.count;
+    case 'rest':
+      return 0;
+  }
+}

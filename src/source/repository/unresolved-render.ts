@@ -1,0 +1,77 @@
+import { PLACEHOLDER_PREFIX, type UnresolvedReason } from '#core/model/unresolved.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { Json, JsonObject } from '#core/object/object.ts';
+import { parseEmbeddedYaml } from '#source/comparable.ts';
+import { type Checkout, filesBelow } from './checkout.ts';
+import { fingerprints } from './documents.ts';
+import type { Unresolvable } from './errors.ts';
+import { mapAt } from './fields.ts';
+import { idOf, type RenderedObject, type Scope } from './rendered-object.ts';
+
+const GITOPS_OBJECT = /^kind: Application(?:Set)?$|^apiVersion: kustomize\.toolkit\.fluxcd\.io\//m;
+
+/** A chart, build or object that could not be rendered or evaluated. */
+export interface UnresolvedRender {
+  /** The objects that it would have rendered have this ID in their `lineage`. */
+  readonly id: string;
+  readonly reason: UnresolvedReason;
+  readonly message: string;
+  readonly content: Json;
+  readonly owner: RenderedObject | undefined;
+  readonly file?: string | undefined;
+  readonly line?: number | undefined;
+  /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
+  readonly hidesGitOpsObjects?: boolean;
+}
+
+/** Describes a failed rendering together with all its inputs, so that a diff can detect changes to them. */
+export function describeFailedRender(
+  { reason, message }: Unresolvable,
+  owner: RenderedObject | undefined,
+  scope: Scope,
+): UnresolvedRender {
+  const { checkout, workspace, inputs, deployed } = scope;
+  const files = new Set([
+    ...inputs,
+    ...[...deployed]
+      .flatMap((directory) => filesBelow(checkout, directory))
+      .filter((file) => !checkout.isLink(file)),
+  ]);
+  const content: JsonObject = {
+    ...mapAt(parseEmbeddedYaml(scope.content)),
+    ...fingerprints(files, checkout, workspace),
+  };
+  // Helm may fail because a value is a placeholder for an unknown variable.
+  const isUncertain =
+    message.startsWith('helm failed') && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
+  const hidesGitOpsObjects =
+    reason !== 'build-failed' && [...inputs].some((file) => GITOPS_OBJECT.test(checkout.text(file)));
+  return {
+    id: idOf(owner),
+    reason: isUncertain ? 'unknown-variable' : reason,
+    message,
+    content,
+    owner,
+    hidesGitOpsObjects,
+  };
+}
+
+/** Adds the `substituteFrom` ConfigMaps to an unresolved Flux build, so that a diff detects their changes. */
+export function withSubstitutionConfigMaps(
+  item: UnresolvedRender,
+  checkout: Checkout,
+  configMaps: (name: string) => readonly RenderedObject[],
+): UnresolvedRender {
+  const { owner, content } = item;
+  if (!isObject(content) || (owner !== undefined && !/^(?:Kustomization|ResourceSet)$/.test(owner.key.kind)))
+    return item;
+  const files = Object.keys(content).filter(checkout.has);
+  const texts = [JSON.stringify(owner?.value ?? null), ...files.map(checkout.text)];
+  const names = new Set(
+    texts.filter((text) => text.includes('substituteFrom')).flatMap((text) => text.match(/[\w.-]+/g) ?? []),
+  );
+  const variables = [...names]
+    .flatMap(configMaps)
+    .map(({ key, value }) => [`${key.namespace}/${key.name}`, mapAt(value, 'data')]);
+  return { ...item, content: { ...content, ConfigMaps: Object.fromEntries(variables) } };
+}

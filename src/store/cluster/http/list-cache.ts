@@ -1,0 +1,32 @@
+import { type Listing, typeId } from '#core/model/observed.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+
+/** A cache of listed objects by key. Each type is indexed on its first write, because most ticks write nothing. */
+export interface ListCache {
+  readonly note: (type: ResourceType, listing: Listing) => void;
+  readonly find: (type: ResourceType, key: ObjectKey) => KubeObject | undefined;
+}
+
+export function createListCache(): ListCache {
+  const listings = new Map<string, readonly Listing[]>();
+  const indexes = new Map<string, ReadonlyMap<string, KubeObject>>();
+  function indexOf(id: string): ReadonlyMap<string, KubeObject> {
+    const known = indexes.get(id);
+    if (known !== undefined) return known;
+    const objects = (listings.get(id) ?? []).flatMap((one) => (one.state === 'read' ? one.objects : []));
+    const index = new Map(objects.map(({ object }) => [keyId(keyOf(object)), object]));
+    indexes.set(id, index);
+    return index;
+  }
+  return {
+    note: (type, listing) => {
+      const isPart = listing.state === 'read' && listing.scope !== undefined;
+      const before = isPart ? (listings.get(typeId(type)) ?? []) : [];
+      listings.set(typeId(type), [...before, listing]);
+      indexes.delete(typeId(type));
+    },
+    find: (type, key) => indexOf(typeId(type)).get(keyId(key)),
+  };
+}
