@@ -23,6 +23,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      # .ci/run installs Debian packages only as root.
+      - if: matrix.stage == 'fast'
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
       - run: .ci/run ${{ matrix.stage }}
 
   slow:
