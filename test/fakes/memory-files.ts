@@ -109,7 +109,7 @@ function listDirectory(disk: Disk, directory: string): DirectoryEntry[] {
   const prefix = directory === '/' ? 1 : directory.length + 1;
   return childrenOf(disk.live, directory).map((path) => ({
     name: path.slice(prefix),
-    folder: disk.live.get(path) === 'folder',
+    isDirectory: disk.live.get(path) === 'folder',
   }));
 }
 

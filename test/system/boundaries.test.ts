@@ -19,7 +19,7 @@ const LAYERS = {
   '#net/': 'node: hpagent http-proxy-agent socks-proxy-agent',
   '#push/': '#core/ #net/ node:',
   '#render/': '#core/ #analysis/ yaml',
-  '#store/*/': '#core/ #net/ #store/port.ts #store/in-lanes.ts node:',
+  '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node:',
   '#store/': '#core/',
   '#app/': '#core/ #analysis/ #api/ #source/ #admission/ #store/*.ts zod',
   '#schemas/': '#core/ #analysis/ zod',
