@@ -108,7 +108,7 @@ describe('diff of forecast-only kinds', () => {
   });
 });
 
-test('a Maintenance replaces the maintenance of its repository and inherits its zone', async () => {
+test("a Kopiur Maintenance object replaces its Repository's default schedule, and keeps the time zone", async () => {
   const repository = kopiur('Repository', {
     maintenance: { enabled: true },
     scheduleDefaults: { timezone: 'Asia/Tokyo' },

@@ -122,7 +122,7 @@ describe('an injected fault', () => {
     expect(arrived()).toEqual(isDone ? ['a', 'b', 'new'] : ['a', 'b']);
   });
 
-  test('delays a slow response by its pauses', async () => {
+  test('a response that is sent in five chunks 20 ms apart takes over 80 ms', async () => {
     proxy.set([always(faults.dribble(5, 20))]);
     const start = performance.now();
     await create('new');

@@ -50,7 +50,7 @@ export function outpacesSweep(entries: readonly Entry[], { maxDeletes = Infinity
   return intervals.length > maxDeletes || intervals.some((seconds) => seconds < SWEEP_SECONDS);
 }
 
-/** Whether a failed run changes the status. If so, an unread successful run may have reset the failure count. */
+/** Whether a failed run changes the status. All runs must then be read, because a later success resets the count. */
 function countsNewFailure(entry: Entry, now: Instant): boolean {
   const { schedule, decision, runs, removed } = entry;
   const others = runs.filter(({ phase }) => phase !== 'failed');

@@ -147,7 +147,7 @@ describeOnServer(
         expect(await status(expect, site, HOUR, kubeconfig, [])).toMatchObject({ health: 'failing' });
       });
 
-      test('gets the cause from explain', async ({ expect }) => {
+      test('sees the out-of-memory cause of a failed Job in explain', async ({ expect }) => {
         const { site, kubeconfig } = await outOfMemory(WORKLOADS);
         const { code, stdout, stderr } = await run(site, HOUR, kubeconfig, [
           'explain',

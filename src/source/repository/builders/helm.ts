@@ -34,7 +34,7 @@ export interface Release {
 
 export interface Reader {
   readonly checkout: Checkout;
-  /** The repository that is being read, if `checkout` is another one. */
+  /** The user's own repository. Set only if `checkout` is a different one that it refers to. */
   readonly home?: Checkout | undefined;
   readonly workspace: Workspace;
   /** Collects the files that were read. */
