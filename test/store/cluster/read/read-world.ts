@@ -11,7 +11,7 @@ import type { Tick } from '#test/system/properties/support/tick.ts';
 /** Schedules of every kind, each with many pending writes. Both fixtures use the same clock. */
 export const READ_TEST_OBJECTS: readonly KubeObject[] = [
   ...CRASH_WORLD,
-  ...(SNAPSHOT_WORLDS['a fan-out that replaces runs with Jobs and trims history and retention'] ?? []),
+  ...SNAPSHOT_WORLDS['a fan-out that replaces runs with Jobs, and prunes by history and retention'],
 ].map(withOwners);
 
 /** The changes of each schedule, keyed by `Kind namespace/name`, with one line per change. */
