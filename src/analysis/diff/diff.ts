@@ -150,6 +150,8 @@ export const GUARD_NAMES = [
   'unresolved',
   'unresolved-schedule',
   'unprotected',
+  'extra-run',
+  'likely-mistake',
 ] as const;
 
 export type GuardName = (typeof GUARD_NAMES)[number];
@@ -158,3 +160,18 @@ export type Guard =
   | { readonly name: Exclude<GuardName, 'peak'> }
   /** More starts than this in one minute. */
   | { readonly name: 'peak'; readonly above: number };
+
+/** Selects the guards in `RECOMMENDED_GUARDS`, a list that can grow in later releases. */
+export interface GuardPreset {
+  readonly name: 'recommended';
+}
+
+export const RECOMMENDED_GUARDS: readonly Exclude<GuardName, 'peak'>[] = [
+  'extra-run',
+  'invalid',
+  'likely-mistake',
+  'never-fires',
+  'stops',
+  'unprotected',
+  'unresolved-schedule',
+];

@@ -2,7 +2,17 @@ import { isLoss } from '#analysis/coverage/changes.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { compareKeys } from '#core/object/key.ts';
-import type { Diff, Guard, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
+import {
+  type Diff,
+  type Guard,
+  type GuardName,
+  type GuardPreset,
+  RECOMMENDED_GUARDS,
+  type ReferentDiff,
+  type ScheduleDiff,
+  type Tripped,
+} from './diff.ts';
+import { addsUnsetVariable, isLikelyMistake } from './likely-mistakes.ts';
 import { nextSlotOfVerdict } from './next-beyond.ts';
 
 /** A guard acknowledged with a flag, for one object or for all. */
@@ -25,6 +35,14 @@ export function stopsFiring(one: ScheduleDiff): boolean {
   return one.undeployed?.reason === 'awaits-prune' || !fires(firings.after, runsAfter, after);
 }
 
+/** Whether a schedule that ran before gets a run outside its cadence. */
+export function hasExtraRun({ merge: { firesNow }, before }: ScheduleDiff): boolean {
+  return (
+    (firesNow !== undefined && firesNow.cause !== 'added' && nextSlotOfVerdict(before) !== undefined) ||
+    firesNow?.cause === 'unsuspended'
+  );
+}
+
 const TRIPS: Readonly<
   Record<
     Exclude<GuardName, 'peak' | 'unresolved' | 'unresolved-schedule' | 'unprotected'>,
@@ -37,12 +55,15 @@ const TRIPS: Readonly<
   invalid: ({ broken }) => broken.some(isError),
   'never-fires': ({ neverFires }) => neverFires,
   stops: stopsFiring,
+  'extra-run': hasExtraRun,
+  'likely-mistake': ({ broken }) => broken.some(isLikelyMistake),
 };
 
 /** Guards that objects other than schedules can trip. */
 const REFERENT_TRIPS: Readonly<Partial<Record<GuardName, (one: ReferentDiff) => boolean>>> = {
   prunes: ({ prunes }) => prunes.length > 0,
   invalid: ({ broken }) => broken.some(isError),
+  'likely-mistake': ({ broken }) => broken.some(isLikelyMistake),
 };
 
 export function isAcknowledged(
@@ -50,10 +71,12 @@ export function isAcknowledged(
   name: GuardName,
   flags: readonly Acknowledgement[],
 ): boolean {
-  if (acknowledged.includes(name)) return true;
+  // Every extra run also matches `fires-now`, which users may have acknowledged already.
+  const names: readonly string[] = name === 'extra-run' ? [name, 'fires-now'] : [name];
+  if (acknowledged.some((word) => names.includes(word))) return true;
   return flags.some(
     (flag) =>
-      flag.name === name &&
+      names.includes(flag.name) &&
       (flag.object === undefined || (flag.object === key.name && flag.namespace === key.namespace)),
   );
 }
@@ -91,13 +114,26 @@ function trippedBy(guard: Guard, comparison: Diff, flags: readonly Acknowledgeme
   const referents = comparison.referents
     .filter((one) => trips?.(one) === true)
     .map(({ key }) => ({ key, acknowledged: [] }));
-  const schedules = [...comparison.schedules.filter(TRIPS[guard.name]), ...referents]
+  const unset = comparison.unresolved
+    .filter((one) => guard.name === 'likely-mistake' && addsUnsetVariable(one))
+    .flatMap(({ object }) => (object ? { key: object, acknowledged: [] } : []));
+  const schedules = [...comparison.schedules.filter(TRIPS[guard.name]), ...referents, ...unset]
     .filter((one) => !isAcknowledged(one, guard.name, flags))
     .map(({ key }) => key)
     .sort(compareKeys);
   // An error without an object also trips the guard.
   const isLoose = guard.name === 'invalid' && comparison.broken.some(isError) && !isWaived;
   return schedules.length > 0 || isLoose ? { guard, schedules } : undefined;
+}
+
+/** Replaces the preset with its guards, and removes duplicates. */
+export function expandGuards(chosen: readonly (Guard | GuardPreset)[]): readonly Guard[] {
+  const guards = chosen.flatMap((one): readonly Guard[] =>
+    one.name === 'recommended' ? RECOMMENDED_GUARDS.map((name) => ({ name })) : [one],
+  );
+  return [
+    ...new Map(guards.map((guard) => [guard.name === 'peak' ? guard.above : guard.name, guard])).values(),
+  ];
 }
 
 export function trippedGuards(

@@ -71,7 +71,7 @@ const statuses = z.discriminatedUnion(
   "must be clusterStore(), captureStore(file) or { kind: 'state', state }",
 );
 
-const guard = strict({ name: z.enum(GUARD_NAMES) }, { above: number }).check(
+const guard = strict({ name: z.enum(['recommended', ...GUARD_NAMES]) }, { above: number }).check(
   z.refine<Record<string, unknown>>(
     ({ name, above }) => name !== 'peak' || above !== undefined,
     'needs `above`',

@@ -1,7 +1,7 @@
 import { compareSides } from '#analysis/diff/compare.ts';
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import { toDiffDocument } from '#analysis/diff/diff-document.ts';
-import { trippedGuards } from '#analysis/diff/guard.ts';
+import { expandGuards, trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
 import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
@@ -87,7 +87,7 @@ export async function diff(
   const problems = targets.map((one) => readProblems(comparison, one.inputs, one.ticks, one.policyErrors));
   const diagnostics = distinctDiagnostics(problems.flatMap((one) => one.diagnostics));
   const failedReads = problems.some((one) => one.failedReads);
-  const tripped = trippedGuards(guards, comparison, acknowledge);
+  const tripped = trippedGuards(expandGuards(guards), comparison, acknowledge);
   return {
     status: failedReads || tripped.length > 0 ? 'partial' : 'complete',
     diagnostics: [...read.configWarnings, ...diagnostics],

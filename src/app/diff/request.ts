@@ -1,4 +1,4 @@
-import type { Guard } from '#analysis/diff/diff.ts';
+import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
 import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import { type OpenedCapture, openCapture } from '#app/capture/read-capture.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
@@ -27,7 +27,7 @@ export type DiffOptions = ValidateOptions &
     windowSeconds: number;
     /** With a cluster base, treats schedules that are missing from the head as removed. */
     prune: boolean;
-    guards: readonly Guard[];
+    guards: readonly (Guard | GuardPreset)[];
     acknowledge: readonly Acknowledgement[];
   }>;
 

@@ -1,4 +1,4 @@
-import { GUARD_NAMES, type Guard } from '#analysis/diff/diff.ts';
+import { GUARD_NAMES, type Guard, type GuardPreset } from '#analysis/diff/diff.ts';
 import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import { isGuardName } from '#app/diff/notices.ts';
 
@@ -8,15 +8,16 @@ export const GUARD_LIST_TEXT = GUARD_NAMES.map((name) => (name === 'peak' ? 'pea
 
 /** Completions leave out `peak>N`, which needs a number and shell quoting. */
 export function guardCompletions(): readonly string[] {
-  return GUARD_NAMES.filter((name) => name !== 'peak');
+  return ['recommended', ...GUARD_NAMES.filter((name) => name !== 'peak')];
 }
 
-export function readGuard(text: string): Guard {
+export function readGuard(text: string): Guard | GuardPreset {
+  if (text === 'recommended') return { name: text };
   const [, above] = /^peak>(\d{1,7})$/.exec(text) ?? [];
   if (above !== undefined) return { name: 'peak', above: Number(above) };
   if (text.startsWith('peak')) throw new Error('needs a number, such as peak>20 (quote it in the shell)');
   if (isGuardName(text) && text !== 'peak') return { name: text };
-  throw new Error(`is not a known guard: use one of ${GUARD_LIST_TEXT}`);
+  throw new Error(`is not a known guard: use recommended, or one of ${GUARD_LIST_TEXT}`);
 }
 
 /** Parses `GUARD` or `GUARD=NAMESPACE/NAME`. */

@@ -72,7 +72,7 @@ const FLAGS = {
     optional: true,
     proposeCompletions: guardCompletions,
     placeholder: 'GUARDS',
-    brief: `Exit 3 on ${GUARD_LIST_TEXT}`,
+    brief: `Exit 3 on the recommended guards (recommended), or on ${GUARD_LIST_TEXT}`,
   },
   acknowledge: {
     kind: 'parsed',

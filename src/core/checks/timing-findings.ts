@@ -1,5 +1,6 @@
 import type { BaseSchedule, Decision, Finding } from '#core/kind/kind.ts';
 import { countBits } from '#core/slot/bits.ts';
+import { splitWords } from '#core/slot/blanks.ts';
 import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 
 type TimedSchedule = Pick<BaseSchedule, 'timing'>;
@@ -41,6 +42,25 @@ function minutesOf({ fields }: Timing): number {
   return countBits(fields.minutesLow) + countBits(fields.minutesHigh);
 }
 
+/** Matches `* 3 * * *` and `* * * * 0`. A range such as `* 9-17 * * *` is a deliberate period of activity. */
+function everyMinuteFinding(
+  { timing: { expressionPath } }: TimedSchedule,
+  { expression }: Timing,
+): Finding | undefined {
+  const [minute, hour = '', ...days] = splitWords(expression).filter((word) => !word.includes('TZ='));
+  const named = hour === '*' ? days.filter((field) => field !== '*' && field !== '?') : [hour];
+  if (minute !== '*' || named.length === 0 || named.some((field) => /-|^\*\/1$/.test(field)))
+    return undefined;
+  return {
+    code: 'EveryMinute',
+    severity: 'warning',
+    path: expressionPath,
+    what: 'the minute field is *, so the schedule fires 60 times in each hour that matches',
+    why: 'a * matches every value, even if a later field is restricted',
+    fix: 'set the minute to a number such as 0, or to 0-59 if every minute is intended',
+  };
+}
+
 function oftenFindings(
   { timing: { oftenBecause, expressionPath } }: TimedSchedule,
   timing: Timing,
@@ -67,7 +87,12 @@ function noteFindings(schedule: TimedSchedule, timing: Timing): Finding[] {
       what: note.what,
     }),
   );
-  return [...prefixFindings(schedule, timing), ...oftenFindings(schedule, timing), ...notes];
+  const everyMinute = everyMinuteFinding(schedule, timing);
+  return [
+    ...prefixFindings(schedule, timing),
+    ...(everyMinute ? [everyMinute] : oftenFindings(schedule, timing)),
+    ...notes,
+  ];
 }
 
 export function timingFindings(schedule: TimedSchedule, decision: Decision): readonly Finding[] {

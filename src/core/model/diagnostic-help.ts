@@ -41,6 +41,8 @@ export const DIAGNOSTIC_HELP = {
   EitherDayField: 'A schedule with a day of the month and a day of the week fires on either.',
   KubernetesMayDiffer: 'The built-in CronJob controller may fire at other times.',
   SecondsFieldFirst: 'The operator reads the first of five cron fields as seconds.',
+  EveryMinute:
+    'The minute field is `*` although the schedule names an hour or a day, so it fires 60 times an hour.',
   DependsOnVersion: 'Versions of the operator read the cron expression differently.',
   MissingTimeZone: 'A CronJob has no time zone, so it follows that of kube-controller-manager.',
   ClockChange: 'A clock change within a year skips or doubles a run.',
