@@ -132,10 +132,6 @@ export function shouldCollect(kind: string, text: string, { collect = [] }: Work
   );
 }
 
-function isWanted(kind: string, text: string, workspace: Workspace): boolean {
-  return shouldCollect(kind, text, workspace) || canAffectSchedules(kind, text, workspace);
-}
-
 export function canAffectSchedules(kind: string, text: string, workspace: Workspace): boolean {
   // Hooks and tests are not runs of a schedule.
   if (kind === 'Job' || kind === 'Pod') return /\b(?:managedBy|ownerReferences)\b/.test(text);
@@ -155,25 +151,34 @@ export function isKnownKind(kind: string, { once, types }: Workspace): boolean {
   );
 }
 
-/** The documents of a YAML stream that can matter for schedules. Lists are flattened. */
-export function relevantDocuments(
+/** The schemas are most of a CustomResourceDefinition's size, and nothing reads them. */
+export function withoutCrdSchemas(text: string): string {
+  if (!/^kind: CustomResourceDefinition\s*$/m.test(text)) return text;
+  return text.replace(/^( +)openAPIV3Schema:\r?\n(?:\1 .*\r?\n|\r?\n)*/gm, '');
+}
+
+/** The objects of a YAML stream. Lists are flattened. */
+export function splitObjects(
   stream: string,
-  workspace: Workspace,
   originOf: (text: string) => DocumentOrigin,
 ): readonly RenderedDocument[] {
   return documentTexts(stream).flatMap((text): readonly RenderedDocument[] => {
     const [, kind] = /^kind: *["']?(\w+)/m.exec(text) ?? [];
     // The copy lets the rest of a large stream be garbage-collected.
     if (kind !== undefined && !kind.endsWith('List'))
-      return isWanted(kind, text, workspace)
-        ? [{ kind, text: Buffer.from(text).toString(), ...originOf(text) }]
-        : [];
-    if (!kindsMentionedIn(text).some((one) => isWanted(one, text, workspace))) return [];
+      return [{ kind, text: Buffer.from(withoutCrdSchemas(text)).toString(), ...originOf(text) }];
+    const [mentioned] = kindsMentionedIn(text);
+    if (mentioned === undefined) return [];
     const origin = originOf(text);
-    const value = mapAt(parseValue(text, origin.file ?? 'the output'));
-    return (listItems(value) ?? [value])
-      .map((item) => ({ kind: textAt(item, 'kind'), text: JSON.stringify(item), ...origin }))
-      .filter((one) => isWanted(one.kind, one.text, workspace));
+    try {
+      const value = mapAt(parseValue(text, 'the output'));
+      return (listItems(value) ?? [value])
+        .map((item) => ({ kind: textAt(item, 'kind'), text: JSON.stringify(item), ...origin }))
+        .filter((one) => one.kind !== '');
+    } catch {
+      // The error is reported when the object is read, if its kind matters.
+      return [{ kind: mentioned, text, ...origin }];
+    }
   });
 }
 

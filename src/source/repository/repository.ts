@@ -4,7 +4,7 @@ import { unreadable } from '#source/files/file-diagnostics.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { joinPaths } from './checkout.ts';
-import { relevantDocuments } from './documents.ts';
+import { splitObjects } from './documents.ts';
 import {
   assertEntryPointsExist,
   discoverEntryPoints,
@@ -51,7 +51,7 @@ async function runRenderer(
   const documents = await catchUnresolvable(
     async () => {
       const stream = await workspace.run(shell, () => [command], { cwd: await directory() });
-      if (kindsMentionedIn(stream).length > 0) return relevantDocuments(stream, workspace, () => ({}));
+      if (kindsMentionedIn(stream).length > 0) return splitObjects(stream, () => ({}));
       throw new RepositoryError({
         code: 'BuildFailed',
         what: 'the renderer printed no Kubernetes object',

@@ -245,9 +245,8 @@ async function accept(source: Source, walk: Walk): Promise<void> {
       walk.collected.push(
         ...(found.length > 0 ? found : attempt(() => toRenderedObject(document, plain, walk))),
       );
-      if (!canAffectSchedules(kind, text, walk.workspace)) continue;
     }
-    if (LOOKUP_KINDS.includes(kind)) continue;
+    if (LOOKUP_KINDS.includes(kind) || !canAffectSchedules(kind, text, walk.workspace)) continue;
     const unresolvedRenders = await catchUnresolvable(
       () => classify(found[0] ?? toRenderedObject(document, source, walk), source, walk),
       ({ reason, message }) => [

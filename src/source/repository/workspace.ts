@@ -16,7 +16,7 @@ const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 const MAX_PROCESSES = 8;
 const MAX_MESSAGE = 500;
 /** Raise this when a change to the code changes a cached result. */
-const CACHE_FORMAT = '1';
+const CACHE_FORMAT = '2';
 
 export interface WorkspaceOptions {
   readonly cwd: string;
@@ -98,7 +98,8 @@ export function openWorkspace(options: WorkspaceOptions, repository: string): Wo
   const missing = new Set<string>();
   const running = new Set<Promise<unknown>>();
   const cache = openResultCache(join(options.cacheDir, 'results', digest(CACHE_FORMAT, repository)));
-  const wanted = digest(JSON.stringify([options.types, options.collect]));
+  // Charts see the API versions of these types.
+  const types = digest(JSON.stringify(options.types));
   let done = 0;
   let isClosed = false;
 
@@ -145,7 +146,7 @@ export function openWorkspace(options: WorkspaceOptions, repository: string): Wo
         const version = await once(`version ${tool.name}`, () =>
           start({ ...tool, commands: tool.version ?? [] }, () => []),
         );
-        const id = digest(wanted, version, key);
+        const id = digest(types, version, key);
         return (cache.get(id) as T | undefined) ?? cache.set(id, await compute());
       }),
     write: (name, files) =>

@@ -22,7 +22,7 @@ import {
   parseMap,
   type RenderGap,
   type RenderResult,
-  relevantDocuments,
+  splitObjects,
 } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
 import { deepMerge, mapAt, pick, textAt } from '#source/repository/fields.ts';
@@ -140,7 +140,7 @@ function renderKustomize(directory: string, source: ApplicationSource, scope: Sc
 export function readPlainFiles(files: readonly string[], scope: Scope): RenderResult {
   const documents = files.flatMap((file) => {
     const text = readInputFile('.', file, scope).replace(/^\uFEFF/, '');
-    return text.includes(SKIP_FILE) ? [] : relevantDocuments(text, scope.workspace, () => ({ file }));
+    return text.includes(SKIP_FILE) ? [] : splitObjects(text, () => ({ file }));
   });
   return { documents, gaps: [] };
 }

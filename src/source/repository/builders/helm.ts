@@ -5,12 +5,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import {
-  parseMap,
-  type RenderGap,
-  type RenderResult,
-  relevantDocuments,
-} from '#source/repository/documents.ts';
+import { parseMap, type RenderGap, type RenderResult, splitObjects } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
@@ -226,7 +221,7 @@ export function renderChartText(
 export async function renderChart(release: Release, reader: Reader): Promise<RenderResult> {
   const { chart } = release;
   const [documents, gaps] = await render(release, reader, 'documents', (stream) =>
-    relevantDocuments(stream, reader.workspace, (text) => {
+    splitObjects(stream, (text) => {
       const [, path = '', part] = /^# Source: [^/]+\/((?:charts\/([^/]+))?.*)$/m.exec(text) ?? [];
       const file = typeof chart === 'string' && path !== '' ? joinPaths(chart, path) : '';
       return { file: reader.checkout.has(file) ? file : undefined, part };

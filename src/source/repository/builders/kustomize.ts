@@ -1,5 +1,5 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { type RenderedDocument, type RenderResult, relevantDocuments } from '#source/repository/documents.ts';
+import { type RenderedDocument, type RenderResult, splitObjects } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import type { Workspace } from '#source/repository/workspace.ts';
 import { flattenStagedTree, KUSTOMIZE, runKustomize } from './batch.ts';
@@ -11,7 +11,7 @@ const ORIGIN = /^ {4}config\.kubernetes\.io\/origin: \|\n((?: {6}.*\n)+)/m;
 
 async function run(staged: Staged, workspace: Workspace): Promise<readonly RenderedDocument[]> {
   const stream = await runKustomize(staged, workspace);
-  const documents = relevantDocuments(stream, workspace, (text) => {
+  const documents = splitObjects(stream, (text) => {
     const [, name = ''] = /path: .*([\da-f]{32})/.exec(ORIGIN.exec(text)?.[1] ?? '') ?? [];
     return stagedOrigins(workspace).get(name) ?? {};
   });
@@ -61,7 +61,7 @@ export async function kustomize(
       gaps,
     }),
     ({ message }) => {
-      // A patch may need a CRD that was left out.
+      // A patch may need a CRD schema that was left out.
       if (slimmed?.size) return kustomize(directory, kustomization, reader, { ...options, keepsCrds: true });
       const [gap] = gaps;
       if (gap !== undefined)

@@ -16,6 +16,7 @@ import {
   fingerprints,
   parseValue,
   type RenderGap,
+  withoutCrdSchemas,
 } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/repository/fields.ts';
@@ -38,7 +39,7 @@ export interface StageContext extends Reader {
   /** The chain of including kustomizations, for detecting cycles. */
   readonly trail: readonly (readonly [Checkout, string])[];
   readonly budget: { count: number };
-  /** Collects the large files whose CRDs were left out. Without it, they are kept. */
+  /** Collects the large files whose CRD schemas were left out. Without it, they are kept. */
   readonly slimmed?: Set<string> | undefined;
   /** Set for a component whose parent lacks some of its resources. */
   readonly isPartial?: boolean;
@@ -68,14 +69,12 @@ function addFile(content: string | Uint8Array, origin: DocumentOrigin, draft: Dr
   return name;
 }
 
-/** CRDs hold no schedule, and kustomize needs about 60 times their size in memory. */
-function withoutLargeCrds(file: string, { checkout, slimmed }: Draft): string | Uint8Array {
+/** kustomize needs about 60 times the size of a CRD in memory. */
+function withoutLargeSchemas(file: string, { checkout, slimmed }: Draft): string | Uint8Array {
   const bytes = checkout.bytes(file);
   if (slimmed === undefined || bytes.length < LARGE_FILE_BYTES) return bytes;
   slimmed.add(file);
-  return documentTexts(checkout.text(file))
-    .filter((text) => !/^kind: CustomResourceDefinition\s*$/m.test(text))
-    .join('');
+  return documentTexts(checkout.text(file)).map(withoutCrdSchemas).join('');
 }
 
 async function stageFile(reference: string, draft: Draft, isModifier = true): Promise<string> {
@@ -85,7 +84,7 @@ async function stageFile(reference: string, draft: Draft, isModifier = true): Pr
   const file = checkout.resolve(directory, reference);
   draft.inputs.add(file);
   if (isModifier) draft.modifiers.add(file);
-  const content = isModifier ? checkout.bytes(file) : withoutLargeCrds(file, draft);
+  const content = isModifier ? checkout.bytes(file) : withoutLargeSchemas(file, draft);
   return addFile(content, part === undefined ? { file } : { part }, draft);
 }
 
