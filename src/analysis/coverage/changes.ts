@@ -1,13 +1,12 @@
 import { keyId, keyText } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
-import { type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
+import { type BackupSchedule, type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';
-import type { BrokenSchedule } from './prerequisites.ts';
 
 /**
  * - `lost`: it loses its last backup.
  * - `source`: it is deleted, but a backup still names it.
- * - `broken`: a schedule loses a requirement, and no data row reports it. The key is the schedule's.
+ * - `broken`: a schedule lacks something that it needs, and no data row reports it. The key is the schedule's.
  * - `gap`: it exceeds its gap, or exceeds it further.
  * - `invalid`: one of its annotations becomes invalid.
  * - `longer`: its gap grows, but exceeds no limit.
@@ -24,10 +23,10 @@ export function isLoss({ change }: CoverageChange): boolean {
   return change !== 'new' && change !== 'longer';
 }
 
-/** Scores a row's protection: 2 for a certain backup, 1 for a possible one, 0 for none. */
+/** Scores a row's protection: 3 for a certain backup, 2 for a probable one, 1 for an unlikely one, 0 for none. */
 function strength({ backups }: CoverageRow): number {
-  if (backups.some(isCertainBackup)) return 2;
-  return backups.some(({ obstacle }) => obstacle === undefined) ? 1 : 0;
+  if (backups.some(isCertainBackup)) return 3;
+  return Math.max(0, ...backups.map(({ obstacle, isUnlikely }) => (obstacle ? 0 : isUnlikely ? 1 : 2)));
 }
 
 /** Whether a gap grew by more than jitter or a clock change can explain. */
@@ -97,17 +96,44 @@ function lostSources(base: Coverage, head: Coverage): readonly CoverageChange[] 
   });
 }
 
-function asBroken({ key, place, why }: BrokenSchedule): CoverageChange {
+function asBroken({ key, placeOf, breakage: why }: BackupSchedule): CoverageChange | [] {
+  if (why === undefined) return [];
   const backups = [{ schedule: key, obstacle: why }];
   return {
     key,
-    place,
+    place: placeOf?.([]),
     change: 'broken',
     state: 'unprotected',
     reason: 'BackupInactive',
     message: why,
     claims: [],
     backups,
+  };
+}
+
+/** Returns a function that reports a claim which takes the place of a better protected one in a workload. */
+function replacementFinder({ rows }: Coverage): (row: CoverageRow) => CoverageChange | undefined {
+  const idsOfMounts = ({ key, mounts = [] }: CoverageRow): string[] =>
+    mounts.map((id) => `${key.namespace} ${id}`);
+  const byMount = Map.groupBy(
+    rows.flatMap((row) => idsOfMounts(row).map((id) => ({ id, row }))),
+    ({ id }) => id,
+  );
+  return (row) => {
+    const formers = idsOfMounts(row)
+      .flatMap((id) => byMount.get(id) ?? [])
+      .map((one) => one.row);
+    if (strength(row) > 1 || formers.some((one) => idsOf(one).some((id) => idsOf(row).includes(id))))
+      return undefined;
+    const former = formers.find((one) => one.state !== 'exempt' && strength(one) > 1);
+    const why = describeBackups(row.backups) || 'no backup selects it';
+    return (
+      former && {
+        ...row,
+        change: 'lost',
+        message: `it is mounted in place of ${former.key.name}, which had one; ${why}`,
+      }
+    );
   };
 }
 
@@ -119,28 +145,30 @@ function idsOf({ key, volume = '', claims }: CoverageRow): readonly string[] {
  * Lists the data that is less protected in the head than in the base. A claim may move into or out of a
  * StatefulSet.
  */
-export function coverageChanges(
-  base: Coverage,
-  head: Coverage,
-  broken: readonly BrokenSchedule[] = [],
-): readonly CoverageChange[] {
+export function coverageChanges(base: Coverage, head: Coverage): readonly CoverageChange[] {
   const old = new Map(base.rows.flatMap((row) => idsOf(row).map((id) => [id, row] as const)));
+  const formerOf = (row: CoverageRow): CoverageRow | undefined =>
+    idsOf(row)
+      .map((id) => old.get(id))
+      .find(Boolean);
   const sources = lostSources(base, head);
   const reported = new Set(sources.map(({ key }) => keyId(key)));
   const remaining = new Set([...head.rows, ...sources].flatMap(idsOf));
   const deleted = base.rows.filter((row) => !idsOf(row).some((id) => remaining.has(id)));
+  const asReplacement = replacementFinder(base);
   const others = head.rows.flatMap((row) => {
     if (row.state === 'exempt' || reported.has(keyId(row.key))) return [];
-    const before = idsOf(row)
-      .map((id) => old.get(id))
-      .find(Boolean);
-    return (before ? changeOf(before, row) : asNew(row, deleted)) ?? [];
+    const before = formerOf(row);
+    return asReplacement(row) ?? (before ? changeOf(before, row) : asNew(row, deleted)) ?? [];
   });
   const changes = [...sources, ...others];
   const shown = new Set(
-    changes.filter(isLoss).flatMap(({ backups }) => backups.map(({ schedule }) => keyId(schedule))),
+    changes
+      .filter(isLoss)
+      .flatMap((row) => [...row.backups, ...(formerOf(row)?.backups ?? [])])
+      .map(({ schedule }) => keyId(schedule)),
   );
-  return [...changes, ...broken.filter(({ key }) => !shown.has(keyId(key))).map(asBroken)];
+  return [...changes, ...head.schedules.filter(({ key }) => !shown.has(keyId(key))).flatMap(asBroken)];
 }
 
 const CHANGE_TEXTS: Readonly<Record<CoverageChange['change'], string>> = {

@@ -1,6 +1,6 @@
-import type { BackupCaveat } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat, BackupReference } from '#core/kind/backup-rules.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
-import type { ObjectKey, Place } from '#core/object/object.ts';
+import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** Worst first. */
@@ -42,6 +42,8 @@ export interface CoverageRow extends CoverageReason {
   readonly claims: readonly string[];
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
+  /** Identifies each volume of a workload or chart that mounts the data. */
+  readonly mounts?: readonly string[] | undefined;
   readonly state: CoverageState;
   readonly backups: readonly CoveringSchedule[];
   /** The longest time between two slots of the backups that can run. */
@@ -58,7 +60,26 @@ export interface MissingSource {
   readonly place?: Place | undefined;
 }
 
+/** A reference with a caveat if its target is missing or unusable. */
+export interface JudgedReference extends BackupReference {
+  /** The base of a diff did not have the obstacle. */
+  readonly isNew?: boolean;
+  /** The manifests suggest that the absent target belongs in them. */
+  readonly isSuspect?: boolean;
+  /** The name that was probably meant. */
+  readonly suggestion?: string | undefined;
+}
+
+/** A backup schedule with everything that it needs. */
+export interface BackupSchedule extends SourcedObject {
+  readonly key: ObjectKey;
+  readonly references: readonly JudgedReference[];
+  /** Why its backups will fail after a change. */
+  readonly breakage?: string | undefined;
+}
+
 export interface Coverage {
+  readonly schedules: readonly BackupSchedule[];
   /** Worst first. */
   readonly rows: readonly CoverageRow[];
   readonly missingSources: readonly MissingSource[];
@@ -66,7 +87,7 @@ export interface Coverage {
   readonly unresolved: readonly Unresolved[];
 }
 
-export interface CoverageReport extends Coverage {
+export interface CoverageReport extends Omit<Coverage, 'schedules'> {
   readonly now: Instant;
   readonly isLive: boolean;
   /** If false, data may be missing from the rows. */

@@ -1,6 +1,6 @@
-import { CLAIM, DATABASE, STATEFUL_SET } from '#core/kind/backup-rules.ts';
+import { CLAIM, type DatabaseKind, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
-import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
+import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
@@ -12,13 +12,13 @@ export interface DataStore {
   readonly place?: Place | undefined;
   /** The object whose annotations apply to all claims. */
   readonly owner?: KubeObject | undefined;
+  readonly isDatabase?: boolean;
   /** Never empty. It includes the claims that a controller has yet to create. */
   readonly claims: readonly KubeObject[];
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
 }
 
-const DATABASE_LABEL = 'cnpg.io/cluster';
 /** Caps the number of generated claims, in case `replicas` is mistyped. */
 const MAX_REPLICAS = 1000;
 
@@ -74,23 +74,17 @@ function templateData(
 
 function databaseData(
   { object, placeOf }: SourcedObject,
-  claims: readonly KubeObject[] | undefined,
+  kind: DatabaseKind,
+  all: readonly KubeObject[],
 ): DataStore {
   const key = keyOf(object);
-  const storage = memberAt(object.spec, 'storage');
-  const template = memberAt(storage, 'pvcTemplate');
-  const storageClassName = textMember(storage, 'storageClass');
-  const spec = {
-    accessModes: ['ReadWriteOnce'],
-    ...(isObject(template) && template),
-    ...(storageClassName && { storageClassName }),
-  };
-  const first = { ...key, kind: CLAIM.kind, name: `${key.name}-1` };
+  const claims = all.filter((claim) => kind.owns(key, claim));
   return {
     key,
     place: placeOf?.([]),
     owner: object,
-    claims: claims ?? [fromTemplate(first, { spec }, { [DATABASE_LABEL]: key.name })],
+    isDatabase: true,
+    claims: claims.length > 0 ? claims : [kind.firstClaim(object)],
   };
 }
 
@@ -98,19 +92,21 @@ function databaseData(
  * Lists the claims, claim templates and databases. Claims of a StatefulSet or database are grouped under their
  * owner.
  */
-export function declaredDataStores(observed: Observed): readonly DataStore[] {
+export function declaredDataStores(observed: Observed, kinds: readonly DatabaseKind[]): readonly DataStore[] {
   const sources = objectsOf(observed, CLAIM);
   const claims = new Map(sources.map(({ object }) => [keyId(keyOf(object)), object]));
-  const byDatabase = Map.groupBy(
-    claims.values(),
-    ({ metadata }) => `${metadata.namespace}/${metadata.labels?.[DATABASE_LABEL] ?? ''}`,
+  const byNamespace = Map.groupBy(claims.values(), ({ metadata }) => metadata.namespace);
+  const databases = kinds.flatMap((kind) =>
+    objectsOf(observed, kind.resource).map((source) =>
+      databaseData(source, kind, byNamespace.get(source.object.metadata.namespace) ?? []),
+    ),
   );
+  // Some operators run a database as a StatefulSet.
+  const inDatabase = new Set(databases.flatMap((one) => one.claims));
+  const templates = objectsOf(observed, STATEFUL_SET).flatMap((source) => templateData(source, claims));
   const groups = [
-    ...objectsOf(observed, STATEFUL_SET).flatMap((source) => templateData(source, claims)),
-    ...objectsOf(observed, DATABASE).map((source) => {
-      const { namespace, name } = source.object.metadata;
-      return databaseData(source, byDatabase.get(`${namespace}/${name}`));
-    }),
+    ...templates.filter((one) => !one.claims.some((claim) => inDatabase.has(claim))),
+    ...databases,
   ];
   const grouped = new Set(groups.flatMap((one) => one.claims));
   const single = sources

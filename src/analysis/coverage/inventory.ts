@@ -1,12 +1,14 @@
-import { CLAIM, type Inventory, STATEFUL_SET } from '#core/kind/backup-rules.ts';
+import { type Chart, CLAIM, type Inventory, type Mount, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { CRON_JOB } from './annotations.ts';
 import { claimTemplatesOf, type DataStore, fromTemplate, itemsAt, podNamesOf } from './data.ts';
+import type { UnrenderedInput } from './unrendered.ts';
 
 const POD = resourceType('', 'v1', 'Pod', 'pods');
 
@@ -15,25 +17,89 @@ export const WORKLOAD_TYPES: readonly ResourceType[] = [
   resourceType('apps', 'v1', 'Deployment', 'deployments'),
   resourceType('apps', 'v1', 'DaemonSet', 'daemonsets'),
   STATEFUL_SET,
+  resourceType('batch', 'v1', 'Job', 'jobs'),
 ];
 
-function podsOf(workload: KubeObject): readonly KubeObject[] {
-  if (memberAt(workload.spec, 'replicas') === 0) return [];
-  const pod = fromTemplate({ ...keyOf(workload), kind: POD.kind }, memberAt(workload.spec, 'template'));
+interface InventoryInput extends Pick<Inventory, 'isLive' | 'dataTypes'> {
+  readonly observed: Observed;
+  readonly data: readonly DataStore[];
+  readonly charts: readonly UnrenderedInput[];
+  /** Further objects, which only satisfy references. */
+  readonly dependencies: readonly SourcedObject[];
+}
+
+type Pod = Pick<Mount, 'pod' | 'state'>;
+
+/** A pod keeps the kind and name of its workload, for messages. */
+function podsOf(workload: KubeObject): readonly Pod[] {
+  const { kind, spec, status } = workload;
+  if (kind === POD.kind)
+    return [
+      {
+        pod: workload,
+        state: (textMember(status, 'phase') ?? 'Running') === 'Running' ? 'running' : 'notRunning',
+      },
+    ];
+  const state = kind.endsWith('Job') ? 'job' : memberAt(spec, 'replicas') === 0 ? 'scaledDown' : 'running';
+  const job = memberAt(memberAt(spec, 'jobTemplate'), 'spec');
+  const pod = fromTemplate(keyOf(workload), memberAt(job ?? spec, 'template'));
   const templates = claimTemplatesOf(workload);
-  if (templates.length === 0) return [pod];
+  if (templates.length === 0) return [{ pod, state }];
   return podNamesOf(workload).map((name) => {
     const own = templates.map(({ volume }) => ({
       name: volume,
       persistentVolumeClaim: { claimName: `${volume}-${name}` },
     }));
     const volumes = [...itemsAt(pod.spec, 'volumes'), ...own];
-    return { ...pod, spec: { ...(isObject(pod.spec) && pod.spec), volumes } };
+    return { pod: { ...pod, spec: { ...(isObject(pod.spec) && pod.spec), volumes } }, state };
   });
 }
 
-export function inventoryOf(observed: Observed, data: readonly DataStore[], isLive: boolean): Inventory {
-  const objects = data.flatMap(({ claims }) => claims.map((object) => ({ object })));
+function mountsIn({ pod, state }: Pod): readonly (Mount & { readonly claim: string })[] {
+  const mounted = itemsAt(pod.spec, 'containers').flatMap((one) => itemsAt(one, 'volumeMounts'));
+  return itemsAt(pod.spec, 'volumes').flatMap((one) => {
+    const volume = textMember(one, 'name') ?? '';
+    const claim = textMember(memberAt(one, 'persistentVolumeClaim'), 'claimName');
+    const mount = mounted.find((other) => textMember(other, 'name') === volume);
+    const path = mount === undefined ? undefined : (textMember(mount, 'mountPath') ?? '');
+    return claim === undefined
+      ? []
+      : { pod, state, volume, path, claim: `${pod.metadata.namespace}/${claim}` };
+  });
+}
+
+/** Returns the operator name, such as `longhorn` for `longhornio/longhorn-manager:v1`. */
+function programName(imageOrChart: string): string {
+  return imageOrChart.replace(/^.*\/|(?:-(?:manager|controller|operator))?(?:[:@].*)?$/g, '');
+}
+
+function programFinder(pods: readonly KubeObject[], charts: readonly Chart[]): Inventory['program'] {
+  const isScaledDown = ({ leaves }: Chart): boolean =>
+    leaves.some(({ label, value }) => label === 'spec.values.replicaCount' && value === 0);
+  const programs = Map.groupBy(
+    [
+      ...pods.flatMap((source) =>
+        itemsAt(source.spec, 'containers').map((one) => ({ source, name: textMember(one, 'image') ?? '' })),
+      ),
+      ...charts.flatMap((source) =>
+        isScaledDown(source) ? [] : source.programs.map((name) => ({ source, name })),
+      ),
+    ],
+    ({ name }) => programName(name),
+  );
+  return (name) => (programs.get(programName(name)) ?? []).map(({ source }) => source);
+}
+
+export function inventoryOf({
+  observed,
+  data,
+  isLive,
+  dataTypes,
+  charts,
+  dependencies,
+}: InventoryInput): Inventory {
+  const claimsOf = (stores: readonly DataStore[]): KubeObject[] => stores.flatMap(({ claims }) => claims);
+  const objects = claimsOf(data).map((object) => ({ object }));
   const all: Observed = new Map([...observed, [typeId(CLAIM), { state: 'read', objects }]]);
   const referents = referentsOf(all);
   const list: Inventory['list'] = (type, namespace) => {
@@ -41,29 +107,53 @@ export function inventoryOf(observed: Observed, data: readonly DataStore[], isLi
     const found = referents.inNamespace(type, namespace);
     return found.state === 'read' ? found.objects : [];
   };
-  const pods = [
-    ...list(POD).filter(({ status }) => (textMember(status, 'phase') ?? 'Running') === 'Running'),
-    ...(isLive ? [] : WORKLOAD_TYPES.flatMap((type) => list(type).flatMap(podsOf))),
-  ];
-  const mounts = Map.groupBy(
-    pods.flatMap((pod) =>
-      itemsAt(pod.spec, 'volumes').map((one) => ({
-        pod,
-        volume: textMember(one, 'name') ?? '',
-        claim: textMember(memberAt(one, 'persistentVolumeClaim'), 'claimName') ?? '',
-      })),
-    ),
-    ({ pod, claim }) => `${pod.metadata.namespace}/${claim}`,
-  );
+  const extra = observedOf(dependencies);
+  const known = new Map<string, readonly KubeObject[]>([
+    [typeId(CLAIM), claimsOf(data.filter(({ mentionedBy }) => mentionedBy === undefined))],
+  ]);
+  const declared: Inventory['declared'] = (type) => {
+    const id = typeId(type);
+    const listing = observed.get(id);
+    const isPartial = listing?.state === 'read' && (listing.scope ?? listing.incomplete?.size);
+    if (isLive && (listing === undefined || listing.state === 'unreadable' || isPartial)) return undefined;
+    const read = [listing, extra.get(id)].flatMap((one) => (one?.state === 'read' ? one.objects : []));
+    if (!known.has(id))
+      known.set(
+        id,
+        read.map(({ object }) => object),
+      );
+    return known.get(id);
+  };
+  const types = [POD, CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)];
+  const running = (some: readonly Pod[]): KubeObject[] =>
+    some.flatMap(({ pod, state }) => (state === 'running' ? pod : []));
+  const own = types.flatMap((type) => list(type)).flatMap(podsOf);
+  const pods = running([
+    ...own,
+    ...types.flatMap((type) => objectsOf(extra, type)).flatMap(({ object }) => podsOf(object)),
+  ]);
+  const mounts = Map.groupBy(own.flatMap(mountsIn), ({ claim }) => claim);
+  const mountsOf: Inventory['mountsOf'] = ({ metadata }) =>
+    mounts.get(`${metadata.namespace}/${metadata.name}`) ?? [];
+  const implied = new Set(claimsOf(data.filter(({ mentionedBy, isDatabase }) => mentionedBy || isDatabase)));
   return {
     isLive,
+    dataTypes,
     referents,
     list,
     find: (type, namespace, name) => {
       const found = referents.find(type, namespace, name);
       return found.state === 'found' ? found.object : undefined;
     },
+    declared,
     pods,
-    mountsOf: ({ metadata }) => mounts.get(`${metadata.namespace}/${metadata.name}`) ?? [],
+    charts,
+    program: programFinder(pods, charts),
+    mountsOf,
+    hasHiddenPod: (claim) =>
+      !isLive &&
+      (mountsOf(claim).length === 0 ||
+        implied.has(claim) ||
+        charts.some((one) => one.destination === claim.metadata.namespace && one.uses(keyOf(claim)))),
   };
 }

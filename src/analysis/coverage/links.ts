@@ -1,16 +1,25 @@
-import { CLAIM, type Inventory, isUncertain, type ManifestLookup } from '#core/kind/backup-rules.ts';
+import {
+  type BackupReference,
+  CLAIM,
+  type Inventory,
+  isChart,
+  isUncertain,
+  mayEqual,
+} from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
-import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
-import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
 import type { BackupLink } from './schedules.ts';
 import { canDeployToNamespace, type UnrenderedInput } from './unrendered.ts';
 
-export interface LocatedBackupLink extends BackupLink {
-  readonly place: () => Place | undefined;
+/** A backup schedule with its sources and references, before the absent ones are judged. */
+export interface ResolvedSchedule extends SourcedObject {
+  readonly key: ObjectKey;
+  readonly links: readonly BackupLink[];
+  readonly references: readonly BackupReference[];
 }
 
 /** Returns the reason why the list of a type is incomplete, for one namespace or for all. */
@@ -34,45 +43,43 @@ function unreadDetails({ backups }: BaseKind, observed: Observed, namespace: str
 function misplacement(
   { backups }: BaseKind,
   { metadata }: KubeObject,
-  declared: () => ManifestLookup,
+  { program }: Inventory,
 ): string | undefined {
   if (!backups?.isClusterWide || backups.operator === undefined) return undefined;
-  const homes = declared()
-    .program(backups.operator)
-    .map(({ namespace }) => namespace);
+  const homes = program(backups.operator).map((one) =>
+    isChart(one) ? one.destination : one.metadata.namespace,
+  );
   return homes.length === 0 || homes.some((home) => !home || home === metadata.namespace)
     ? undefined
     : `${backups.operator} is installed in the namespace ${homes[0]}`;
 }
 
-/** Finds the sources of every backup schedule. */
-export function backupLinksOf(
+/** Finds the sources and references of every backup schedule. */
+export function resolveSchedules(
   kinds: readonly BaseKind[],
   observed: Observed,
   inventory: Inventory,
-  declared: () => ManifestLookup,
-): LocatedBackupLink[] {
+): readonly ResolvedSchedule[] {
   return kinds.flatMap((kind) =>
-    objectsOf(observed, kind.resource).flatMap(({ object, placeOf }) => {
-      const elsewhere = misplacement(kind, object, declared);
-      return (kind.backups?.sources(object, inventory) ?? []).map((source) => {
-        const unread = unreadDetails(kind, observed, source.key.namespace);
+    objectsOf(observed, kind.resource).flatMap((source) => {
+      const { backups } = kind;
+      if (backups === undefined) return [];
+      const key = keyOf(source.object);
+      const elsewhere = misplacement(kind, source.object, inventory);
+      const references = backups.references(source.object, inventory);
+      const links = backups.sources(source.object, inventory, references).map((one) => {
+        const unread = unreadDetails(kind, observed, one.key.namespace);
         return {
-          ...source,
-          ...(elsewhere && { doubt: elsewhere }),
+          ...one,
+          ...(elsewhere && { doubt: elsewhere, isUnlikely: true }),
           ...(unread && { obstacle: undefined, doubt: unread }),
-          schedule: keyOf(object),
-          trigger: kind.backups?.trigger,
-          place: () => placeOf?.([]),
+          schedule: key,
+          trigger: backups.trigger,
         };
       });
+      return { ...source, key, links, references };
     }),
   );
-}
-
-/** Whether a name with unresolved variables could equal `name`. Only the text before the first variable is compared. */
-function mayEqual(pattern: string, name: string): boolean {
-  return name.startsWith(pattern.split(UNCERTAIN_TEXT)[0] ?? '');
 }
 
 /** Returns a function that explains why an object's backup may be missing from the input. */

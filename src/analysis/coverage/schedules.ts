@@ -16,7 +16,7 @@ export interface EvaluatedSchedules extends EntryList {
   readonly schedules: readonly ScheduleChanges[];
   /** Set only if the input is a live cluster. */
   readonly health?: readonly ScheduleHealth[] | undefined;
-  /** Returns the reason why a change breaks a schedule that is itself valid, such as a removed operator. */
+  /** Returns the reason why a change stops a schedule that is itself valid, such as a pending prune. */
   readonly whyStopped?: (schedule: ObjectKey) => string | undefined;
   readonly now: Instant;
 }
@@ -83,7 +83,7 @@ export function backupLinkEvaluator(
       schedule: link.schedule,
       triggers,
       ...facts,
-      ...(obstacle === undefined ? { doubt } : { obstacle }),
+      ...(obstacle === undefined ? { doubt, isUnlikely: link.isUnlikely } : { obstacle }),
     };
   };
 }

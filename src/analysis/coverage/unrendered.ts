@@ -1,20 +1,17 @@
-import { CLAIM, keyIn } from '#core/kind/backup-rules.ts';
+import { type Chart, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 
 /** A chart or other input that was not rendered, with what its values reveal about storage and backups. */
-export interface UnrenderedInput {
+export interface UnrenderedInput extends Chart {
   readonly input: UnresolvedInput;
-  /** The display name. */
-  readonly name: string;
   /** Undefined if it can deploy to any namespace. */
   readonly namespace: string | undefined;
-  /** The namespace of its objects that do not set one. */
-  readonly destination: string | undefined;
   /** The input can create other objects, as a HelmRelease or Kustomization does. */
   readonly deploys: boolean;
-  readonly claims: readonly ObjectKey[];
+  /** The claims that it mounts, by the path of the value. */
+  readonly claims: readonly (readonly [label: string, claim: ObjectKey])[];
   /** The paths of the values that request storage. */
   readonly storage: readonly string[];
   /**
@@ -23,6 +20,8 @@ export interface UnrenderedInput {
    */
   readonly backups: 'dump' | 'namespace' | 'cluster' | undefined;
   readonly mentions: (name: string) => boolean;
+  /** Whether its values refer to the object. */
+  readonly uses: (key: ObjectKey) => boolean;
   /** The names of its release and chart. Undefined if it is not a chart, and so can contain anything. */
   readonly chartNames: readonly string[] | undefined;
   /** The names that its values give to objects. */
@@ -39,6 +38,14 @@ const CLUSTER_WIDE = /velero|longhorn|recurringJob/i;
 const BACKUP_APP = /backup|volsync|kopiur|k8up|velero|longhorn/i;
 const CHART_NAME = /(?:^|\.)(?:chart|releaseName|(?:full)?nameOverride)$/;
 const OBJECT_NAME = /\.(?:metadata\.name|persistence\.(?:claimName|name)|forceRename)$/;
+
+const HIDDEN_VALUES = /^valuesFrom\[.*\]\.data$|spec\.valuesFrom\[|\.valuesFile$|\.valueFiles\[/;
+
+/** Returns a test for a field that names the object, such as `storageClassName: fast`. */
+export function isReferenceTo({ kind, name }: ObjectKey): (leaf: JsonLeaf) => boolean {
+  const word = kind.replace(/^(?:Persistent)?Volume/, '').toLowerCase();
+  return ({ label, value }) => value === name && label.toLowerCase().includes(word);
+}
 
 function textsAt(leaves: readonly JsonLeaf[], pattern: RegExp): readonly string[] {
   return leaves.flatMap(({ label, value }) =>
@@ -101,25 +108,35 @@ export function inspectUnrendered(input: UnresolvedInput): UnrenderedInput {
   const release = setting('spec.releaseName') ?? object?.name ?? file;
   const mounted = leaves
     .filter(({ label, value }) => label.endsWith('.existingClaim') && typeof value === 'string')
-    .map(({ value }) => String(value).replace(/\{\{ *\.Release\.Name *\}\}/, release))
-    .filter((name) => /^[a-z\d][a-z\d.-]*$/.test(name));
+    .map(({ label, value }) => ({
+      label,
+      name: String(value).replace(/\{\{ *\.Release\.Name *\}\}/, release),
+    }))
+    .filter(({ name }) => /^[a-z\d][a-z\d.-]*$/.test(name));
+  const isMounted = (claim: string): boolean => mounted.some(({ name }) => name === claim);
+  const chartNames = chartNamesOf(input, leaves);
   return {
     input,
     name: object === undefined ? file : keyText(object),
     namespace,
     destination: namespace ?? setting('spec.destination.namespace'),
     deploys,
-    claims: namespace === undefined ? [] : mounted.map((name) => keyIn(CLAIM, namespace, name)),
+    claims:
+      namespace === undefined ? [] : mounted.map(({ label, name }) => [label, keyIn(CLAIM, namespace, name)]),
     storage: deploys ? storagePaths(leaves) : [],
     backups: reason === 'unset-variable' ? undefined : backupScope(input, leaves),
-    mentions: (name) => `-${name}-`.includes(`-${release}-`) || mounted.includes(name),
-    chartNames: chartNamesOf(input, leaves),
+    mentions: (name) => `-${name}-`.includes(`-${release}-`) || isMounted(name),
+    uses: (key) => (key.kind === CLAIM.kind && isMounted(key.name)) || leaves.some(isReferenceTo(key)),
+    chartNames,
+    programs: deploys ? (chartNames ?? [object?.name ?? '']) : [],
+    leaves,
+    hasHiddenValues: chartNames === undefined || leaves.some(({ label }) => HIDDEN_VALUES.test(label)),
     objectNames: textsAt(leaves, OBJECT_NAME),
   };
 }
 
 export function canDeployToNamespace({ namespace }: UnrenderedInput, key: ObjectKey): boolean {
-  return namespace === undefined || namespace === key.namespace;
+  return namespace === undefined || namespace === key.namespace || key.namespace === '';
 }
 
 /** Whether there is evidence that the input creates the object, such as a word that their names share. */
@@ -128,7 +145,7 @@ export function evidentlyCreates(hidden: UnrenderedInput, key: ObjectKey): boole
   if (!hidden.deploys || !canDeployToNamespace(hidden, key)) return false;
   if (hidden.objectNames.includes(key.name)) return true;
   if (key.kind !== CLAIM.kind) return sharesWord(hidden, key);
-  const isMounted = hidden.claims.some(({ name }) => name === key.name);
+  const isMounted = hidden.claims.some(([, { name }]) => name === key.name);
   return !isMounted && hidden.storage.length > 0 && sharesWord(hidden, key);
 }
 
@@ -137,6 +154,17 @@ function sharesWord({ chartNames, input }: UnrenderedInput, { name }: ObjectKey)
   return (chartNames ?? [input.object?.name ?? '']).some((one) =>
     one.split('-').some((word) => words.includes(word)),
   );
+}
+
+/** Whether the input probably creates something that a backup refers to. An app's chart rarely creates backup storage. */
+export function likelyCreates(hidden: UnrenderedInput, key: ObjectKey): boolean {
+  if (key.kind === CLAIM.kind) return mayCreate(hidden, key);
+  if (hidden.input.id === keyId(key)) return true;
+  if (!hidden.deploys || !canDeployToNamespace(hidden, key)) return false;
+  if (hidden.chartNames === undefined) return hidden.destination === key.namespace || sharesWord(hidden, key);
+  if (hidden.objectNames.includes(key.name)) return true;
+  if (key.kind === 'Secret') return hidden.chartNames.includes(key.name);
+  return /Class$|^Service$/.test(key.kind) && sharesWord(hidden, key);
 }
 
 export function mayCreate(hidden: UnrenderedInput, key: ObjectKey): boolean {

@@ -1,3 +1,4 @@
+import { backupRulesOf } from '#api/references/declaration.ts';
 import type {
   ForecastKind,
   ForecastSchedule,
@@ -149,7 +150,7 @@ export function forecastKindsOf(
       id: `${record.plural}.${record.group}`,
       resource: resourceOf(record),
       operator: record.operator ?? `the operator of ${record.group}`,
-      backups: record.backups,
+      backups: record.backups && backupRulesOf(record, record.backups),
       open: (object, context) => openRecord(record, object, context),
     }));
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { BackupRules } from '#core/kind/backup-rules.ts';
+import { REFERENCE_ROLES } from '#core/kind/backup-rules.ts';
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -67,17 +67,71 @@ function fieldSchemas() {
     target: described(path, 'Path of the target, if a slot has one run for each of several'),
     expires: described(z.boolean(), 'Whether even the newest successful run may be deleted (default: false)'),
   });
-  return { path, tests, group, kind, version, plural, pods, runs };
+  const reference = z
+    .strictObject({
+      role: z.enum(REFERENCE_ROLES).check(z.describe('What the backup needs the target for')),
+      path: described(path, 'Path of its name or URL, or of an object with its name and namespace'),
+      in: described(
+        z.array(kind),
+        'Kinds of the referenced objects that have the path (default: the schedule)',
+      ),
+      group: described(z.string(), "API group of the target; '' is the core group (default: the schedule's)"),
+      kind: described(kind, 'Kind of the target (default: depends on the role)'),
+      namespaced: described(z.boolean(), 'Whether that kind is namespaced (default: true)'),
+      program: described(z.string(), 'Name of the image or chart, for an operator or an agent'),
+      when: described(tests, 'The reference applies if any test holds (default: always)'),
+      unless: described(tests, 'The reference does not apply if any test holds'),
+      unusable: described(tests, 'The target accepts no backups if any test holds for it'),
+      allowedNamespaces: described(path, "Path of the target's list of namespaces that may use it"),
+    })
+    .check(
+      z.refine((one) => (one.path ?? one.program ?? one.kind) !== undefined, {
+        params: { what: ' has no target', fix: 'add path, kind or program' },
+      }),
+      z.refine(
+        (one) =>
+          !/^(?:policy|repository|location|operator|agent)$/.test(one.role) || !!(one.kind ?? one.program),
+        {
+          params: { what: ' has a role without a default kind', fix: 'add kind or program' },
+        },
+      ),
+    );
+  const database = z.strictObject({
+    group: described(group, "API group of the database (default: the schedule's)"),
+    version: described(version, "API version of the database (default: the schedule's)"),
+    kind,
+    plural,
+    claimName: matching(/^[a-z\d.-]*\{name\}[a-z\d.-]*$/, 'storage-{name}-0').check(
+      z.describe("Name of its first claim, in which {name} is the database's name"),
+    ),
+    claimLabels: described(z.record(z.string(), z.string()), 'Labels of all its claims, with {name}'),
+    storageClass: described(path, 'Path of the StorageClass of its claims'),
+    claimSpec: described(path, 'Path of the spec of its claims'),
+  });
+  const backups = z.strictObject({
+    database: described(database, 'The kind of database that it backs up (default: it backs up claims)'),
+    references: z.array(reference).check(
+      z.describe('Its source, and everything else that a backup needs'),
+      z.refine((all) => all.some(({ role, path: at }) => role === 'source' && at !== undefined), {
+        params: {
+          what: ' has no source',
+          fix: 'add an entry such as { role: source, path: spec.claimName }',
+        },
+      }),
+    ),
+  });
+  return { path, tests, group, kind, version, plural, pods, runs, backups };
 }
 
 type FieldSchemas = ReturnType<typeof fieldSchemas>;
 export type FieldTest = z.infer<FieldSchemas['tests']>[number];
 export type PodSettings = z.infer<FieldSchemas['pods']>;
+export type BackupSettings = z.infer<FieldSchemas['backups']>;
 export type RunSettings = z.infer<FieldSchemas['runs']>;
 
 /** The schema of one entry of `forecastKinds` in the configuration. */
 export function recordSchema(timeZone: z.ZodMiniType<string>) {
-  const { path, tests, group, kind, version, plural, pods, runs } = fieldSchemas();
+  const { path, tests, group, kind, version, plural, pods, runs, backups } = fieldSchemas();
   const status = z.strictObject({
     handled: described(z.array(path), 'Paths of times up to which the operator has handled slots'),
     started: described(path, 'Path of the time of the last start'),
@@ -117,6 +171,7 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
       z.array(runs),
       'The objects that the operator creates for its runs; the first match applies',
     ),
+    backups: described(backups, 'The data that it backs up, and what a backup needs'),
     onCreate: described(rule, 'Whether a new object runs at once'),
     onEdit: described(rule, 'Whether a changed expression catches up on a missed slot'),
     onResume: described(rule, 'Whether a resumed schedule catches up on a missed slot'),
@@ -133,7 +188,6 @@ export type ForecastRecord = RecordSettings &
   Required<Pick<RecordSettings, (typeof REQUIRED_SETTINGS)[number]>> & {
     /** Fills in the operator's defaults before the paths are read. */
     readonly withDefaults?: (object: KubeObject) => KubeObject;
-    readonly backups?: BackupRules;
     /** Applies rules that paths cannot express. */
     readonly refine?: (schedule: ForecastSchedule, context: OpenContext) => ForecastSchedule;
   };

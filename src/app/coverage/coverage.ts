@@ -26,7 +26,7 @@ import { readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate } from '#app/tick/evaluate.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
-import { DATA_TYPES } from '#core/kind/backup-rules.ts';
+import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
 import { knownTypes } from '#core/kind/types-of.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
@@ -84,8 +84,12 @@ async function backupHealth(evaluation: Evaluation): Promise<readonly ScheduleHe
   ).rows;
 }
 
-function annotationWarnings(observed: Observed, { selection }: Session): readonly Diagnostic[] {
-  return DATA_TYPES.flatMap((type) => objectsOf(observed, type))
+function annotationWarnings(
+  observed: Observed,
+  { selection, forecastKinds }: Session,
+): readonly Diagnostic[] {
+  return dataTypesOf(forecastKinds)
+    .flatMap((type) => objectsOf(observed, type))
     .filter(({ object }) => isSelected(object, selection))
     .flatMap((source) => keyFindings(source.object).map((finding) => diagnosticOf(source, finding)));
 }
@@ -109,9 +113,13 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
     selection: {},
   });
   const { tick, changeSet } = evaluation;
-  const observed = rendered
-    ? observeManifests(rendered.objects, kinds)
+  const listed = rendered
+    ? []
     : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+  const observed = new Map([
+    ...observeManifests(rendered?.objects ?? session.input.objects, kinds),
+    ...listed,
+  ]);
   const coverage = assessCoverage(
     {
       kinds,
@@ -127,7 +135,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
     rendered?.gapOf,
   );
   const complete = (selection.namespaces ?? [undefined]).every((namespace) =>
-    DATA_TYPES.every((type) => whyUnread(observed, type, namespace) === undefined),
+    dataTypesOf(kinds).every((type) => whyUnread(observed, type, namespace) === undefined),
   );
   const unreadLists = tick.diagnostics.filter(({ code }) => code === 'ForecastUnreadable');
   // For a rendered repository, omit input problems: the rows already show those that affect backups.
@@ -135,7 +143,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   return toResult({ ...coverage, now, isLive, complete }, [
     ...inputProblems,
     ...unreadLists,
-    ...unreadableDataErrors(observed),
+    ...unreadableDataErrors(observed, kinds),
     ...annotationWarnings(observed, session),
   ]);
 }

@@ -2,7 +2,7 @@ import { CRON_JOB } from '#analysis/coverage/annotations.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
 import { listTypes } from '#app/tick/staged-read.ts';
-import { DATA_TYPES } from '#core/kind/backup-rules.ts';
+import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -18,12 +18,13 @@ import type { Store } from '#store/port.ts';
 /** All types that coverage reads from manifests. */
 function coverageTypes(kinds: readonly BaseKind[]): readonly ResourceType[] {
   const own = kinds.flatMap(({ resource, backups }) => (backups ? [resource, ...backups.types] : []));
-  return [...DATA_TYPES, ...WORKLOAD_TYPES, CRON_JOB, ...own];
+  return [...dataTypesOf(kinds), ...WORKLOAD_TYPES, CRON_JOB, ...own];
 }
 
 /** The kinds that rendering a repository must keep (its `collect` option) for coverage to be assessed. */
 export function kindsNeededForCoverage(kinds: readonly BaseKind[]): readonly string[] {
-  return [...new Set(coverageTypes(kinds).map(({ kind }) => kind))];
+  const referenced = kinds.flatMap(({ backups }) => backups?.referencedKinds ?? []);
+  return [...new Set([...coverageTypes(kinds).map(({ kind }) => kind), ...referenced])];
 }
 
 /** Keeps an object with invalid metadata, because an unknown variable can make a name invalid. */
@@ -41,12 +42,13 @@ export function fromCollected({ key: { namespace, name }, value, placeOf }: Coll
 /** Groups manifests by type, and gives each the namespace that the API server would. */
 export function observeManifests(sources: readonly SourcedObject[], kinds: readonly BaseKind[]): Observed {
   const types = new Map(coverageTypes(kinds).map((type) => [typeId(type), type]));
+  const referenced = new Set(kindsNeededForCoverage(kinds).map((kind) => kind.replace(/\/.*/, '')));
   return observedOf(
     sources.flatMap((source) => {
       const { object } = source;
       const type = types.get(typeId(keyOf(object)));
-      if (type === undefined) return [];
-      const namespace = type.namespaced ? object.metadata.namespace || 'default' : '';
+      if (!referenced.has(object.kind)) return [];
+      const namespace = type?.namespaced === false ? '' : object.metadata.namespace || 'default';
       return { ...source, object: { ...object, metadata: { ...object.metadata, namespace } } };
     }),
   );
@@ -80,7 +82,11 @@ export async function listCoverageObjects(
     return new Map([...observed, ...lists]);
   };
   const backupKinds = kinds.filter(({ backups }) => backups !== undefined);
-  const first = await add(known, [...DATA_TYPES, ...more, ...backupKinds.map(({ resource }) => resource)]);
+  const first = await add(known, [
+    ...dataTypesOf(kinds),
+    ...more,
+    ...backupKinds.map(({ resource }) => resource),
+  ]);
   const used = backupKinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
   return add(
     first,
@@ -88,9 +94,9 @@ export async function listCoverageObjects(
   );
 }
 
-export function unreadableDataErrors(observed: Observed): readonly Diagnostic[] {
+export function unreadableDataErrors(observed: Observed, kinds: readonly BaseKind[]): readonly Diagnostic[] {
   const fix = 'bind the ClusterRoles minutehand-read and minutehand-coverage from policies/rbac';
-  return DATA_TYPES.flatMap((type): readonly Diagnostic[] => {
+  return dataTypesOf(kinds).flatMap((type): readonly Diagnostic[] => {
     const listing = listingOf(observed, type);
     if (listing.state !== 'unreadable') return [];
     const what = whyUnread(observed, type) ?? listing.reason;

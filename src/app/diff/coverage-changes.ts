@@ -1,9 +1,7 @@
 import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
 import type { Coverage, CoverageRow } from '#analysis/coverage/coverage.ts';
-import type { ManifestSet } from '#analysis/coverage/declared.ts';
 import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import { type BrokenSchedule, brokenSchedules } from '#analysis/coverage/prerequisites.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import {
   fromCollected,
@@ -15,7 +13,6 @@ import { EMPTY_TARGET } from '#app/load/repository.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/load/session.ts';
 import { diagnosticError } from '#app/result.ts';
-import type { BaseKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
@@ -40,9 +37,9 @@ type RowReader = (
   objects: readonly SourcedObject[],
   more?: Partial<CoverageInput>,
 ) => Coverage;
-type Rows = readonly [base: Coverage, head: Coverage, broken?: readonly BrokenSchedule[]];
+type Rows = readonly [base: Coverage, head: Coverage];
 
-const NO_DATA: Coverage = { rows: [], missingSources: [], unresolved: [] };
+const NO_DATA: Coverage = { schedules: [], rows: [], missingSources: [], unresolved: [] };
 
 function sourcesOf(observed: Observed): readonly SourcedObject[] {
   return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
@@ -80,57 +77,28 @@ function chartsLeftBehind(before: Target, after: Target): readonly UnresolvedInp
   return before.unresolved.filter(({ object }) => object && ids.has(keyId(object)));
 }
 
-/** Uses the base's coverage to identify volumes and databases that the head does not declare. */
-function knownFrom({ rows }: Coverage): Partial<CoverageInput> {
-  return {
-    wasDeclared: new Set(rows.flatMap(({ key, mentionedBy }) => (mentionedBy ? [] : keyId(key)))),
-    // A claim inside an unrendered chart may be known only from its backup, so expect it even if the backup is removed.
-    expected: rows.flatMap(({ key, mentionedBy, backups }) => (mentionedBy && backups.length > 0 ? key : [])),
-  };
-}
-
 function repositoryRows(
   sides: Sides,
   [before, after]: NonNullable<Sides['targets']>,
-  kinds: readonly BaseKind[],
   rowsOf: RowReader,
 ): Rows {
   const [old, fresh] = [before.collected(), after.collected()];
   const reasonOf = (key: ObjectKey): string | undefined => sides.undeployed?.(keyId(key))?.reason;
-  const installed: ManifestSet = {
-    objects: old.map(fromCollected),
-    unresolved: before.unresolved,
-  };
-  const base = rowsOf(sides.base, installed.objects, { unresolved: before.unresolved });
+  const base = rowsOf(sides.base, old.map(fromCollected), { unresolved: before.unresolved });
   const objects = [...fresh, ...leftBehind(base.rows, old, fresh, reasonOf)].map(fromCollected);
   const unresolved = [...after.unresolved, ...chartsLeftBehind(before, after)];
-  const broken = brokenSchedules(kinds, installed, {
-    objects: [...objects, ...(after.uncompared?.() ?? []).map(fromCollected)],
-    unresolved,
-  });
+  const dependencies = { objects: (after.uncompared?.() ?? []).map(fromCollected) };
   const whyStopped = (key: ObjectKey): string | undefined =>
-    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : broken.get(keyId(key))?.why;
-  return [
-    base,
-    rowsOf(sides.head, objects, { ...knownFrom(base), unresolved, whyStopped }),
-    [...broken.values()],
-  ];
+    reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : undefined;
+  return [base, rowsOf(sides.head, objects, { base, unresolved, dependencies, whyStopped })];
 }
 
 function fileRows(sides: Sides, { read }: DiffRequest, rowsOf: RowReader): Rows {
-  const contentOf = ({ input: { texts = [], objects } }: SideInput): ManifestSet => ({
-    objects,
-    unresolved: unevaluatedIn({ texts, objects }, knownTypes(read)),
-  });
-  const [old, fresh] = [contentOf(sides.inputs[0]), contentOf(sides.inputs[1])];
-  const base = rowsOf(sides.base, old.objects, { unresolved: old.unresolved });
-  const broken = brokenSchedules(scheduleKinds(read), old, fresh);
-  const whyStopped = (key: ObjectKey): string | undefined => broken.get(keyId(key))?.why;
-  return [
-    base,
-    rowsOf(sides.head, fresh.objects, { ...knownFrom(base), unresolved: fresh.unresolved, whyStopped }),
-    [...broken.values()],
-  ];
+  const unresolvedOf = ({ input: { texts = [], objects } }: SideInput): readonly UnresolvedInput[] =>
+    unevaluatedIn({ texts, objects }, knownTypes(read));
+  const [old, fresh] = sides.inputs;
+  const base = rowsOf(sides.base, old.input.objects, { unresolved: unresolvedOf(old) });
+  return [base, rowsOf(sides.head, fresh.input.objects, { base, unresolved: unresolvedOf(fresh) })];
 }
 
 /** Applies the head to the objects of the cluster. */
@@ -143,7 +111,7 @@ async function clusterRows(
   const kinds = scheduleKinds(read);
   const store = await connectCluster(ports, cluster, options, read.config);
   const observed = await listCoverageObjects(store, kinds, new Map()).finally(() => store.close());
-  const errors = unreadableDataErrors(observed);
+  const errors = unreadableDataErrors(observed, kinds);
   if (errors.length > 0) throw diagnosticError('Unavailable', errors);
   const live = sourcesOf(observed);
   const isGarbageCollected = (id: string): boolean =>
@@ -162,18 +130,9 @@ async function clusterRows(
     head.set(idOf(source), { ...source, object: { ...object, ...(spec && { spec }) } });
   }
   // Secrets, operators and storage are not read from the cluster, so both sides get those of the head.
-  const dependencies = declared.filter((one) => !sides.head.reconciliation.entries.has(idOf(one)));
-  const withDependencies = (objects: readonly SourcedObject[]): ManifestSet => ({
-    objects: [...new Map([...dependencies, ...objects].map((one) => [idOf(one), one])).values()],
-    unresolved,
-  });
-  const broken = brokenSchedules(kinds, withDependencies(live), withDependencies([...head.values()]));
-  const whyStopped = (key: ObjectKey): string | undefined => broken.get(keyId(key))?.why;
-  return [
-    rowsOf(sides.base, live),
-    rowsOf(sides.head, [...head.values()], { whyStopped }),
-    [...broken.values()],
-  ];
+  const dependencies = { objects: sourcesOf(observeManifests(declared, kinds)), unresolved };
+  const base = rowsOf(sides.base, live, { dependencies });
+  return [base, rowsOf(sides.head, [...head.values()], { base, dependencies })];
 }
 
 /** Finds the data that a change leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
@@ -202,18 +161,15 @@ export async function findCoverageChanges(
   const rowsOfSides = async (sides: Sides): Promise<Rows> => {
     const [{ source }] = sides.inputs;
     if (source.kind !== 'cluster')
-      return sides.targets
-        ? repositoryRows(sides, sides.targets, kinds, rowsOf)
-        : fileRows(sides, request, rowsOf);
+      return sides.targets ? repositoryRows(sides, sides.targets, rowsOf) : fileRows(sides, request, rowsOf);
     return options.guards?.some(({ name }) => name === 'unprotected')
       ? clusterRows(sides, source, request, rowsOf)
       : [NO_DATA, NO_DATA];
   };
   const changes: CoverageChange[] = [];
   for (const sides of all) {
-    const [base, head, broken = []] = await rowsOfSides(sides);
-    const selected = broken.filter(({ object }) => isSelected(object, selection));
-    for (const one of coverageChanges(base, head, selected))
+    const [base, head] = await rowsOfSides(sides);
+    for (const one of coverageChanges(base, head))
       if (one.change !== 'new' || sides.base.complete) changes.push({ ...one, target: sides.target });
   }
   return changes;

@@ -9,7 +9,6 @@ import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
-import { SECRET_KINDS } from '#core/kind/backup-rules.ts';
 import { scheduleKinds } from '#core/kind/types-of.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { SideSource } from './side.ts';
@@ -62,12 +61,7 @@ export async function loadDiffRequest(
     options,
     read: {
       ...read,
-      collect: [
-        ...kindsNeededForCoverage(scheduleKinds(read)),
-        ...scheduleKinds(read).flatMap(({ backups }) => backups?.needs?.kinds ?? []),
-        ...SECRET_KINDS,
-        'GitRepository',
-      ],
+      collect: [...kindsNeededForCoverage(scheduleKinds(read)), 'GitRepository'],
     },
     now,
     selection: selectionOf(options, read.config),

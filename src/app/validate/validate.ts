@@ -1,5 +1,6 @@
 import type { UnevaluatedRule } from '#admission/tally.ts';
 import { readSettings } from '#app/config/settings.ts';
+import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts';
 import { readInput } from '#app/load/input.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
@@ -9,7 +10,7 @@ import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import { knownTypes, typesOf } from '#core/kind/types-of.ts';
+import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import {
   compareDiagnostics,
   type Diagnostic,
@@ -18,13 +19,15 @@ import {
   type Severity,
 } from '#core/model/diagnostic.ts';
 import { observedOf } from '#core/model/referents.ts';
-import type { Unresolved } from '#core/model/unresolved.ts';
+import type { Unresolved, UnresolvedInput } from '#core/model/unresolved.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
+import { unevaluatedIn } from '#source/unevaluated.ts';
 import { admissionCheck } from './admission-findings.ts';
 import { mergeNotesByCode, riskySettingNotes } from './advice.ts';
+import { backupReferenceWarnings } from './backup-references.ts';
 import { buildCheckContext } from './check-context.ts';
 import { type CheckContext, checkObject, forecastEntryOf, kindOf } from './check-object.ts';
 import { withObsoleteAsErrors } from './obsolete-version.ts';
@@ -97,7 +100,9 @@ async function validateRepository(
   options: ValidateOptions,
 ): Promise<ValidateResult> {
   const settings = await readSettings(ports, options, 'manifests');
-  const repository = await loadRepository(ports, source, settings, options);
+  const kinds = scheduleKinds(settings);
+  const collect = kindsNeededForCoverage(kinds);
+  const repository = await loadRepository(ports, source, { ...settings, collect }, options);
   const results: ValidateResult[] = [];
   const advice: Diagnostic[] = [];
   for (const target of repository.targets)
@@ -116,6 +121,9 @@ async function validateRepository(
   const objects = results.flatMap((result) => result.objects);
   const diagnostics = distinctDiagnostics([
     ...results.flatMap((result) => result.diagnostics),
+    ...repository.targets.flatMap(({ collected, unresolved }) =>
+      backupReferenceWarnings(kinds, collected().map(fromCollected), () => unresolved),
+    ),
     ...shownAdvice(advice, options),
   ]).sort(compareDiagnostics);
   const notEvaluated = new Map(
@@ -169,7 +177,12 @@ async function validateManifests(
     options,
     'manifests',
   );
-  const input = await readInput(ports, source, { kinds, drivers }, { ...options, checksOtherKinds: true });
+  const input = await readInput(
+    ports,
+    source,
+    { kinds, drivers },
+    { ...options, checksOtherKinds: true, keepsTexts: true },
+  );
   const { objects } = input;
   const types = typesOf(kinds, drivers);
   const context = await buildCheckContext({
@@ -194,12 +207,17 @@ async function validateManifests(
   const reported = diagnosticsByObject(findings);
   const invalid = new Set(findings.filter(isError).flatMap(({ object }) => (object ? keyId(object) : [])));
   const valid = objects.filter(({ object }) => !invalid.has(keyId(keyOf(object))));
+  const unevaluated = (): readonly UnresolvedInput[] =>
+    unevaluatedIn({ texts: input.texts ?? [], objects }, knownTypes(context));
   const diagnostics = [
     ...withObsoleteAsErrors(input.diagnostics),
     ...policies.diagnostics,
     ...findings,
     ...objects.flatMap((object) => admission.check(object, reported)),
     ...admission.unbound,
+    ...(source.kind === 'rendered'
+      ? []
+      : backupReferenceWarnings(scheduleKinds(context), objects, unevaluated)),
     ...selectAdvice(valid.flatMap((object) => riskySettingNotes(object, context))),
   ].sort(compareDiagnostics);
   const document = toDocument({

@@ -1,30 +1,64 @@
 import type { Referents } from '#core/model/referents.ts';
-import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
-import { textMember } from '#core/object/canonical.ts';
-import { keyOf, keyText } from '#core/object/key.ts';
-import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
+import { type JsonLeaf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
+import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
 export const STATEFUL_SET = resourceType('apps', 'v1', 'StatefulSet', 'statefulsets');
-export const DATABASE = resourceType('postgresql.cnpg.io', 'v1', 'Cluster', 'clusters');
-/** The types that hold data. */
-export const DATA_TYPES: readonly ResourceType[] = [CLAIM, STATEFUL_SET, DATABASE];
 
-/** The objects of one cluster, as input for `BackupRules.sources`. */
+/** An operator's resource that keeps its data in claims. */
+export interface DatabaseKind {
+  readonly resource: ResourceType;
+  /** Returns the first claim that the operator creates for the database. */
+  readonly firstClaim: (database: KubeObject) => KubeObject;
+  readonly owns: (database: ObjectKey, claim: KubeObject) => boolean;
+}
+
+/** A chart that was not rendered. */
+export interface Chart {
+  /** The display name. */
+  readonly name: string;
+  /** The namespace of its objects that do not set one. */
+  readonly destination: string | undefined;
+  /** The names of its release and chart. */
+  readonly programs: readonly string[];
+  readonly leaves: readonly JsonLeaf[];
+  /** Some of its values are not in `leaves`, so an unset value may not have its default. */
+  readonly hasHiddenValues: boolean;
+}
+
+/** A claim among the volumes of a pod or a pod template. */
+export interface Mount {
+  readonly pod: KubeObject;
+  readonly volume: string;
+  /** Undefined if no container mounts the volume. */
+  readonly path: string | undefined;
+  /** `job` is the template of a Job or CronJob, and `scaledDown` that of a workload without replicas. */
+  readonly state: 'running' | 'notRunning' | 'job' | 'scaledDown';
+}
+
+/** The objects of one cluster, as input for `BackupRules`. */
 export interface Inventory {
   /** The objects come from a cluster, so they have a status and none is hidden in a chart. */
   readonly isLive: boolean;
+  /** Claims, StatefulSets and the databases of all backup kinds. */
+  readonly dataTypes: readonly ResourceType[];
   /** Includes the claims that StatefulSets, databases and unrendered charts will create. */
   readonly referents: Referents;
   /** The objects that were read, in one namespace or in all. */
   readonly list: (type: ResourceType, namespace?: string) => readonly KubeObject[];
   readonly find: (type: ResourceType, namespace: string, name: string) => KubeObject | undefined;
+  /** The objects that can satisfy a reference. Undefined if the kind was not read from the cluster. */
+  readonly declared: (type: Pick<ResourceType, 'group' | 'kind'>) => readonly KubeObject[] | undefined;
   /** The running pods, or the pod templates of manifests. */
   readonly pods: readonly KubeObject[];
-  readonly mountsOf: (claim: KubeObject) => readonly { readonly pod: KubeObject; readonly volume: string }[];
+  readonly charts: readonly Chart[];
+  /** The running pods with this image name, and the charts with this name. */
+  readonly program: (name: string) => readonly (KubeObject | Chart)[];
+  readonly mountsOf: (claim: KubeObject) => readonly Mount[];
+  /** Whether a pod that is not in the input may mount the claim. */
+  readonly hasHiddenPod: (claim: KubeObject) => boolean;
 }
 
 export interface BackupCaveat {
@@ -32,6 +66,44 @@ export interface BackupCaveat {
   readonly obstacle?: string | undefined;
   /** Why it is uncertain whether the schedule backs up the source. */
   readonly doubt?: string | undefined;
+  /** Nothing in the input configures the backup; only something outside it could. Other doubts leave it probable. */
+  readonly isUnlikely?: boolean | undefined;
+}
+
+export const REFERENCE_ROLES = [
+  'source',
+  'policy',
+  'repository',
+  'location',
+  'secret',
+  'storageClass',
+  'snapshotClass',
+  'endpoint',
+  'operator',
+  'agent',
+] as const;
+
+/** Something that a backup schedule needs, directly or through other objects. The caveat is set if it is unusable. */
+export interface BackupReference extends BackupCaveat {
+  readonly role: (typeof REFERENCE_ROLES)[number];
+  /** Identifies the target across schedules, and on both sides of a diff. */
+  readonly id: string;
+  /** Names the target in a message, such as `its Secret restic`. */
+  readonly what: string;
+  /** Undefined for a program, or for a setting that has no object. */
+  readonly key?: ObjectKey | undefined;
+  /** `unknown` means that the name has a variable, or that the kind was not read. */
+  readonly state: 'found' | 'absent' | 'unknown';
+  /** The schedule, and then the objects that lead to the target. The last one has the reference at `path`. */
+  readonly via: readonly ObjectKey[];
+  readonly path: FieldPath;
+  /**
+   * When an absent target counts as a mistake: always, if the manifests suggest that it belongs in them, or only if a
+   * change removes it.
+   */
+  readonly absence: 'always' | 'evidence' | 'removal';
+  /** The declared objects of the target's kind. */
+  readonly others: readonly ObjectKey[];
 }
 
 /** An object that a schedule is meant to back up. */
@@ -41,73 +113,63 @@ export interface BackupSource extends BackupCaveat {
   readonly isNamed?: boolean;
   /** Set if the operator records successes for each source. Null if this one has none. */
   readonly lastSuccess?: Instant | null | undefined;
+  /** Selects the references that the backup of this source needs. Default: all. */
+  readonly needs?: (reference: BackupReference) => boolean;
 }
 
-/** Something that a backup schedule depends on: an object, or the values of an unrendered chart. */
-export interface BackupDependency {
-  /** The display name. */
-  readonly name: string;
-  readonly namespace: string | undefined;
-  readonly content: Json;
-}
-
-/** Lookups in one set of manifests. */
-export interface ManifestLookup {
-  readonly ofKind: (kind: string) => readonly KubeObject[];
-  /** The Secrets of this name in all namespaces, and the objects that generate one. */
-  readonly secrets: (name: string) => readonly KubeObject[];
-  /** The running workloads and the charts with this image or chart name. */
-  readonly program: (name: string) => readonly BackupDependency[];
-  /** The unrendered charts whose values set a key with such a path. */
-  readonly withValue: (path: RegExp) => readonly BackupDependency[];
-}
-
-/**
- * A schedule's dependencies, by role. A change breaks the schedule if it empties a role, or removes a Secret that a
- * dependency names. A role without `what` is optional.
- */
-export type Requirements = Readonly<
-  Record<string, { readonly what?: string; readonly parts: readonly BackupDependency[] }>
->;
-
-export interface BackupNeeds {
-  /** The further kinds that `of` reads. `KIND/TEXT` limits a common kind to the objects that contain the text. */
-  readonly kinds: readonly string[];
-  readonly of: (schedule: KubeObject, declared: ManifestLookup) => Requirements;
-}
-
-/** The capability of a kind whose schedules back up data. */
+/** The capability of a kind whose schedules back up data. Its functions must tolerate an invalid schedule. */
 export interface BackupRules {
-  /** The further types that `sources` reads. */
+  /** The further types that are read, also from a cluster. */
   readonly types: readonly ResourceType[];
+  /** The kinds that references name. `KIND/TEXT` limits a common kind to the objects that contain the text. */
+  readonly referencedKinds: readonly string[];
+  readonly database?: DatabaseKind | undefined;
   /** A schedule can select data in other namespaces. */
-  readonly isClusterWide?: boolean;
+  readonly isClusterWide?: boolean | undefined;
   /** The name of the operator's chart and image. */
-  readonly operator?: string;
-  readonly needs?: BackupNeeds;
+  readonly operator?: string | undefined;
   /** The name of the trigger that makes backups. Default: all triggers. */
-  readonly trigger?: string;
-  /** Returns the objects that the schedule backs up. It must tolerate an invalid schedule. */
-  readonly sources: (schedule: KubeObject, inventory: Inventory) => readonly BackupSource[];
+  readonly trigger?: string | undefined;
+  readonly references: (schedule: KubeObject, inventory: Inventory) => readonly BackupReference[];
+  readonly sources: (
+    schedule: KubeObject,
+    inventory: Inventory,
+    references: readonly BackupReference[],
+  ) => readonly BackupSource[];
 }
 
-export const SECRET_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret'];
+type WithBackups = readonly { readonly backups?: BackupRules | undefined }[];
 
-export function secretNameOf({ metadata, spec }: KubeObject): string {
-  return textMember(memberAt(spec, 'target'), 'name') ?? metadata.name;
+export function databaseKindsOf(kinds: WithBackups): readonly DatabaseKind[] {
+  const all = kinds.flatMap(({ backups }) => backups?.database ?? []);
+  return [...new Map(all.map((one) => [`${one.resource.group}/${one.resource.kind}`, one])).values()];
 }
 
-export function toDependency(object: KubeObject, content: Json = object.spec ?? null): BackupDependency {
-  return { name: keyText(keyOf(object)), namespace: object.metadata.namespace, content };
+/** The types that hold data. */
+export function dataTypesOf(kinds: WithBackups): readonly ResourceType[] {
+  return [CLAIM, STATEFUL_SET, ...databaseKindsOf(kinds).map(({ resource }) => resource)];
 }
 
-export function keyIn({ group, kind }: ResourceType, namespace: string | undefined, name: string): ObjectKey {
+export function isChart(provider: KubeObject | Chart): provider is Chart {
+  return !('apiVersion' in provider);
+}
+
+export function keyIn(
+  { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
+  namespace: string | undefined,
+  name: string,
+): ObjectKey {
   return { group, kind, namespace: namespace ?? '', name };
 }
 
 /** Whether the value contains a variable that was not substituted, or encrypted text. */
 export function isUncertain(value: Json | undefined): boolean {
-  return UNCERTAIN_TEXT.test(JSON.stringify(value ?? null));
+  return UNCERTAIN_TEXT.test(typeof value === 'string' ? value : JSON.stringify(value ?? null));
+}
+
+/** Whether a name with unresolved variables could equal `name`. Only the text before the first variable is compared. */
+export function mayEqual(pattern: string, name: string): boolean {
+  return isUncertain(pattern) ? name.startsWith(pattern.split(UNCERTAIN_TEXT)[0] ?? '') : pattern === name;
 }
 
 /** Describes a missing object: an obstacle in a cluster, but only a doubt in manifests, which may be incomplete. */

@@ -6,14 +6,13 @@ import {
   looseReference,
 } from '#api/backups/reference.ts';
 import { BACKUP_CLASS } from '#api/backups/resources.ts';
+import { backupRulesOf } from '#api/references/declaration.ts';
 import {
   type BackupCaveat,
   type BackupRules,
   CLAIM,
-  DATA_TYPES,
   type Inventory,
   keyIn,
-  missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -22,8 +21,7 @@ import { memberAt } from '#core/object/value-at.ts';
 
 function classCaveat(name: string, application: Application, inventory: Inventory): BackupCaveat {
   const { state } = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', name), application);
-  if (state === 'matched') return {};
-  if (state === 'missing') return missingObjectCaveat(`BackupClass ${name}`, inventory);
+  if (state === 'matched' || state === 'missing') return {};
   return { obstacle: `BackupClass ${name} has no usable strategy for ${application.kind}` };
 }
 
@@ -36,16 +34,25 @@ function belongsTo(
   return label('group') === apiGroup && label('kind') === kind && label('name') === name;
 }
 
-export const PLAN_BACKUP_RULES: BackupRules = {
+export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
+  references: [
+    {
+      role: 'policy',
+      kind: BACKUP_CLASS.kind,
+      namespaced: false,
+      path: 'spec.backupClassName',
+      absence: 'always',
+    },
+  ],
   types: [BACKUP_CLASS],
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));
     const { apiGroup, kind, name } = application;
     const shared = classCaveat(textMember(spec, 'backupClassName') ?? '', application, inventory);
-    const type = DATA_TYPES.find((one) => one.group === apiGroup && one.kind === kind);
-    const labelled = DATA_TYPES.flatMap((one) => inventory.list(one, namespace)).filter((one) =>
-      belongsTo(one, application),
-    );
+    const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);
+    const labelled = inventory.dataTypes
+      .flatMap((one) => inventory.list(one, namespace))
+      .filter((one) => belongsTo(one, application));
     const doubt = `the claim may belong to ${kind} ${name}`;
     const similar = inventory
       .list(CLAIM, namespace)
@@ -60,4 +67,4 @@ export const PLAN_BACKUP_RULES: BackupRules = {
       ...similar.map((claim) => ({ key: keyOf(claim), doubt, ...shared })),
     ];
   },
-};
+});

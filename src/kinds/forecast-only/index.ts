@@ -1,10 +1,10 @@
 import { readPath } from '#api/forecast/paths.ts';
 import type { ForecastRecord } from '#api/forecast/record.ts';
-import { CLOUD_NATIVE_PG_RULES } from './backups/cloud-native-pg.ts';
-import { K8UP_RULES } from './backups/k8up.ts';
-import { LONGHORN_RULES } from './backups/longhorn.ts';
-import { VELERO_RULES } from './backups/velero.ts';
-import { VOLSYNC_RULES } from './backups/volsync.ts';
+import { CLOUD_NATIVE_PG_BACKUP } from './backups/cloud-native-pg.ts';
+import { K8UP_BACKUP } from './backups/k8up.ts';
+import { LONGHORN_BACKUP } from './backups/longhorn.ts';
+import { VELERO_BACKUP } from './backups/velero.ts';
+import { VOLSYNC_BACKUP } from './backups/volsync.ts';
 import { KOPIUR_RECORDS } from './kopiur.ts';
 import { checkLonghornVolumes } from './longhorn.ts';
 import {
@@ -34,7 +34,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     message: ['status.validationErrors[]'],
     runs: [VELERO_BACKUPS],
     refine: warnAboutVeleroVersion,
-    backups: VELERO_RULES,
+    backups: VELERO_BACKUP,
   },
   {
     operator: 'CloudNativePG',
@@ -57,7 +57,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     errors: [{ path: 'status.error' }],
     runs: [CLOUD_NATIVE_PG_BACKUPS],
     refine: warnAboutFiveFields,
-    backups: CLOUD_NATIVE_PG_RULES,
+    backups: CLOUD_NATIVE_PG_BACKUP,
   },
   {
     operator: 'Argo Workflows',
@@ -120,7 +120,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     onEdit: true,
     onResume: true,
     refine: checkVolSyncPattern,
-    backups: VOLSYNC_RULES,
+    backups: VOLSYNC_BACKUP,
   },
   {
     operator: 'K8up',
@@ -135,7 +135,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     errors: [{ path: 'status.conditions[]', has: { type: 'Ready', status: 'False' } }],
     runs: [...K8UP_RUNS],
     refine: expandK8upRandom,
-    backups: K8UP_RULES,
+    backups: K8UP_BACKUP,
   },
   {
     operator: 'Longhorn',
@@ -149,7 +149,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     onEdit: true,
     runs: [...LONGHORN_RUNS],
     refine: checkLonghornVolumes,
-    backups: LONGHORN_RULES,
+    backups: LONGHORN_BACKUP,
   },
   ...KOPIUR_RECORDS,
 ];

@@ -1,4 +1,6 @@
 import { readLabelSelector } from '#api/label-selector.ts';
+import { backupRulesOf } from '#api/references/declaration.ts';
+import type { ReferenceRule } from '#api/references/resolve.ts';
 import {
   type BackupCaveat,
   type BackupRules,
@@ -7,33 +9,37 @@ import {
   type Inventory,
   isUncertain,
   keyIn,
-  type ManifestLookup,
-  missingObjectCaveat,
-  type Requirements,
-  toDependency,
 } from '#core/kind/backup-rules.ts';
-import { leavesOf } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { snapshotTargetsOf } from './fan-out.ts';
-import { findRepository, type Policy, whyPolicyUnusable } from './policy.ts';
+import { type Policy, whyPolicyUnusable } from './policy.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
 import { type TargetPolicy, targetPoliciesOf } from './targets.ts';
 
-/** Checks the policy's repositories. One usable repository is enough. */
-function repositoryCaveat({ name, repositories }: Policy, inventory: Inventory): BackupCaveat {
-  const all = repositories.map((repository): BackupCaveat => {
-    const found = findRepository(inventory.referents, repository);
-    const what = `${repository.kind} ${repository.name}`;
-    if (found.state !== 'found') return missingObjectCaveat(what, inventory);
-    const { spec } = found.object;
-    return memberAt(spec, 'suspend') === true || memberAt(spec, 'mode') === 'ReadOnly'
-      ? { obstacle: `${what} is suspended or read-only` }
-      : {};
+const REPOSITORIES = [REPOSITORY.kind, CLUSTER_REPOSITORY.kind];
+const IN_POLICY = { in: [POLICY.kind] };
+const PROJECTED = [{ path: 'spec.credentialProjection.enabled', is: true }];
+const COPIES_DIRECTLY = [{ path: 'spec.copyMethod', is: 'Direct' }];
+
+/** One usable repository is enough, so each gets its own copy of a source, which needs only that repository. */
+function forEachRepository(
+  sources: readonly BackupSource[],
+  { name, repositories }: Policy,
+): readonly BackupSource[] {
+  if (repositories.length === 0)
+    return sources.map((one) => ({ ...one, obstacle: `SnapshotPolicy ${name} has no repository` }));
+  return repositories.flatMap((repository) => {
+    const isOther = (key: ObjectKey | undefined): boolean =>
+      key?.kind === POLICY.kind
+        ? key.name !== name
+        : REPOSITORIES.includes(key?.kind ?? '') &&
+          (key?.kind !== repository.kind || key.name !== repository.name);
+    return sources.map(
+      (one): BackupSource => ({ ...one, needs: ({ via, key }) => ![...via, key].some(isOther) }),
+    );
   });
-  const usable = all.find(({ obstacle, doubt }) => (obstacle ?? doubt) === undefined);
-  return usable ?? all[0] ?? { obstacle: `SnapshotPolicy ${name} has no repository` };
 }
 
 function policySources(policy: Policy, inventory: Inventory): readonly BackupSource[] {
@@ -43,7 +49,7 @@ function policySources(policy: Policy, inventory: Inventory): readonly BackupSou
   const obstacle = spec.suspend
     ? `SnapshotPolicy ${name} is suspended`
     : omitted?.severity === 'error' && omitted.what;
-  const shared = obstacle ? { obstacle } : repositoryCaveat(policy, inventory);
+  const shared = obstacle && { obstacle };
   const hasSelector = sources.some(({ pvcSelector }) => pvcSelector !== undefined);
   const unused: BackupCaveat = hasSelector
     ? { doubt: 'the Kopiur operator skips a pvc source next to a pvcSelector' }
@@ -81,7 +87,7 @@ function targetSources(
   namespace: string,
   inventory: Inventory,
 ): readonly BackupSource[] {
-  if (found.state === 'found') return policySources(found.policy, inventory);
+  if (found.state === 'found') return forEachRepository(policySources(found.policy, inventory), found.policy);
   if (found.state === 'missing') return [{ key: keyIn(POLICY, namespace, name), isNamed: true }];
   const spec = inventory.find(POLICY, namespace, name)?.spec;
   const problem = { [isUncertain(spec) ? 'doubt' : 'obstacle']: whyPolicyUnusable(name, found) };
@@ -91,28 +97,60 @@ function targetSources(
   });
 }
 
-/** `sources` reports a missing policy or repository, so only the repositories' Secrets are checked here. */
-function requirements(
-  { metadata: { namespace }, spec }: KubeObject,
-  { ofKind }: ManifestLookup,
-): Requirements {
-  const policy = textMember(memberAt(spec, 'policyRef'), 'name');
-  const policies = ofKind(POLICY.kind).filter(
-    ({ metadata }) => metadata.namespace === namespace && metadata.name === (policy ?? metadata.name),
-  );
-  const values = new Set(policies.flatMap((one) => leavesOf(one.spec ?? null)).map(({ value }) => value));
-  const repositories = [
-    ...ofKind(REPOSITORY.kind).filter(
-      ({ metadata }) => metadata.namespace === namespace || values.has(metadata.namespace ?? ''),
-    ),
-    ...ofKind(CLUSTER_REPOSITORY.kind),
-  ].filter(({ metadata }) => values.has(metadata.name));
-  return { repositories: { parts: repositories.map((one) => toDependency(one)) } };
+/**
+ * A mover reads a Secret in the namespace of the data. Kopiur copies it there only if the policy asks for that and a
+ * ClusterRepository allows it.
+ */
+function secretReferences(path: string): readonly ReferenceRule[] {
+  const isAllowed = [{ path: 'spec.credentialProjection.allowed', is: true }];
+  return [
+    { role: 'secret', path, in: REPOSITORIES },
+    { role: 'secret', path, in: REPOSITORIES, isLocal: true, unless: PROJECTED },
+    {
+      role: 'secret',
+      path,
+      in: [CLUSTER_REPOSITORY.kind],
+      isLocal: true,
+      when: PROJECTED,
+      unless: isAllowed,
+    },
+  ];
 }
 
-export const SNAPSHOT_RULES: BackupRules = {
-  operator: 'kopiur',
-  needs: { kinds: [], of: requirements },
+function repositoryReference(path: string): ReferenceRule {
+  return {
+    role: 'repository',
+    ...IN_POLICY,
+    path,
+    kind: REPOSITORY.kind,
+    absence: 'always',
+    allowedNamespaces: 'spec.allowedNamespaces',
+    unusable: [
+      { path: 'spec.suspend', is: true },
+      { path: 'spec.mode', is: 'ReadOnly' },
+    ],
+    whyUnusable: 'is suspended or read-only',
+  };
+}
+
+export const SNAPSHOT_RULES: BackupRules = backupRulesOf(POLICY, {
+  references: [
+    { role: 'operator', program: 'kopiur' },
+    { role: 'policy', kind: POLICY.kind, path: 'spec.policyRef.name' },
+    { role: 'policy', kind: POLICY.kind, selector: 'spec.policySelector' },
+    ...['spec.repository', 'spec.repositories[]'].map(repositoryReference),
+    { role: 'snapshotClass', ...IN_POLICY, path: 'spec.volumeSnapshotClassName', unless: COPIES_DIRECTLY },
+    { role: 'storageClass', ...IN_POLICY, path: 'spec.staging.storageClassName', unless: COPIES_DIRECTLY },
+    { role: 'storageClass', ...IN_POLICY, path: 'spec.mover.cache.storageClassName' },
+    ...['spec.encryption.passwordSecretRef', 'spec.backend[].auth.secretRef'].flatMap(secretReferences),
+    { role: 'endpoint', in: REPOSITORIES, path: 'spec.backend.s3.endpoint' },
+    {
+      role: 'location',
+      in: [REPOSITORY.kind],
+      kind: CLAIM.kind,
+      path: 'spec.backend.filesystem.volume.pvc.name',
+    },
+  ],
   types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const policy = textMember(memberAt(spec, 'policyRef'), 'name');
@@ -124,4 +162,4 @@ export const SNAPSHOT_RULES: BackupRules = {
       .flatMap((target) => targetSources(target, namespace, inventory))
       .map((source) => (isVague ? { ...source, doubt: 'its selector has an unknown variable' } : source));
   },
-};
+});

@@ -57,7 +57,7 @@ export const deployment = (pod: Fields = {}) =>
     template: {
       metadata: pod,
       spec: {
-        containers: CONTAINERS,
+        containers: [{ ...CONTAINERS[0], volumeMounts: [{ name: 'files', mountPath: '/data' }] }],
         volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'data' } }],
       },
     },

@@ -234,7 +234,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     [],
     'its Secret r is removed',
   ],
-  ['the ObjectStore is removed', WITH_PLUGIN, [store], [], 'its ObjectStore s3 is removed'],
+  ['the ObjectStore is removed', WITH_PLUGIN, [store], [], 'the ObjectStore s3 of Cluster pg is removed'],
   [
     'the plugin is replaced by the built-in method',
     [],
@@ -277,7 +277,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     [...ON_VELERO, { ...location, spec: { credential: { name: 'keys' } } }],
     [secret('keys', 'velero')],
     [],
-    'the Secret keys is removed, but BackupStorageLocation velero/s3 still names it',
+    'the Secret keys of BackupStorageLocation s3 is removed',
   ],
   [
     'a Secret of the same name in another namespace is removed',
@@ -291,22 +291,22 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     ON_VELERO,
     [location],
     [{ ...location, spec: { accessMode: 'ReadOnly' } }],
-    'writable BackupStorageLocation s3',
+    'BackupStorageLocation s3 is read-only',
   ],
-  ['the node agent is turned off', ON_VELERO, [agentChart(true)], [agentChart(false)], 'the node agent'],
+  ['the node agent is turned off', ON_VELERO, [agentChart(true)], [agentChart(false)], 'its node agent'],
   [
     'the credentials of Longhorn are removed',
     [...ON_LONGHORN, targetIn('s3://b')],
     [secret('s3', 'longhorn-system')],
     [],
-    'the Secret s3 is removed',
+    'the Secret s3 of ConfigMap longhorn-system/longhorn-default-resource is removed',
   ],
   [
     'the plugin is removed',
     WITH_PLUGIN,
     [release({}, { name: 'plugin-barman-cloud' })],
     [],
-    'the plugin barman-cloud',
+    'its plugin barman-cloud',
   ],
   [
     'the plugin loses its parameter',
@@ -331,7 +331,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     ],
     [secret('r')],
     [],
-    'the Secret r is removed, but Repository shop/nas',
+    'the Secret r of Repository nas is removed',
   ],
   [
     'Longhorn moves out of the namespace of its job',
@@ -349,7 +349,7 @@ test.each<readonly [string, object[], base: object[], head: object[], cause: str
     ],
     [secret('values', 'volsync')],
     [],
-    'the Secret values is removed, but HelmRelease',
+    'the Secret values of HelmRelease volsync/volsync is removed',
   ],
 ])('diff --repo reports whether the backup breaks when %s', async (_, both, base, head, storage) => {
   const files = {

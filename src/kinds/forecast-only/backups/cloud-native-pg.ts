@@ -1,14 +1,7 @@
 import { readPath } from '#api/forecast/paths.ts';
-import {
-  type BackupCaveat,
-  type BackupRules,
-  DATABASE,
-  isUncertain,
-  keyIn,
-  type ManifestLookup,
-  type Requirements,
-  toDependency,
-} from '#core/kind/backup-rules.ts';
+import type { BackupDeclaration } from '#api/references/declaration.ts';
+import type { ReferenceRule } from '#api/references/resolve.ts';
+import { type BackupCaveat, isUncertain } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -44,34 +37,67 @@ function methodCaveat(schedule: KubeObject, cluster: KubeObject): BackupCaveat {
     : {};
 }
 
-function requirements(schedule: KubeObject, { ofKind, program }: ManifestLookup): Requirements {
-  const named = (kind: string, name: unknown): readonly KubeObject[] =>
-    ofKind(kind).filter(
-      ({ metadata }) => metadata.namespace === schedule.metadata.namespace && metadata.name === name,
-    );
-  const [cluster] = named(DATABASE.kind, readPath(schedule, 'spec.cluster.name'));
-  if (cluster === undefined) return {};
-  const store = readPath(schedule, 'spec.method') === 'plugin' && objectStoreOf(cluster);
-  if (!store)
-    return { settings: { parts: [toDependency(cluster, readPath(cluster, 'spec.backup') ?? null)] } };
-  return {
-    plugin: { what: `the plugin ${BARMAN}`, parts: program('plugin-barman-cloud') },
-    store: {
-      what: `its ObjectStore ${store}`,
-      parts: named('ObjectStore', store).map((one) => toDependency(one)),
-    },
-  };
+const BY_PLUGIN = [{ path: 'spec.pluginConfiguration.name', is: BARMAN }];
+const NO_PLUGIN = [{ path: 'spec.method', is: ['barmanObjectStore', 'volumeSnapshot'] }];
+
+/** A Cluster and an ObjectStore configure Barman with the same fields. */
+function barmanReferences(
+  kind: string,
+  at: string,
+  more: Partial<ReferenceRule> = {},
+): readonly ReferenceRule[] {
+  const secrets = ['s3Credentials[]', 'azureCredentials[]', 'googleCredentials[]', 'endpointCA'];
+  return [
+    ...secrets.map((field) => ({ role: 'secret', path: `${at}.${field}.name` }) as const),
+    { role: 'endpoint', path: `${at}.endpointURL` } as const,
+  ].map((rule) => ({ ...rule, in: [kind], ...more }));
 }
 
-export const CLOUD_NATIVE_PG_RULES: BackupRules = {
-  operator: 'cloudnative-pg',
-  needs: { kinds: ['ObjectStore'], of: requirements },
-  types: [],
-  sources: (schedule, { find }) => {
-    const name = readPath(schedule, 'spec.cluster.name');
-    if (typeof name !== 'string') return [];
-    const key = keyIn(DATABASE, schedule.metadata.namespace, name);
-    const cluster = find(DATABASE, key.namespace, name);
-    return [{ key, isNamed: true, ...(cluster && methodCaveat(schedule, cluster)) }];
+export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
+  database: {
+    kind: 'Cluster',
+    plural: 'clusters',
+    claimName: '{name}-1',
+    claimLabels: { 'cnpg.io/cluster': '{name}' },
+    storageClass: 'spec.storage.storageClass',
+    claimSpec: 'spec.storage.pvcTemplate',
   },
+  references: [
+    { role: 'source', path: 'spec.cluster.name' },
+    { role: 'operator', program: 'cloudnative-pg' },
+    {
+      role: 'agent',
+      program: 'plugin-barman-cloud',
+      what: `plugin ${BARMAN}`,
+      when: BY_PLUGIN,
+      unless: NO_PLUGIN,
+    },
+    {
+      role: 'location',
+      in: ['Cluster'],
+      path: 'spec.plugins[].parameters.barmanObjectName',
+      group: 'barmancloud.cnpg.io',
+      kind: 'ObjectStore',
+      when: BY_PLUGIN,
+      unless: NO_PLUGIN,
+    },
+    ...barmanReferences('ObjectStore', 'spec.configuration'),
+    ...barmanReferences('Cluster', 'spec.backup.barmanObjectStore', {
+      unless: [{ path: 'spec.method', is: ['plugin', 'volumeSnapshot'] }],
+    }),
+    {
+      role: 'snapshotClass',
+      in: ['Cluster'],
+      path: 'spec.backup.volumeSnapshot.className',
+      when: [{ path: 'spec.method', is: 'volumeSnapshot' }],
+    },
+  ],
+  sources: (schedule, { declared }, named) =>
+    named.map((source) => {
+      const { namespace, name } = source.key;
+      const cluster = declared(source.key)?.find(
+        ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
+      );
+      return { ...source, ...(cluster && methodCaveat(schedule, cluster)) };
+    }),
 };

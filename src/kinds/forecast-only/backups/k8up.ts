@@ -1,32 +1,22 @@
 import { readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
+import type { BackupDeclaration } from '#api/references/declaration.ts';
+import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
-import {
-  type BackupCaveat,
-  type BackupRules,
-  CLAIM,
-  type Inventory,
-  isUncertain,
-  toDependency,
-} from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { type BackupCaveat, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
-import { findOperator, parseGoBool, secretRequirement, valuesAt } from './cluster-facts.ts';
+import { findOperator, parseGoBool, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';
-const BACKENDS = ['spec.backup.backend', 'spec.backend'];
-const SKIP_SETTING = 'BACKUP_SKIP_WITHOUT_ANNOTATION';
+const SKIP = { variable: 'BACKUP_SKIP_WITHOUT_ANNOTATION', value: 'k8up.skipWithoutAnnotation' };
 
-/** Checks whether the operator backs up claims without the annotation, which depends on its environment. */
+/** Checks whether the operator backs up claims without the annotation. */
 function withoutAnnotation(inventory: Inventory): BackupCaveat {
-  const container = findOperator(inventory, 'k8up', 'operator')?.container;
-  const entry = [memberAt(container, 'env')].flat().find((one) => textMember(one, 'name') === SKIP_SETTING);
-  const value = entry ? textMember(entry, 'value') : memberAt(container, 'envFrom') ? undefined : 'false';
-  if (container === undefined || value === undefined || isUncertain(value))
+  const value = findOperator(inventory, 'k8up', 'operator')?.setting(SKIP);
+  if (value === undefined)
     return {
-      doubt: `the operator's ${SKIP_SETTING} is not known; annotate the claim with ${ANNOTATION}: "true"`,
+      doubt: `the operator's ${SKIP.variable} is not known; annotate the claim with ${ANNOTATION}: "true"`,
     };
   return parseGoBool(value)
     ? { obstacle: `the operator skips claims without the annotation ${ANNOTATION}` }
@@ -46,22 +36,27 @@ function claimCaveat(claim: KubeObject, fallback: BackupCaveat): BackupCaveat {
     : { obstacle: `it skips a ${modes[0]} claim without the annotation ${ANNOTATION}` };
 }
 
-export const K8UP_RULES: BackupRules = {
-  operator: 'k8up',
-  needs: {
-    kinds: [],
-    of: (schedule, declared) => ({
-      ...secretRequirement(
-        schedule,
-        declared,
-        BACKENDS.map((path) => `${path}.repoPasswordSecretRef.name`),
-      ),
-      backend: {
-        what: 'its backend',
-        parts: BACKENDS.some((path) => readPath(schedule, path)) ? [toDependency(schedule)] : [],
-      },
-    }),
-  },
+function backendReferences(at: string): readonly ReferenceRule[] {
+  const secrets = ['s3[]', 'gcs[]', 'azure[]', 'b2[]', 'rest[]', 'envFrom[].secretRef'];
+  return [
+    { role: 'secret', path: `${at}.repoPasswordSecretRef` },
+    ...secrets.map((field): ReferenceRule => ({ role: 'secret', path: `${at}.${field}.name` })),
+    { role: 'endpoint', path: `${at}.s3.endpoint` },
+    { role: 'endpoint', path: `${at}.rest.url` },
+  ];
+}
+
+export const K8UP_BACKUP: BackupDeclaration = {
+  references: [
+    { role: 'operator', program: 'k8up' },
+    { role: 'location', what: 'backend', fields: ['spec.backup.backend', 'spec.backend'] },
+    { role: 'location', kind: CLAIM.kind, path: 'spec.backup.volumes[].persistentVolumeClaim.claimName' },
+    ...backendReferences('spec.backup.backend'),
+    ...backendReferences('spec.backend').map((rule) => ({
+      ...rule,
+      unless: [{ path: 'spec.backup.backend' }],
+    })),
+  ],
   types: [POD],
   trigger: 'backup',
   sources: (schedule, inventory) => {
@@ -77,7 +72,10 @@ export const K8UP_RULES: BackupRules = {
       const own = matches(claim) ? claimCaveat(claim, fallback) : undefined;
       const isDumped = inventory
         .mountsOf(claim)
-        .some(({ pod }) => matches(pod) && pod.metadata.annotations?.['k8up.io/backupcommand']);
+        .some(
+          ({ pod, state }) =>
+            state === 'running' && matches(pod) && pod.metadata.annotations?.['k8up.io/backupcommand'],
+        );
       if (isDumped && (own === undefined || own.obstacle))
         return { key, doubt: "it saves the output of the pod's backup command, not the claim" };
       return own ? { key, ...own } : [];

@@ -1,24 +1,23 @@
 import { readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
+import type { BackupDeclaration } from '#api/references/declaration.ts';
+import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
-import {
-  type BackupCaveat,
-  type BackupRules,
-  CLAIM,
-  type Inventory,
-  isUncertain,
-  type ManifestLookup,
-  type Requirements,
-  toDependency,
-} from '#core/kind/backup-rules.ts';
+import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { findOperator, PERSISTENT_VOLUME, STORAGE_CLASS, valuesAt } from './cluster-facts.ts';
-import { SNAPSHOT_CLASS, veleroVolumeCaveat } from './velero-volumes.ts';
+import {
+  methodsOf,
+  OPT_IN,
+  SNAPSHOT_CLASS,
+  SNAPSHOT_LOCATION,
+  veleroVolumeCaveat,
+} from './velero-volumes.ts';
 
 const NAMESPACE = resourceType('', 'v1', 'Namespace', 'namespaces', { namespaced: false });
-const LOCATION = 'BackupStorageLocation';
+const NODE_AGENT = /\.(?:args|command)\[\d+\]=node-agent$/;
 const EXCLUDE_LABEL = 'velero.io/exclude-from-backup';
 const CLAIM_NAMES = ['persistentvolumeclaims', 'persistentvolumeclaim', 'pvc'];
 const VOLUME_NAMES = ['persistentvolumes', 'persistentvolume', 'pv'];
@@ -60,7 +59,7 @@ function isExcluded(object: KubeObject | undefined): boolean {
 function selectionOf(
   schedule: KubeObject,
   inventory: Inventory,
-): (claim: KubeObject) => BackupCaveat | undefined {
+): (claim: KubeObject) => Omit<BackupSource, 'key'> | undefined {
   const setting = (name: string) => readPath(schedule, `spec.template.${name}`);
   const includes = (names: readonly string[]): boolean =>
     passes(schedule, 'Resources', names) && passes(schedule, 'NamespaceScopedResources', names);
@@ -78,10 +77,10 @@ function selectionOf(
     !isExcluded(object) &&
     (matchers.length === 0 || matchers.some((one) => one(object.metadata.labels ?? {})));
   const server = findOperator(inventory, 'velero', 'server');
-  const home = server?.pod.metadata.namespace ?? schedule.metadata.namespace;
-  const misplaced = home !== schedule.metadata.namespace && {
-    doubt: `the Velero server runs in the namespace ${home}`,
-  };
+  const methods = methodsOf(schedule, server);
+  const minor = /:v?1\.(\d+)/.exec(server?.image ?? '')?.[1];
+  // From 1.15, the running pods of a selected claim join the backup.
+  const addsPods = minor === undefined ? undefined : Number(minor) >= 15;
   const hasVolumes =
     setting('includeClusterResources') !== false &&
     passes(schedule, 'Resources', VOLUME_NAMES) &&
@@ -92,50 +91,67 @@ function selectionOf(
     if (!passes(schedule, 'Namespaces', [namespace])) return undefined;
     if (isExcluded(claim) || isExcluded(inventory.find(NAMESPACE, '', namespace)))
       return { obstacle: `the label ${EXCLUDE_LABEL} excludes the claim` };
-    const all = inventory.mountsOf(claim);
-    const mounts = all.filter(({ pod }) => hasPods && matches(pod));
-    const isPodHidden = all.length === 0 && !inventory.isLive;
-    if (mounts.length === 0 && !matches(claim))
-      return isPodHidden ? { doubt: 'the labels of the pod that mounts the claim are not known' } : undefined;
-    if (misplaced) return misplaced;
-    return veleroVolumeCaveat(claim, {
-      schedule,
-      inventory,
-      mounts,
-      isPodHidden,
-      hasVolumes,
-      serverArgs: server?.args,
-    });
+    const hasPod = inventory
+      .mountsOf(claim)
+      .some(({ pod, state }) => state === 'running' && hasPods && matches(pod));
+    if (!hasPod && !matches(claim))
+      return inventory.hasHiddenPod(claim)
+        ? { doubt: 'the labels of the pod that mounts the claim are not known', isUnlikely: true }
+        : undefined;
+    const includes = (pod: KubeObject): boolean | undefined =>
+      hasPods && !isExcluded(pod) && (matches(pod) || (matches(claim) && addsPods));
+    return veleroVolumeCaveat(claim, { ...methods, schedule, inventory, includes, hasVolumes });
   };
 }
 
-function requirements(schedule: KubeObject, { ofKind, program, withValue }: ManifestLookup): Requirements {
-  const setting = (name: string) => readPath(schedule, `spec.template.${name}`);
-  const name = setting('storageLocation');
-  const locations = ofKind(LOCATION)
-    .filter((one) => (!name || one.metadata.name === name) && readPath(one, 'spec.accessMode') !== 'ReadOnly')
-    .map((one) => toDependency(one));
-  const usesAgent =
-    setting('snapshotMoveData') ||
-    setting('defaultVolumesToFsBackup') ||
-    setting('snapshotVolumes') === false;
-  const agents = program('velero').filter(({ content }) =>
-    JSON.stringify(content).includes('"node-agent","server"'),
+function usesNodeAgent(schedule: KubeObject, inventory: Inventory): boolean {
+  const { copiesByDefault, movesSnapshots } = methodsOf(
+    schedule,
+    findOperator(inventory, 'velero', 'server'),
   );
-  return {
-    location: {
-      what: name ? `its writable ${LOCATION} ${name}` : `a writable ${LOCATION}`,
-      parts: [...locations, ...withValue(/\.backupStorageLocation\b.*\.bucket$/)],
-    },
-    ...(usesAgent && {
-      agent: { what: 'the node agent', parts: [...agents, ...withValue(/\.deployNodeAgent$/)] },
-    }),
-  };
+  const isIncluded = (namespace = ''): boolean => passes(schedule, 'Namespaces', [namespace]);
+  return (
+    copiesByDefault ||
+    movesSnapshots ||
+    inventory.pods.some(({ metadata }) => metadata.annotations?.[OPT_IN] && isIncluded(metadata.namespace)) ||
+    inventory.charts.some(
+      ({ destination, leaves }) =>
+        leaves.some(({ label }) => label.endsWith(OPT_IN)) && isIncluded(destination),
+    )
+  );
 }
 
-export const VELERO_RULES: BackupRules = {
-  operator: 'velero',
-  needs: { kinds: [LOCATION], of: requirements },
+const STORAGE_LOCATION: ReferenceRule = {
+  role: 'location',
+  kind: 'BackupStorageLocation',
+  or: [{ values: /\.backupStorageLocation(?:\[(?:\d+|(?<name>[^\]]+))\])?\.bucket=/ }],
+  unusable: [{ path: 'spec.accessMode', is: 'ReadOnly' }],
+  whyUnusable: 'is read-only',
+};
+
+export const VELERO_BACKUP: BackupDeclaration = {
+  references: [
+    { role: 'operator', program: 'velero', except: NODE_AGENT },
+    {
+      role: 'agent',
+      what: 'node agent',
+      program: 'velero',
+      matches: NODE_AGENT,
+      or: [{ values: /\.deploy(?:NodeAgent|Restic)=/ }],
+      absence: 'evidence',
+      applies: usesNodeAgent,
+    },
+    { ...STORAGE_LOCATION, path: 'spec.template.storageLocation' },
+    { ...STORAGE_LOCATION, unless: [{ path: 'spec.template.storageLocation' }] },
+    { role: 'secret', in: ['BackupStorageLocation'], path: 'spec.credential' },
+    { role: 'endpoint', in: ['BackupStorageLocation'], path: 'spec.config.s3Url' },
+    {
+      role: 'location',
+      ...SNAPSHOT_LOCATION,
+      path: 'spec.template.volumeSnapshotLocations[]',
+      or: [{ values: /\.volumeSnapshotLocation(?:\[(?:\d+|(?<name>[^\]]+))\])?\.provider=/ }],
+    },
+  ],
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
   isClusterWide: true,
   sources: (schedule, inventory) => {

@@ -1,7 +1,8 @@
 import { readPath } from '#api/forecast/paths.ts';
-import { type BackupCaveat, type BackupRules, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
+import type { BackupDeclaration } from '#api/references/declaration.ts';
+import type { ReferenceRule } from '#api/references/resolve.ts';
+import { type BackupCaveat, CLAIM } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { secretRequirement } from './cluster-facts.ts';
 
 /** A widely used fork adds the mover `kopia`. */
 const VERSIONED_MOVERS = ['restic', 'kopia'];
@@ -21,21 +22,29 @@ function moverCaveat(source: KubeObject): BackupCaveat {
   };
 }
 
-export const VOLSYNC_RULES: BackupRules = {
-  operator: 'volsync',
-  needs: {
-    kinds: [],
-    of: (source, declared) =>
-      secretRequirement(
-        source,
-        declared,
-        VERSIONED_MOVERS.map((mover) => `spec.${mover}.repository`),
-      ),
-  },
-  types: [],
-  sources: (source) => {
-    const name = readPath(source, 'spec.sourcePVC');
-    if (typeof name !== 'string') return [];
-    return [{ key: keyIn(CLAIM, source.metadata.namespace, name), isNamed: true, ...moverCaveat(source) }];
-  },
+function moverReferences(mover: string): readonly ReferenceRule[] {
+  const at = (field: string): string => `spec.${mover}.${field}`;
+  const copies = (...is: string[]) => [{ path: at('copyMethod'), is }];
+  return [
+    { role: 'secret', path: at('repository') },
+    { role: 'secret', path: at('customCA.secretName') },
+    { role: 'snapshotClass', path: at('volumeSnapshotClassName'), when: copies('Snapshot') },
+    { role: 'storageClass', path: at('storageClassName'), when: copies('Snapshot', 'Clone') },
+    { role: 'storageClass', path: at('cacheStorageClassName') },
+    {
+      role: 'location',
+      kind: CLAIM.kind,
+      path: at('moverVolumes[].volumeSource.persistentVolumeClaim.claimName'),
+    },
+  ];
+}
+
+export const VOLSYNC_BACKUP: BackupDeclaration = {
+  references: [
+    { role: 'source', path: 'spec.sourcePVC' },
+    { role: 'operator', program: 'volsync' },
+    ...VERSIONED_MOVERS.flatMap(moverReferences),
+    { role: 'secret', path: 'spec.rclone.rcloneConfig' },
+  ],
+  sources: (source, _, named) => named.map((one) => ({ ...one, ...moverCaveat(source) })),
 };

@@ -1,0 +1,102 @@
+/** Turns the declaration of a backup kind, built in or configured, into its rules. */
+import { readPath } from '#api/forecast/paths.ts';
+import type { BackupSettings } from '#api/forecast/record.ts';
+import {
+  type BackupReference,
+  type BackupRules,
+  type BackupSource,
+  CLAIM,
+  type DatabaseKind,
+  type Inventory,
+} from '#core/kind/backup-rules.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { SECRET_GENERATORS, type Target } from './providers.ts';
+import { type ReferenceRule, resolveReferences } from './resolve.ts';
+
+export interface BackupDeclaration
+  extends Pick<BackupSettings, 'database'>,
+    Partial<Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger'>> {
+  readonly references: ReferenceRule[];
+  /** Adds the sources that paths cannot express, such as selections, and the caveats of the named ones. */
+  readonly sources?: (
+    schedule: KubeObject,
+    inventory: Inventory,
+    named: readonly BackupSource[],
+  ) => readonly BackupSource[];
+}
+
+type Home = Pick<ResourceType, 'group' | 'version'>;
+
+const DEFAULT_TARGETS: Partial<Record<BackupReference['role'], Target>> = {
+  secret: { group: '', kind: 'Secret' },
+  endpoint: { group: '', kind: 'Service' },
+  storageClass: { group: 'storage.k8s.io', kind: 'StorageClass', namespaced: false },
+  snapshotClass: { group: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshotClass', namespaced: false },
+};
+
+function databaseKindOf(home: Home, settings: NonNullable<BackupSettings['database']>): DatabaseKind {
+  const { group = home.group, version = home.version, kind, plural, claimName, claimLabels = {} } = settings;
+  const labelsOf = (name: string): readonly (readonly [string, string])[] =>
+    Object.entries(claimLabels).map(([label, value]) => [label, value.replace('{name}', name)]);
+  const withoutOrdinal = (name: string): string => name.replace(/-\d+$/, '-');
+  return {
+    resource: resourceType(group, version, kind, plural),
+    firstClaim: (database) => {
+      const { namespace = '', name } = database.metadata;
+      const template = readPath(database, settings.claimSpec);
+      const storageClassName = readPath(database, settings.storageClass);
+      return {
+        apiVersion: 'v1',
+        kind: CLAIM.kind,
+        metadata: {
+          namespace,
+          name: claimName.replace('{name}', name),
+          labels: Object.fromEntries(labelsOf(name)),
+        },
+        spec: {
+          accessModes: ['ReadWriteOnce'],
+          ...(isObject(template) && template),
+          ...(storageClassName !== undefined && { storageClassName }),
+        },
+      };
+    },
+    // The name is too ambiguous for an operator that labels its claims.
+    owns: ({ name }, { metadata }) =>
+      settings.claimLabels
+        ? labelsOf(name).every(([label, value]) => metadata.labels?.[label] === value)
+        : withoutOrdinal(metadata.name) === withoutOrdinal(claimName.replace('{name}', name)),
+  };
+}
+
+function kindsOf({ kind, text }: Target): readonly string[] {
+  if (kind === undefined) return [];
+  return text === undefined ? [kind, `Cluster${kind}`] : [`${kind}/${text}`];
+}
+
+export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
+  const { types = [], isClusterWide, trigger, sources } = declaration;
+  const database = declaration.database && databaseKindOf(home, declaration.database);
+  const rules = declaration.references.map((rule): ReferenceRule => {
+    if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
+    const { group, kind } = database?.resource ?? CLAIM;
+    return { ...(rule.role === 'source' ? { group, kind } : DEFAULT_TARGETS[rule.role]), ...rule };
+  });
+  const targets = [...rules, ...rules.flatMap(({ or = [] }) => or), ...SECRET_GENERATORS];
+  return {
+    types,
+    isClusterWide,
+    trigger,
+    database,
+    operator: rules.find(({ role }) => role === 'operator')?.program,
+    referencedKinds: ['Namespace', 'Service', ...targets.flatMap(kindsOf)],
+    references: (schedule, inventory) => resolveReferences(rules, schedule, inventory),
+    sources: (schedule, inventory, references) => {
+      const named = references.flatMap(({ role, key, obstacle }) =>
+        role === 'source' && key ? { key, isNamed: true, obstacle } : [],
+      );
+      return sources?.(schedule, inventory, named) ?? named;
+    },
+  };
+}
