@@ -10,7 +10,7 @@ inputs:
     description: Git revision to compare with. Defaults to the pull request's merge base, or to the parent commit of a merge group.
     default: ""
   fail-on:
-    description: Comma-separated guards that fail the step. Leave empty to only report.
+    description: Comma-separated guards that fail the step, such as recommended. Leave empty to only report.
     default: fires-now,cancels,invalid,never-fires,stops,unresolved
   fetch:
     description: Download remote charts and bases (true or false)
@@ -100,6 +100,14 @@ runs:
         args=("--repo=$REPO" "--base=git:$BASE" "--statuses=$STATUSES" "--comment-id=$COMMENT_ID")
         if [[ $STATUSES == none && $EXTRA_ARGS != *--now* ]]; then
           args+=("--now=$(TZ=UTC repo show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd HEAD)")
+        fi
+        # A merge queue can squash the commits, so acknowledgements are also read from the pull request itself.
+        if [[ -n $QUEUE_BASE && ${GITHUB_REF:-} =~ /pr-([0-9]+)-[0-9a-f]+$ ]]; then
+          if repo fetch --quiet --no-tags origin "refs/pull/${BASH_REMATCH[1]}/head"; then
+            args+=("--trailers-from=$(repo rev-parse FETCH_HEAD)")
+          else
+            echo '::warning::cannot fetch the pull request, so a squash may hide its acknowledgements; keep the credentials of actions/checkout'
+          fi
         fi
         [[ -z $FAIL_ON ]] || args+=("--fail-on=$FAIL_ON")
         [[ $FETCH == false ]] || args+=(--fetch)

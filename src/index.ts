@@ -39,8 +39,8 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type ReconcileOptions, reconcileWithSinks } from './library-tick.ts';
 import { nodePorts } from './node-ports.ts';
 
+export type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 export type { Guard, GuardName, GuardPreset } from '#analysis/diff/diff.ts';
-export type { Acknowledgement } from '#analysis/diff/guard.ts';
 export type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';

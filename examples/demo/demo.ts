@@ -26,10 +26,10 @@ async function tour(cwd: string): Promise<void> {
 
   await cp(join(cwd, 'manifests'), join(cwd, 'branch'), { recursive: true });
   const file = join(cwd, 'branch', 'cron-jobs.yaml');
-  await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 23 * * *'));
+  await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 22 * * *'));
   await show(
-    '2. A pull request moves the invoices from 02:30 to 23:00. Merging it would start a run at once.',
-    'diff -f branch --base manifests --fail-on fires-now --now 2026-10-24T21:05:00Z',
+    '2. A pull request moves the invoices from 02:30 to 22:00. Merging it would start a run at once.',
+    'diff -f branch --base manifests --fail-on recommended --now 2026-10-24T21:05:00Z',
     3,
   );
 

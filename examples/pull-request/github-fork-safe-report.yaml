@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: OWNER/minutehand@main
         with:
-          fail-on: fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected
+          fail-on: recommended
           reports: reports
           comment: false
 

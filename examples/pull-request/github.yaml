@@ -44,9 +44,9 @@ jobs:
 
       - uses: OWNER/minutehand@main
         with:
-          fail-on: fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected
+          fail-on: recommended
           reports: reports
-          # statuses: cluster # then add cancels to fail-on
+          # statuses: cluster # then use fail-on: recommended,cancels
       # The remaining steps are optional.
       - name: Timeline
         if: ${{ !cancelled() }}

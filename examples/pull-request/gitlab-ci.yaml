@@ -27,13 +27,16 @@ minutehand:
     - base=$(git merge-base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-FETCH_HEAD}" HEAD)
     - git update-ref "refs/remotes/origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME" "$base"
     - now=$(TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd HEAD)
+    # A merge train can squash the commits, so acknowledgements are also read from the merge request itself.
+    - source=${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-HEAD}
+    - git cat-file -e "$source" 2> /dev/null || git fetch --quiet origin "refs/merge-requests/$CI_MERGE_REQUEST_IID/head"
     - mkdir -p reports
     # Exits with 3 if a guard trips, or 1 if a side is unreadable. Save the code so that the next steps
     # still run.
     - code=0
     - >-
       minutehand diff --repo . --fetch --base "git:origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME" --now "$now"
-      --fail-on fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected
+      --fail-on recommended --trailers-from "$source"
       --full-report "$CI_JOB_URL/artifacts/browse/reports"
       --report markdown=reports/comment.md --report junit=reports/junit.xml
       --report sarif=reports/diff.sarif --report json=reports/diff.json

@@ -46,5 +46,5 @@ rules:
     resources: [backups, scheduledbackups]
     verbs: [list]
   - apiGroups: [volsync.backube]
-    resources: [replicationsources]
+    resources: [kopiamaintenances, replicationsources]
     verbs: [list]

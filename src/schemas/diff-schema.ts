@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
-import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
 import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
+import type { FiresNowCause } from '#analysis/diff/fires-now.ts';
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { coverageRowShape } from './coverage-schema.ts';
@@ -84,6 +84,9 @@ function merge() {
     lateSeconds: count(),
     cause: keysOf(CAUSES),
     runs: z.array(objectKey()),
+    extra: addedLater(z.boolean()),
+    startsBy: z.optional(time()),
+    lapsesAt: z.optional(time()),
   });
   return z.strictObject({
     firesNow: z.optional(firesNow),
@@ -157,11 +160,17 @@ function diffSchema() {
     coverage: z.optional(
       z.array(z.strictObject({ change: z.enum(COVERAGE_CHANGES), ...coverageRowShape() })),
     ),
+    accepted: z.optional(
+      z.array(
+        z.strictObject({ guard: z.enum(GUARD_NAMES), schedules: z.array(objectKey()), commit: z.string() }),
+      ),
+    ),
     tripped: z.array(
       z.strictObject({
         guard: z.enum(GUARD_NAMES),
         above: z.optional(count()),
         schedules: z.array(objectKey()),
+        trailers: addedLater(z.array(z.string())),
       }),
     ),
   });

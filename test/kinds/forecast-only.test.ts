@@ -183,3 +183,28 @@ describe('forecastKinds in the configuration', () => {
     expect(await next(entry)).toMatchObject({ code: 64, stderr: expect.stringContaining(text) });
   });
 });
+
+test.each([
+  ['velero.io/v1', 'schedule', 'use kind: Schedule'],
+  ['valero.io/v1', 'Schedule', 'use apiVersion: velero.io/v1'],
+  ['postgresql.cnpg.io/v1', 'ScheduleBackup', 'use kind: ScheduledBackup'],
+  ['argoproj.io/v1alpha1', 'Cronworkflow', 'use kind: CronWorkflow'],
+  ['kopiur.home-operations.com/v1alpha1', 'Maintainance', 'use kind: Maintenance'],
+  ['argoproj.io/v1alpha1', 'Workflow', undefined],
+  ['postgresql.cnpg.io/v1', 'Backup', undefined],
+  ['volsync.backube/v1alpha1', 'ReplicationDestination', undefined],
+  ['chaos-mesh.org/v1alpha1', 'Schedule', undefined],
+])('validate gives an object of %s with the kind %s the fix %s', async (apiVersion, kind, fix) => {
+  const { json } = await runOnObjects(['validate'], [maker(apiVersion, kind)({})], { now });
+  expect(json.diagnostics).toMatchObject(fix ? [{ code: 'UnknownKind', severity: 'error', fix }] : []);
+});
+
+test.each([
+  [{}, '14T02:00:00'],
+  [LATER, '14T05:00:00'],
+  [{ ...LATER, trigger: DAILY }, '14T03:00:00'],
+])('a KopiaMaintenance with the spec %j next runs at %s', async (spec, slot) => {
+  const object = maker('volsync.backube/v1alpha1', 'KopiaMaintenance')(spec);
+  const { json } = await runOnObjects(['next', '--count', '1'], [object], { now });
+  expect(slotsOf(json.schedules[0])).toEqual([`2027-01-${slot}Z`]);
+});

@@ -581,6 +581,15 @@ rules:
   - apiGroups:
       - volsync.backube
     resources:
+      - kopiamaintenances
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - volsync.backube
+    resources:
       - replicationsources
     verbs:
       - list

@@ -9,20 +9,20 @@ import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { type Acknowledgement, trailersFor } from './acknowledgement.ts';
 import type { Diff, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
+import type { FiresNow } from './fires-now.ts';
 import { firingSentence } from './firing-sentence.ts';
-import { type Acknowledgement, isAcknowledged, stopsFiring } from './guard.ts';
+import { isAcknowledged, stopsFiring } from './guard.ts';
+import { addsUnsetVariable, isLikelyMistake } from './likely-mistakes.ts';
 import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
 type Subject = Pick<ReferentDiff, 'key' | 'change' | 'place'> &
   Partial<Pick<ScheduleDiff, 'changedAt' | 'acknowledged'>>;
 
-/** Explains how to acknowledge a guard. A removed object cannot have an annotation, so it needs the flag. */
-function acknowledgeHint({ change, acknowledged, key: { namespace, name } }: Subject, guard: string): string {
-  return change === 'removed' || acknowledged === undefined
-    ? `if this is intended, pass --acknowledge ${guard}=${namespace}/${name}`
-    : `if this is intended, add the annotation minutehand.dev/acknowledge: ${guard}`;
+function acknowledgeHint({ key }: Subject, guard: GuardName): string {
+  return `if this is intended, add the commit trailer "${trailersFor(guard, [key]).join('')}"`;
 }
 
 function named(keys: readonly ObjectKey[]): string {
@@ -41,13 +41,27 @@ function prunedBy(prunes: readonly ObjectKey[]): GuardFinding {
   return { code: 'RunsPruned', guard: 'prunes', what: `merging this deletes ${named(prunes)}` };
 }
 
-function effectsOf(one: ScheduleDiff): readonly GuardFinding[] {
+function dueRunText({ slot, startsBy, lapsesAt }: FiresNow): string {
+  const run = `merging this runs the slot ${formatInstant(slot)}`;
+  if (lapsesAt !== undefined) return `${run} only if the controller wakes before ${formatInstant(lapsesAt)}`;
+  return startsBy === undefined ? `${run} at once` : `${run} by ${formatInstant(startsBy)}`;
+}
+
+/** Whether a guard tripped for an object, or for a finding without one. */
+type TripTest = (guard: GuardName, key: ObjectKey | undefined) => boolean;
+
+function tripTest(tripped: readonly Tripped[]): TripTest {
+  const ids = new Map(tripped.map(({ guard, schedules }) => [guard.name, new Set(schedules.map(keyId))]));
+  return (guard, key) => (key === undefined ? ids.has(guard) : ids.get(guard)?.has(keyId(key)) === true);
+}
+
+function effectsOf(one: ScheduleDiff, trips: TripTest): readonly GuardFinding[] {
   const { merge, neverFires } = one;
   const { firesNow, cancels, prunes } = merge;
   const found: GuardFinding[] = [];
   if (firesNow !== undefined) {
-    const what = `merging this runs the slot ${formatInstant(firesNow.slot)} at once`;
-    found.push({ code: 'FiresOnMerge', guard: 'fires-now', what });
+    const guard = firesNow.extra && !trips('fires-now', one.key) ? 'extra-run' : 'fires-now';
+    found.push({ code: 'FiresOnMerge', guard, what: dueRunText(firesNow) });
   }
   if (cancels.length > 0)
     found.push({ code: 'RunsCancelled', guard: 'cancels', what: `merging this cancels ${named(cancels)}` });
@@ -84,16 +98,14 @@ export function diffDiagnostics(
   tripped: readonly Tripped[],
   acknowledgements: readonly Acknowledgement[],
 ): readonly Diagnostic[] {
-  const trips = new Set(
-    tripped.flatMap(({ guard, schedules }) => schedules.map((key) => `${guard.name} ${keyId(key)}`)),
-  );
+  const trips = tripTest(tripped);
   const severityOf = ({ key, acknowledged = [] }: Subject, { guard }: GuardFinding): Severity => {
-    if (trips.has(`${guard} ${keyId(key)}`)) return 'error';
+    if (trips(guard, key)) return 'error';
     return isAcknowledged({ key, acknowledged }, guard, acknowledgements) ? 'note' : 'warning';
   };
   const toDiagnostics = (one: Subject, found: readonly GuardFinding[]): readonly Diagnostic[] =>
     found.map((each) => toDiagnostic(one, each, severityOf(one, each)));
-  const effects = comparison.schedules.flatMap((one) => toDiagnostics(one, effectsOf(one)));
+  const effects = comparison.schedules.flatMap((one) => toDiagnostics(one, effectsOf(one, trips)));
   const pruned = comparison.referents
     .filter(({ prunes }) => prunes.length > 0)
     .flatMap((one) => toDiagnostics(one, [prunedBy(one.prunes)]));
@@ -106,7 +118,12 @@ export function diffDiagnostics(
       ? diagnostic
       : { ...diagnostic, severity: 'warning', ...(one.change === 'new' && { fix }) };
   });
-  const broken = [...comparison.schedules, ...comparison.referents].flatMap((one) => one.broken);
+  const broken = [...comparison.schedules, ...comparison.referents].flatMap(({ key, broken: problems }) =>
+    problems.map(
+      (one): Diagnostic =>
+        isLikelyMistake(one) && trips('likely-mistake', key) ? { ...one, severity: 'error' } : one,
+    ),
+  );
   const peak = tripped.flatMap(({ guard }): readonly Diagnostic[] => {
     const after = comparison.peaks[0]?.after;
     if (guard.name !== 'peak' || after === undefined) return [];
@@ -122,11 +139,10 @@ export function diffDiagnostics(
   });
   const unresolved = comparison.unresolved.map((one): Diagnostic => {
     const { object, file, line, values, touchesSchedule } = one;
-    const isTripped = ['unresolved', ...(touchesSchedule ? ['unresolved-schedule'] : [])].some((name) =>
-      object === undefined
-        ? tripped.some(({ guard }) => guard.name === name)
-        : trips.has(`${name} ${keyId(object)}`),
-    );
+    const isTripped =
+      trips('unresolved', object) ||
+      (touchesSchedule && trips('unresolved-schedule', object)) ||
+      (addsUnsetVariable(one) && trips('likely-mistake', object));
     return {
       code: 'Unresolved',
       severity: isTripped ? 'error' : 'warning',

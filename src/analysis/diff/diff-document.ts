@@ -33,15 +33,17 @@ function toMerge({
   releases,
 }: ScheduleDiff['merge']): ScheduleDiffDocument['merge'] {
   return {
-    ...(firesNow === undefined
-      ? {}
-      : {
-          firesNow: {
-            ...firesNow,
-            slot: formatInstant(firesNow.slot),
-            runs: firesNow.runs.map(toKeyDocument),
-          },
-        }),
+    ...(firesNow && {
+      firesNow: {
+        slot: formatInstant(firesNow.slot),
+        lateSeconds: firesNow.lateSeconds,
+        cause: firesNow.cause,
+        runs: firesNow.runs.map(toKeyDocument),
+        extra: firesNow.extra,
+        ...optional('startsBy', firesNow.startsBy),
+        ...optional('lapsesAt', firesNow.lapsesAt),
+      },
+    }),
     ...optional('noLongerFires', noLongerFires),
     cancels: cancels.map(toKeyDocument),
     prunes: prunes.map(toKeyDocument),
@@ -113,7 +115,17 @@ function toSchedule(one: ScheduleDiff): ScheduleDiffDocument {
 }
 
 export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): DiffDocument {
-  const { now, until, schedules, referents, peaks, broken, coverage = [], ...rest } = comparison;
+  const {
+    now,
+    until,
+    schedules,
+    referents,
+    peaks,
+    broken,
+    coverage = [],
+    accepted = [],
+    ...rest
+  } = comparison;
   return {
     ...rest,
     now: formatInstant(now),
@@ -138,10 +150,18 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     ...(coverage.length > 0 && {
       coverage: coverage.map((one) => ({ change: one.change, ...toCoverageRowDocument(one, now) })),
     }),
-    tripped: tripped.map(({ guard, schedules: keys }) => ({
+    ...(accepted.length > 0 && {
+      accepted: accepted.map(({ guard, schedules: keys, commit }) => ({
+        guard: guard.name,
+        schedules: keys.map(toKeyDocument),
+        commit,
+      })),
+    }),
+    tripped: tripped.map(({ guard, schedules: keys, trailers }) => ({
       guard: guard.name,
       ...(guard.name === 'peak' ? { above: guard.above } : {}),
       schedules: keys.map(toKeyDocument),
+      trailers,
     })),
   };
 }

@@ -115,6 +115,15 @@ export type StatusBasis =
 export interface Tripped {
   readonly guard: Guard;
   readonly schedules: readonly ObjectKey[];
+  /** The number of findings, including those that belong to no object. */
+  readonly findings: number;
+  /** The commit trailers that would acknowledge the findings. */
+  readonly trailers: readonly string[];
+}
+
+/** Findings of a guard that a commit trailer acknowledges. */
+export interface Accepted extends Pick<Tripped, 'guard' | 'schedules'> {
+  readonly commit: string;
 }
 
 export interface Diff {
@@ -134,6 +143,7 @@ export interface Diff {
   readonly unresolved: readonly UnresolvedChange[];
   /** Data that loses its backup, exceeds its gap, or is new and not protected. */
   readonly coverage?: readonly CoverageChange[];
+  readonly accepted?: readonly Accepted[];
   /** New problems that belong to no object. */
   readonly broken: readonly Diagnostic[];
 }

@@ -1,8 +1,12 @@
 import { isLoss } from '#analysis/coverage/changes.ts';
-import { isError } from '#core/model/diagnostic.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import { compareKeys } from '#core/object/key.ts';
+import { nextSlotOfVerdict } from '#core/model/verdict.ts';
+import { compareKeys, keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { type Acknowledgement, coversGuard, coversObject, trailersFor } from './acknowledgement.ts';
 import {
+  type Accepted,
   type Diff,
   type Guard,
   type GuardName,
@@ -13,13 +17,15 @@ import {
   type Tripped,
 } from './diff.ts';
 import { addsUnsetVariable, isLikelyMistake } from './likely-mistakes.ts';
-import { nextSlotOfVerdict } from './next-beyond.ts';
+import type { TrailerAcknowledgement } from './trailers.ts';
+import type { UnresolvedChange } from './unresolved-changes.ts';
 
-/** A guard acknowledged with a flag, for one object or for all. */
-export interface Acknowledgement {
-  readonly name: GuardName;
-  readonly namespace?: string;
-  readonly object?: string;
+/** One finding of a guard. */
+interface Match {
+  /** Undefined if the finding belongs to no object. */
+  readonly key?: ObjectKey | undefined;
+  /** The guards that the object's annotation acknowledges. */
+  readonly acknowledged?: readonly string[] | undefined;
 }
 
 /** Whether the schedule starts runs, within the window or later. */
@@ -35,95 +41,58 @@ export function stopsFiring(one: ScheduleDiff): boolean {
   return one.undeployed?.reason === 'awaits-prune' || !fires(firings.after, runsAfter, after);
 }
 
-/** Whether a schedule that ran before gets a run outside its cadence. */
-export function hasExtraRun({ merge: { firesNow }, before }: ScheduleDiff): boolean {
-  return (
-    (firesNow !== undefined && firesNow.cause !== 'added' && nextSlotOfVerdict(before) !== undefined) ||
-    firesNow?.cause === 'unsuspended'
+function problemMatches(
+  { schedules, referents, broken }: Diff,
+  test: (one: Diagnostic) => boolean,
+): readonly Match[] {
+  const objects: readonly (ScheduleDiff | ReferentDiff)[] = [...schedules, ...referents];
+  return [...objects.filter((one) => one.broken.some(test)), ...broken.filter(test).map(() => ({}))];
+}
+
+function unresolvedMatches({ unresolved }: Diff, test: (one: UnresolvedChange) => boolean): readonly Match[] {
+  return unresolved.filter(test).map(({ object }) => ({ key: object }));
+}
+
+function unsetVariableMatches(diff: Diff): readonly Match[] {
+  return unresolvedMatches(diff, addsUnsetVariable).map(
+    (match) => diff.schedules.find(({ key }) => match.key && keyId(key) === keyId(match.key)) ?? match,
   );
 }
 
-const TRIPS: Readonly<
-  Record<
-    Exclude<GuardName, 'peak' | 'unresolved' | 'unresolved-schedule' | 'unprotected'>,
-    (one: ScheduleDiff) => boolean
-  >
-> = {
-  'fires-now': ({ merge }) => merge.firesNow !== undefined,
-  cancels: ({ merge }) => merge.cancels.length > 0,
-  prunes: ({ merge }) => merge.prunes.length > 0,
-  invalid: ({ broken }) => broken.some(isError),
-  'never-fires': ({ neverFires }) => neverFires,
-  stops: stopsFiring,
-  'extra-run': hasExtraRun,
-  'likely-mistake': ({ broken }) => broken.some(isLikelyMistake),
+const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => readonly Match[]>> = {
+  'fires-now': ({ schedules }) => schedules.filter(({ merge }) => merge.firesNow !== undefined),
+  'extra-run': ({ schedules }) => schedules.filter(({ merge }) => merge.firesNow?.extra),
+  cancels: ({ schedules }) => schedules.filter(({ merge }) => merge.cancels.length > 0),
+  prunes: ({ schedules, referents }) => [
+    ...schedules.filter(({ merge }) => merge.prunes.length > 0),
+    ...referents.filter(({ prunes }) => prunes.length > 0),
+  ],
+  invalid: (diff) => problemMatches(diff, isError),
+  'likely-mistake': (diff) => [
+    ...new Set([...problemMatches(diff, isLikelyMistake), ...unsetVariableMatches(diff)]),
+  ],
+  'never-fires': ({ schedules }) => schedules.filter(({ neverFires }) => neverFires),
+  stops: ({ schedules }) => schedules.filter(stopsFiring),
+  unresolved: (diff) => unresolvedMatches(diff, () => true),
+  'unresolved-schedule': (diff) => unresolvedMatches(diff, ({ touchesSchedule }) => touchesSchedule),
+  unprotected: ({ coverage = [] }) => coverage.filter(isLoss).map(({ key }) => ({ key })),
 };
 
-/** Guards that objects other than schedules can trip. */
-const REFERENT_TRIPS: Readonly<Partial<Record<GuardName, (one: ReferentDiff) => boolean>>> = {
-  prunes: ({ prunes }) => prunes.length > 0,
-  invalid: ({ broken }) => broken.some(isError),
-  'likely-mistake': ({ broken }) => broken.some(isLikelyMistake),
-};
+function matchesOf(guard: Guard, diff: Diff): readonly Match[] {
+  if (guard.name !== 'peak') return MATCHES[guard.name](diff);
+  const [peak] = diff.peaks;
+  return (peak?.after?.starts ?? 0) > Math.max(guard.above, peak?.before?.starts ?? 0) ? [{}] : [];
+}
 
 export function isAcknowledged(
-  { key, acknowledged }: Pick<ScheduleDiff, 'key' | 'acknowledged'>,
-  name: GuardName,
-  flags: readonly Acknowledgement[],
+  { key, acknowledged = [] }: Match,
+  guard: GuardName,
+  given: readonly Acknowledgement[],
 ): boolean {
-  // Every extra run also matches `fires-now`, which users may have acknowledged already.
-  const names: readonly string[] = name === 'extra-run' ? [name, 'fires-now'] : [name];
-  if (acknowledged.some((word) => names.includes(word))) return true;
-  return flags.some(
-    (flag) =>
-      names.includes(flag.name) &&
-      (flag.object === undefined || (flag.object === key.name && flag.namespace === key.namespace)),
+  return (
+    acknowledged.some((name) => coversGuard(name, guard)) ||
+    given.some((one) => coversGuard(one.name, guard) && coversObject(one, key))
   );
-}
-
-function unprotectedBy(
-  guard: Guard,
-  { coverage = [] }: Diff,
-  flags: readonly Acknowledgement[],
-): Tripped | undefined {
-  const keys = coverage
-    .filter((one) => isLoss(one) && !isAcknowledged({ key: one.key, acknowledged: [] }, guard.name, flags))
-    .map(({ key }) => key);
-  return keys.length > 0 ? { guard, schedules: keys } : undefined;
-}
-
-function trippedBy(guard: Guard, comparison: Diff, flags: readonly Acknowledgement[]): Tripped | undefined {
-  const isWaived = flags.some(({ name, object }) => name === guard.name && object === undefined);
-  if (guard.name === 'peak') {
-    const starts = comparison.peaks[0]?.after?.starts ?? 0;
-    const allowed = Math.max(guard.above, comparison.peaks[0]?.before?.starts ?? 0);
-    return starts > allowed && !isWaived ? { guard, schedules: [] } : undefined;
-  }
-  if (guard.name === 'unresolved' || guard.name === 'unresolved-schedule') {
-    const open = comparison.unresolved.filter(
-      ({ object: key, touchesSchedule }) =>
-        (touchesSchedule || guard.name === 'unresolved') &&
-        (key === undefined || !isAcknowledged({ key, acknowledged: [] }, guard.name, flags)),
-    );
-    return open.length > 0 && !isWaived
-      ? { guard, schedules: open.flatMap(({ object }) => object ?? []) }
-      : undefined;
-  }
-  if (guard.name === 'unprotected') return unprotectedBy(guard, comparison, flags);
-  const trips = REFERENT_TRIPS[guard.name];
-  const referents = comparison.referents
-    .filter((one) => trips?.(one) === true)
-    .map(({ key }) => ({ key, acknowledged: [] }));
-  const unset = comparison.unresolved
-    .filter((one) => guard.name === 'likely-mistake' && addsUnsetVariable(one))
-    .flatMap(({ object }) => (object ? { key: object, acknowledged: [] } : []));
-  const schedules = [...comparison.schedules.filter(TRIPS[guard.name]), ...referents, ...unset]
-    .filter((one) => !isAcknowledged(one, guard.name, flags))
-    .map(({ key }) => key)
-    .sort(compareKeys);
-  // An error without an object also trips the guard.
-  const isLoose = guard.name === 'invalid' && comparison.broken.some(isError) && !isWaived;
-  return schedules.length > 0 || isLoose ? { guard, schedules } : undefined;
 }
 
 /** Replaces the preset with its guards, and removes duplicates. */
@@ -136,10 +105,36 @@ export function expandGuards(chosen: readonly (Guard | GuardPreset)[]): readonly
   ];
 }
 
+function keysOf(matches: readonly Match[]): readonly ObjectKey[] {
+  return matches.flatMap(({ key }) => key ?? []).sort(compareKeys);
+}
+
 export function trippedGuards(
   guards: readonly Guard[],
-  comparison: Diff,
+  diff: Diff,
   acknowledgements: readonly Acknowledgement[],
 ): readonly Tripped[] {
-  return guards.flatMap((guard) => trippedBy(guard, comparison, acknowledgements) ?? []);
+  return guards.flatMap((guard) => {
+    const open = matchesOf(guard, diff).filter((one) => !isAcknowledged(one, guard.name, acknowledgements));
+    const trailers = trailersFor(
+      guard.name,
+      open.map(({ key }) => key),
+    );
+    return open.length === 0 ? [] : { guard, schedules: keysOf(open), findings: open.length, trailers };
+  });
+}
+
+/** Lists the findings that commit trailers acknowledge, by guard and commit. */
+export function acceptedFindings(
+  guards: readonly Guard[],
+  diff: Diff,
+  trailers: readonly TrailerAcknowledgement[],
+): readonly Accepted[] {
+  const byCommit = [...Map.groupBy(trailers, ({ commit }) => commit)];
+  return guards.flatMap((guard) =>
+    byCommit.flatMap(([commit, given]) => {
+      const found = matchesOf(guard, diff).filter(({ key }) => isAcknowledged({ key }, guard.name, given));
+      return found.length === 0 ? [] : { guard, schedules: keysOf(found), commit };
+    }),
+  );
 }

@@ -2,20 +2,25 @@ import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 
 /**
- * Warnings that are almost always mistakes. A code belongs here only if the manifest does something other than it
- * appears to, and a deliberate choice can be written without the warning.
+ * Warnings that are almost always mistakes, with any further condition. A code belongs here only if the manifest
+ * does something other than it appears to, and a deliberate choice can be written without the warning.
  */
-const MISTAKE_CODES: readonly DiagnosticCode[] = [
-  'SecondsFieldFirst',
-  'EveryMinute',
-  'UnknownField',
-  'UnknownKey',
-  'UnknownManager',
-  'InvalidHandover',
-];
+const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagnostic) => boolean)>>> = {
+  SecondsFieldFirst: true,
+  EveryMinute: true,
+  StepTooLarge: true,
+  UnknownKey: true,
+  UnknownManager: true,
+  InvalidHandover: true,
+  // A field that resembles no known one may come from a newer CRD.
+  UnknownField: ({ fix }) => fix?.startsWith('use ') === true,
+  // Minutehand ignores an annotation of its own that has an invalid value.
+  InvalidField: ({ path }) => path?.[1] === 'annotations',
+};
 
-export function isLikelyMistake({ severity, code }: Diagnostic): boolean {
-  return severity === 'warning' && MISTAKE_CODES.includes(code);
+export function isLikelyMistake(diagnostic: Diagnostic): boolean {
+  const rule = diagnostic.severity === 'warning' ? MISTAKES[diagnostic.code] : undefined;
+  return rule === true || rule?.(diagnostic) === true;
 }
 
 /** Whether the change adds a variable that nothing sets to a schedule. */

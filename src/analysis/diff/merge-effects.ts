@@ -2,12 +2,13 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import type { DeleteChange } from '#core/model/change.ts';
-import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
+import { effectiveVerdict, nextSlotOfVerdict, type Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type FiresNow, type FiresNowCause, forecastCatchUp } from './catch-up.ts';
+import { forecastCatchUp } from './catch-up.ts';
+import { type FiresNow, type FiresNowCause, firesNowOf } from './fires-now.ts';
 
 /** The effects of the change on the first tick after the merge. */
 export interface MergeEffects {
@@ -80,6 +81,13 @@ function createsOf({ changes }: DiffedSchedule): readonly ObjectKey[] {
   return changes.changes.flatMap((change) => (change.verb === 'create' ? [change.key] : []));
 }
 
+/** Whether the schedule works, and has no slot that is about to run or is waiting to. */
+function isIdle({ code, next }: Verdict): boolean {
+  return (
+    code === 'suspended' || (next !== undefined && !['fired', 'held', 'blocked', 'deferred'].includes(code))
+  );
+}
+
 function firesNow(
   before: DiffedSchedule | undefined,
   after: DiffedSchedule,
@@ -93,7 +101,22 @@ function firesNow(
   const runs = without(createsOf(after), isDue ? createsOf(before) : []);
   // If the slot also runs without the change, only additional runs count.
   if (isDue && runs.length === 0) return undefined;
-  return { slot, lateSeconds, cause: causeOf(before, after), runs };
+  const { kind, schedule } = asDecidedEntry(after.entry) ?? {};
+  const oldTiming = asDecidedEntry(old)?.schedule.timing;
+  const isEdited =
+    oldTiming !== undefined &&
+    (oldTiming.expression !== schedule?.timing.expression || oldTiming.zone !== schedule.timing.zone);
+  return firesNowOf(
+    { slot, lateSeconds, cause: causeOf(before, after), runs },
+    {
+      isAdditional: before !== undefined && isIdle(verdictOn(before)),
+      timer: isEdited && after.changes.verdict.code === 'observed' ? kind?.rules.otherWriterTimer : undefined,
+      oldNext: nextSlotOfVerdict(before?.changes.verdict),
+      newNext: nextSlotOfVerdict(after.changes.verdict),
+      deadlineSeconds: schedule?.deadlineSeconds,
+      prevention: kind?.rules.catchUpPrevention,
+    },
+  );
 }
 
 function heldSlot(side: DiffedSchedule | undefined): Instant | undefined {

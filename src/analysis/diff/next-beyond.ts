@@ -1,4 +1,4 @@
-import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
+import { nextSlotOfVerdict } from '#core/model/verdict.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ScheduleDiff } from './diff.ts';
 
@@ -6,13 +6,6 @@ export interface NextSlotChange {
   /** Omitted if the base has slots in the window or has no next slot. */
   readonly before?: Instant;
   readonly after?: Instant;
-}
-
-/** Returns the verdict's next slot, or undefined if the schedule is suspended. */
-export function nextSlotOfVerdict(verdict: Verdict | undefined): Instant | undefined {
-  if (verdict === undefined) return undefined;
-  const { code, next } = effectiveVerdict(verdict);
-  return code === 'suspended' ? undefined : next;
 }
 
 type ComparedSides = Pick<ScheduleDiff, 'before' | 'after' | 'firings' | 'unknown'>;

@@ -1,3 +1,4 @@
+import { CRON_JOB_TIMER } from '#api/cron-job-timer.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
 import type {
   ForecastKind,
@@ -28,6 +29,17 @@ function allowance(object: KubeObject, rule: ForecastRecord['onEdit'] = false): 
   const { if: required, unless, within } = rule === true ? {} : rule;
   if (readPath(object, unless) || (required !== undefined && !readPath(object, required))) return 0;
   return within === undefined ? Number.POSITIVE_INFINITY : Number(readPath(object, within)) || 0;
+}
+
+function catchUpOf(record: ForecastRecord, object: KubeObject): NonNullable<ForecastSchedule['catchUp']> {
+  const { usesCronJob = false, onEdit = usesCronJob, onResume = usesCronJob } = record;
+  const unless = typeof onEdit === 'object' ? onEdit.unless : undefined;
+  return {
+    edit: allowance(object, onEdit),
+    resume: allowance(object, onResume),
+    timer: usesCronJob ? CRON_JOB_TIMER : undefined,
+    prevention: unless && `${unless}: true`,
+  };
 }
 
 function readProgress(object: KubeObject, status: NonNullable<Expression['status']>): RunRecord {
@@ -113,7 +125,7 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
     ),
     findings: record.required && triggers.length === 0 ? [missingExpression(record)] : [],
     runsOnCreate: allowance(object, record.onCreate) > 0,
-    catchUp: { edit: allowance(object, record.onEdit), resume: allowance(object, record.onResume) },
+    catchUp: catchUpOf(record, object),
     failure: matchMessage(object, record.failed, record.message),
     warning: matchMessage(object, record.warnings, record.message),
     error: matchMessage(object, record.errors, record.message),

@@ -172,6 +172,10 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
       'The objects that the operator creates for its runs; the first match applies',
     ),
     backups: described(backups, 'The data that it backs up, and what a backup needs'),
+    usesCronJob: described(
+      z.boolean(),
+      'Whether the operator keeps a CronJob for each object, whose controller catches up (default: false)',
+    ),
     onCreate: described(rule, 'Whether a new object runs at once'),
     onEdit: described(rule, 'Whether a changed expression catches up on a missed slot'),
     onResume: described(rule, 'Whether a resumed schedule catches up on a missed slot'),

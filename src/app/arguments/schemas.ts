@@ -131,7 +131,14 @@ const simulate = {
   onProgress: callback,
 };
 const validate = { ...common, policies: strings, validate: z.enum(['strict', 'warn']) };
-const diff = { statuses, windowSeconds: number, prune: boolean, guards: z.array(guard), acknowledge };
+const diff = {
+  statuses,
+  windowSeconds: number,
+  prune: boolean,
+  guards: z.array(guard),
+  acknowledge,
+  trailersFrom: string,
+};
 const write = { ...common, dryRun: z.enum(['client', 'server']) };
 const run = { ...write, despiteRunning: boolean };
 const named = { store, name: string };

@@ -1,7 +1,8 @@
+import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import { compareSides } from '#analysis/diff/compare.ts';
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import { toDiffDocument } from '#analysis/diff/diff-document.ts';
-import { expandGuards, trippedGuards } from '#analysis/diff/guard.ts';
+import { acceptedFindings, expandGuards, trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
 import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
@@ -22,6 +23,7 @@ import { instant } from '#core/time/instant.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#source/unevaluated.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
 import { addedOrChangedObjects } from './changed-objects.ts';
+import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
 import { withDefaultNamespaces } from './live-state.ts';
@@ -35,6 +37,8 @@ import { withRuleViolations, withValidation } from './validate-changes.ts';
 export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
   readonly comparison: Diff;
   readonly tripped: readonly Tripped[];
+  /** Those of the options and of the commit trailers. */
+  readonly acknowledgements: readonly Acknowledgement[];
   readonly base: DiffSide;
   readonly head: DiffSide;
 }
@@ -61,7 +65,7 @@ export async function diff(
 ): Promise<DiffResult> {
   const request = await loadDiffRequest(ports, baseSource, options);
   const { read, now, statuses } = request;
-  const { guards = [], acknowledge = [], windowSeconds = 7 * 86_400 } = options;
+  const { windowSeconds = 7 * 86_400 } = options;
   const types = typesOf(read.kinds, read.drivers);
   const repository =
     headSource.kind === 'repository' ? await repositorySides(baseSource, headSource, request) : undefined;
@@ -83,24 +87,52 @@ export async function diff(
       repository?.unresolved ??
       targets.flatMap(({ inputs }) => changedUnresolved(...inputs, knownTypes(read))),
   });
-  const comparison = { ...compared, coverage: await findCoverageChanges(targets, request) };
+  const found = { ...compared, coverage: await findCoverageChanges(targets, request) };
+  const { comparison, tripped, acknowledgements, warnings } = await applyGuards(
+    found,
+    baseSource,
+    headSource,
+    request,
+  );
   const problems = targets.map((one) => readProblems(comparison, one.inputs, one.ticks, one.policyErrors));
   const diagnostics = distinctDiagnostics(problems.flatMap((one) => one.diagnostics));
   const failedReads = problems.some((one) => one.failedReads);
-  const tripped = trippedGuards(expandGuards(guards), comparison, acknowledge);
   return {
     status: failedReads || tripped.length > 0 ? 'partial' : 'complete',
-    diagnostics: [...read.configWarnings, ...diagnostics],
+    diagnostics: [...read.configWarnings, ...diagnostics, ...warnings],
     notices: [
       ...(comparison.unresolved.length > 0 ? [] : nothingComparedNotices(request.selection, ticks)),
-      ...guardNotices(comparison, options),
+      ...guardNotices(comparison, { ...options, acknowledge: acknowledgements }),
     ],
     comparison,
     tripped,
+    acknowledgements,
     base,
     head,
     document: () => toDiffDocument(comparison, tripped),
   };
+}
+
+/** Checks the guards. Warnings about trailers join the report if the check fails, because they may be the cause. */
+async function applyGuards(
+  found: Diff,
+  base: SideSource,
+  head: SideSource,
+  request: DiffRequest,
+): Promise<
+  Pick<DiffResult, 'comparison' | 'tripped' | 'acknowledgements'> & {
+    readonly warnings: readonly Diagnostic[];
+  }
+> {
+  const guards = expandGuards(request.options.guards ?? []);
+  const trailers = await readCommitTrailers(base, head, request);
+  const acknowledgements = [...(request.options.acknowledge ?? []), ...trailers.acknowledgements];
+  const tripped = trippedGuards(guards, found, acknowledgements);
+  const accepted = acceptedFindings(guards, found, trailers.acknowledgements);
+  const isFailed = tripped.length > 0;
+  const broken = isFailed ? [...found.broken, ...trailers.problems, ...trailers.gaps] : found.broken;
+  const warnings = isFailed ? [] : trailers.problems;
+  return { comparison: { ...found, accepted, broken }, tripped, acknowledgements, warnings };
 }
 
 async function decideTarget(

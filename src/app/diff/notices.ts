@@ -1,5 +1,6 @@
-import { type Diff, GUARD_NAMES, type GuardName } from '#analysis/diff/diff.ts';
-import type { Acknowledgement } from '#analysis/diff/guard.ts';
+import { type Acknowledgement, acknowledgementText, isGuardName } from '#analysis/diff/acknowledgement.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
+import type { TrailerAcknowledgement } from '#analysis/diff/trailers.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
 import { type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
@@ -18,25 +19,22 @@ export function nothingComparedNotices(selection: Selection, ticks: readonly Tic
   return [notice(`neither side has a schedule${which}${unselectedCountText(leftOut)}`)];
 }
 
-export function isGuardName(text: string): text is GuardName {
-  return GUARD_NAMES.some((name) => name === text);
-}
-
 /** Describes an acknowledgement that matches no changed object. */
 function unmatchedAcknowledgement(
-  { namespace = '', object, name }: Acknowledgement,
+  given: Acknowledgement | TrailerAcknowledgement,
   { schedules, referents, unresolved, coverage = [] }: Diff,
 ): string | undefined {
+  const { namespace = '', object, name } = given;
   const keys = [...schedules, ...referents, ...coverage]
     .map(({ key }) => key)
     .concat(unresolved.flatMap((one) => one.object ?? []))
     .filter((key) => key.name === object);
   if (object === undefined || keys.some((key) => key.namespace === namespace)) return undefined;
   const [intended] = keys;
-  const given = `${name}=${namespace === '' ? '' : `${namespace}/`}${object}`;
+  const origin = 'commit' in given ? `the trailer of commit ${given.commit} for` : '`acknowledge`';
   const fix =
     namespace !== '' || intended === undefined ? '' : `: use ${name}=${intended.namespace}/${intended.name}`;
-  return `\`acknowledge\` ${given} matches no changed schedule${fix}`;
+  return `${origin} ${acknowledgementText(given)} matches no changed schedule${fix}`;
 }
 
 /** Reports guards that cannot trip, and acknowledgements that match nothing. */

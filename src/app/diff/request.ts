@@ -1,5 +1,5 @@
+import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
-import type { Acknowledgement } from '#analysis/diff/guard.ts';
 import { type OpenedCapture, openCapture } from '#app/capture/read-capture.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
@@ -28,6 +28,8 @@ export type DiffOptions = ValidateOptions &
     prune: boolean;
     guards: readonly (Guard | GuardPreset)[];
     acknowledge: readonly Acknowledgement[];
+    /** Another revision whose commits since the base are searched for trailers, such as a branch before a squash. */
+    trailersFrom: string;
   }>;
 
 /** The context that both sides share. */

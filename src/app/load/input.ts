@@ -2,6 +2,7 @@ import type { Ports } from '#app/ports.ts';
 import { obsoleteVersionDiagnostic } from '#app/validate/obsolete-version.ts';
 import { guessIntendedType, misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
+import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
@@ -44,6 +45,7 @@ export const NO_INPUT: Input = {
 export interface EnabledKinds {
   readonly kinds: readonly ScheduleKind[];
   readonly drivers: readonly Driver[];
+  readonly forecastKinds?: readonly ForecastKind[];
 }
 
 export interface InputOptions extends Pick<ReadOptions, 'exclude' | 'keepsTexts'> {
@@ -149,17 +151,44 @@ function repositoryHint({ objects, hasRendererInputs }: Manifests): readonly Dia
   return [{ code: 'Unresolved', severity: 'note', what }];
 }
 
-function inputOf(read: Manifests, { kinds, drivers }: EnabledKinds, { verbose }: InputOptions = {}): Input {
+/** Finds probable typos of the forecast-only kinds, which are read in any API version. */
+function misspelledForecasts(
+  objects: readonly SourcedObject[],
+  enabled: EnabledKinds,
+): Pick<Input, 'diagnostics' | 'unusable'> {
+  const types = (enabled.forecastKinds ?? []).map(({ resource }) => resource);
+  const own = typesOf(enabled.kinds, enabled.drivers);
+  const others = objects.filter(
+    ({ object: { apiVersion, kind } }) =>
+      !isKnown(types, groupOf(apiVersion), kind) && !guessIntendedType(kind, groupOf(apiVersion), own),
+  );
+  return {
+    diagnostics: others.flatMap((source) => misspelledKindDiagnostic(source, types) ?? []),
+    unusable: others.flatMap((source) => misnamedAsUnusable(source, types)),
+  };
+}
+
+function inputOf(
+  read: Manifests,
+  enabled: EnabledKinds,
+  { verbose, checksOtherKinds }: InputOptions = {},
+): Input {
+  const { kinds, drivers } = enabled;
   const types = typesOf(kinds, drivers);
   const misnamed = read.objects.flatMap(
     (source) => obsoleteVersionDiagnostic(source, types) ?? misspelledKindDiagnostic(source, types) ?? [],
   );
   const aside = read.objects.flatMap((source) => misnamedAsUnusable(source, types));
+  const forecasts = misspelledForecasts(checksOtherKinds ? read.objects : [], enabled);
   return {
     paths: [],
     objects: read.objects.filter((source) => !isOtherVersion(source, types)),
-    unusable: [...read.unusable, ...aside],
-    diagnostics: [...(verbose ? read.diagnostics : summarizeSkipped(read.diagnostics)), ...misnamed],
+    unusable: [...read.unusable, ...aside, ...forecasts.unusable],
+    diagnostics: [
+      ...(verbose ? read.diagnostics : summarizeSkipped(read.diagnostics)),
+      ...misnamed,
+      ...forecasts.diagnostics,
+    ],
     // A misspelled object must not be pruned as if its manifest had been deleted.
     complete: read.complete && misnamed.length === 0,
     failedReads: isFailed(read, types) || aside.some((one) => isRun(one, { kinds, drivers })),

@@ -180,7 +180,7 @@ async function validateManifests(
   const input = await readInput(
     ports,
     source,
-    { kinds, drivers },
+    { kinds, drivers, forecastKinds },
     { ...options, checksOtherKinds: true, keepsTexts: true },
   );
   const { objects } = input;

@@ -1,8 +1,7 @@
+import { isGuardName } from '#analysis/diff/acknowledgement.ts';
 import { GUARD_NAMES, type Guard, type GuardPreset } from '#analysis/diff/diff.ts';
-import type { Acknowledgement } from '#analysis/diff/guard.ts';
-import { isGuardName } from '#app/diff/notices.ts';
 
-// The error messages of these parsers are appended to the flag or setting and its value.
+// The error messages of the parser are appended to the flag or setting and its value.
 
 export const GUARD_LIST_TEXT = GUARD_NAMES.map((name) => (name === 'peak' ? 'peak>N' : name)).join(', ');
 
@@ -18,15 +17,4 @@ export function readGuard(text: string): Guard | GuardPreset {
   if (text.startsWith('peak')) throw new Error('needs a number, such as peak>20 (quote it in the shell)');
   if (isGuardName(text) && text !== 'peak') return { name: text };
   throw new Error(`is not a known guard: use recommended, or one of ${GUARD_LIST_TEXT}`);
-}
-
-/** Parses `GUARD` or `GUARD=NAMESPACE/NAME`. */
-export function readAcknowledgement(text: string): Acknowledgement {
-  const [name = '', object] = text.split('=', 2);
-  if (!isGuardName(name))
-    throw new Error(`is not a known guard: use one of ${GUARD_LIST_TEXT.replace('>N', '')}`);
-  if (object === undefined) return { name };
-  const [, namespace = '', own] = /^(?:([^/]+)\/)?([^/]+)$/.exec(object) ?? [];
-  if (own === undefined) throw new Error('does not name a schedule: use GUARD=NAMESPACE/NAME');
-  return { name, namespace, object: own };
 }

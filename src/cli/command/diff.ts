@@ -1,4 +1,5 @@
-import { GUARD_NAMES, type Tripped } from '#analysis/diff/diff.ts';
+import { readAcknowledgement } from '#analysis/diff/acknowledgement.ts';
+import { GUARD_NAMES, RECOMMENDED_GUARDS } from '#analysis/diff/diff.ts';
 import { diffDiagnostics, diffNotices } from '#analysis/diff/diff-diagnostics.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
@@ -15,7 +16,7 @@ import {
   tickFlags,
   validateFlag,
 } from '#cli/args/flags.ts';
-import { GUARD_LIST_TEXT, guardCompletions, readAcknowledgement, readGuard } from '#cli/args/guards.ts';
+import { GUARD_LIST_TEXT, guardCompletions, readGuard } from '#cli/args/guards.ts';
 import { optionsOf } from '#cli/args/options.ts';
 import { FINDING_FORMATS, formatFlag, reportFlags } from '#cli/args/report-flag.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
@@ -28,7 +29,8 @@ import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
 import { diffText } from '#render/diff/diff-text.ts';
-import { guardText, isUnchanged } from '#render/diff/totals-lines.ts';
+import { ACKNOWLEDGE_HINT, guardText, trailerLines } from '#render/diff/guard-lines.ts';
+import { isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
@@ -72,7 +74,7 @@ const FLAGS = {
     optional: true,
     proposeCompletions: guardCompletions,
     placeholder: 'GUARDS',
-    brief: `Exit 3 on the recommended guards (recommended), or on ${GUARD_LIST_TEXT}`,
+    brief: `Exit 3 on these guards: recommended, or any of ${GUARD_LIST_TEXT}`,
   },
   acknowledge: {
     kind: 'parsed',
@@ -83,6 +85,11 @@ const FLAGS = {
     placeholder: 'GUARDS',
     brief: 'Guards to ignore, or GUARD=NAMESPACE/NAME to ignore one for one schedule',
   },
+  'trailers-from': optionalFlag(
+    readText,
+    'REVISION',
+    'Also read acknowledgements from the commits between the base and this revision',
+  ),
   'detailed-exitcode': switchFlag('Exit 2 when there are changes'),
   ...tickFlags,
   output: formatFlag(FORMATS),
@@ -114,8 +121,12 @@ removed. A path that exists on neither is an error.
 
 Without run history, every base schedule is assumed to have run all past slots, except that a suspended
 one missed its last slot. The cancels and prunes guards need runs from --statuses, --state or the
-manifests. To acknowledge guards for one object, annotate it with minutehand.dev/acknowledge:
-fires-now,prunes.`,
+manifests.
+
+--fail-on recommended selects these guards, and may select more in later releases:
+${RECOMMENDED_GUARDS.join(', ')}.
+To accept a finding, add the trailer that the report prints to a commit after a git: base, such as
+Minutehand-Acknowledge: stops=finance/ledger-dump.`,
   flags: FLAGS,
   run,
 });
@@ -129,11 +140,19 @@ function codeOf({ comparison, status }: DiffResult, flags: Flags): ExitCode {
   return flags['detailed-exitcode'] && !isUnchanged({ ...comparison, unresolved }) ? EXIT.changes : EXIT.done;
 }
 
-function printGuards(tripped: readonly Tripped[], io: Io, isReportOnScreen: boolean): void {
-  if (!isReportOnScreen) for (const one of tripped) io.stderr.write(`guard ${guardText(one)}\n`);
-  if (tripped.length > 0)
-    io.stderr.write(
-      'To accept this, use --acknowledge GUARD[=NAMESPACE/NAME] or the minutehand.dev/acknowledge annotation.\n',
+/** Repeats the failure on standard error, unless the user already sees it in the report. */
+function printGuards({ tripped, base }: DiffResult, { output = 'text' }: Flags, io: Io): void {
+  if (tripped.length === 0) return;
+  const isOnScreen = output === 'text' && io.stdout.isTerminal && io.stderr.isTerminal;
+  const lines = [
+    ...(isOnScreen ? [] : tripped.map((one) => `guard ${guardText(one)}`)),
+    ...(output === 'text' ? [] : [ACKNOWLEDGE_HINT, ...trailerLines(tripped)]),
+  ];
+  for (const line of lines) io.stderr.write(`${line}\n`);
+  if (revisionOf(base.source) === undefined)
+    printNotice(
+      io,
+      notice("commit trailers need a git: base; pass the trailer's value to --acknowledge instead"),
     );
 }
 
@@ -164,7 +183,7 @@ function renderersOf(result: DiffResult, flags: Flags, io: Io): Renderers<Flags[
     ...documentRenderers({ document, text: () => diffText(comparison, tripped, DEFAULT_TEXT) }),
     ...findingRenderers({
       verb: 'diff',
-      diagnostics: diffDiagnostics(comparison, tripped, flags.acknowledge ?? []),
+      diagnostics: diffDiagnostics(comparison, tripped, result.acknowledgements),
       notices: diffNotices(comparison),
       objects: head.objects,
       pathOf: repositoryPaths({
@@ -198,7 +217,16 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   const statuses = statusSourceFromFlags(flags, base);
   if (statuses === undefined) await noteUnusedStateDirectory(io, undefined);
   const { output, policies, validate, prune, acknowledge, window: windowSeconds, 'fail-on': guards } = flags;
-  const options = { statuses, policies, validate, prune, acknowledge, windowSeconds, guards };
+  const options = {
+    statuses,
+    policies,
+    validate,
+    prune,
+    acknowledge,
+    windowSeconds,
+    guards,
+    trailersFrom: flags['trailers-from'],
+  };
   const result = await diff(io, base, head, { ...optionsOf(flags), ...options }).catch((error: unknown) => {
     if (error instanceof MinutehandError) error.notices.push(...sideHints(error, flags));
     throw error;
@@ -217,10 +245,6 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   if (isPathUnused(flags)) printNotice(io, notice('-f has no effect: --base and --head name both sides'));
   if (prune && base.kind !== 'cluster')
     printNotice(io, notice('--prune has no effect: the base is not a cluster'));
-  printGuards(
-    tripped,
-    io,
-    (flags.output ?? 'text') === 'text' && io.stdout.isTerminal && io.stderr.isTerminal,
-  );
+  printGuards(result, flags, io);
   return written ? codeOf(result, flags) : EXIT.failed;
 }

@@ -39,7 +39,7 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, readonly Example[]>> = {
   diff: [
     {
       about: 'Check a pull request, and exit 3 on a risky change',
-      line: 'diff --repo . --base git:origin/main... --fail-on fires-now,stops,unresolved-schedule',
+      line: 'diff --repo . --base git:origin/main... --fail-on recommended',
     },
     { about: 'Compare manifests with the cluster', line: 'diff -R -f deploy/ --base cluster' },
     { about: 'Compare two kustomizations', line: 'diff -k overlays/prod --base ../main/overlays/prod' },

@@ -42,12 +42,16 @@ function minutesOf({ fields }: Timing): number {
   return countBits(fields.minutesLow) + countBits(fields.minutesHigh);
 }
 
+function fieldsOf({ expression }: Timing): readonly string[] {
+  return splitWords(expression).filter((word) => !word.includes('TZ='));
+}
+
 /** Matches `* 3 * * *` and `* * * * 0`. A range such as `* 9-17 * * *` is a deliberate period of activity. */
 function everyMinuteFinding(
   { timing: { expressionPath } }: TimedSchedule,
-  { expression }: Timing,
+  timing: Timing,
 ): Finding | undefined {
-  const [minute, hour = '', ...days] = splitWords(expression).filter((word) => !word.includes('TZ='));
+  const [minute, hour = '', ...days] = fieldsOf(timing);
   const named = hour === '*' ? days.filter((field) => field !== '*' && field !== '?') : [hour];
   if (minute !== '*' || named.length === 0 || named.some((field) => /-|^\*\/1$/.test(field)))
     return undefined;
@@ -59,6 +63,25 @@ function everyMinuteFinding(
     why: 'a * matches every value, even if a later field is restricted',
     fix: 'set the minute to a number such as 0, or to 0-59 if every minute is intended',
   };
+}
+
+/** The first three fields, with the number of their values and the period after which they restart. */
+const STEP_FIELDS = [
+  { name: 'minute', size: 60, period: 'hour' },
+  { name: 'hour', size: 24, period: 'day' },
+  { name: 'day', size: 31, period: 'month' },
+] as const;
+
+function largeStepFindings({ timing: { expressionPath } }: TimedSchedule, timing: Timing): Finding[] {
+  const fields = fieldsOf(timing);
+  return STEP_FIELDS.flatMap(({ name, size, period }, index): Finding[] => {
+    const field = fields[index] ?? '';
+    if (!(Number(/^\*\/(\d+)$/.exec(field)?.[1]) > size)) return [];
+    const what = `the ${name} field ${field} matches once every ${period}`;
+    const why = `a step restarts every ${period}, so it cannot span several`;
+    const fix = 'use a single value, and put the interval in a later field';
+    return [{ code: 'StepTooLarge', severity: 'warning', path: expressionPath, what, why, fix }];
+  });
 }
 
 function oftenFindings(
@@ -91,6 +114,7 @@ function noteFindings(schedule: TimedSchedule, timing: Timing): Finding[] {
   return [
     ...prefixFindings(schedule, timing),
     ...(everyMinute ? [everyMinute] : oftenFindings(schedule, timing)),
+    ...largeStepFindings(schedule, timing),
     ...notes,
   ];
 }

@@ -139,6 +139,13 @@ function known(source: SourcedObject, context: KindContext): Draft | undefined {
   return areRunsDeferred(source, context) ? context.quiet?.get(source) : undefined;
 }
 
+/** Applies the rules of the native scheduler. Unlike Minutehand, it runs a slot that passed while suspended. */
+function withNativeRules(schedule: Schedule, { rules }: ScheduleKind): Schedule {
+  const deadlineSeconds = rules.otherWriterDeadlineSeconds;
+  if (deadlineSeconds !== undefined) return { ...schedule, resumed: false, deadlineSeconds };
+  return schedule.resumed ? { ...schedule, resumed: false } : schedule;
+}
+
 function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
   const { settings, now, referents } = context;
   const unusable = invalidNameFinding(source.object.metadata.name);
@@ -146,9 +153,7 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   const writer = writerOf(kind, source.object, settings);
   const opened = openSchedule(kind, source, { settings, now, referents });
   if (opened.state === 'invalid') return invalidDraft(kind, source, opened.findings);
-  // Only Minutehand skips slots that passed while suspended. Native schedulers run them on resume.
-  const catchesUp = writer.state === 'observed' && opened.schedule.resumed;
-  const schedule = catchesUp ? { ...opened.schedule, resumed: false } : opened.schedule;
+  const schedule = writer.state === 'observed' ? withNativeRules(opened.schedule, kind) : opened.schedule;
   const runsUnread = areRunsDeferred(source, context);
   const index = runsUnread ? NO_INDEX : runsFor(kind, source, context);
   if (typeof index === 'string') {

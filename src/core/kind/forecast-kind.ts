@@ -5,6 +5,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { PodSelector, Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { BaseKind, BaseSchedule } from './kind.ts';
+import type { EditTimer } from './kind-rules.ts';
 /** One cron expression of a forecast-only schedule. */
 export interface Trigger {
   readonly name: string;
@@ -77,12 +78,24 @@ export interface RunRecord {
   readonly active: { readonly since: Instant | undefined } | undefined;
 }
 
+/** How an operator treats a slot that an edit or a resume makes due. */
+interface CatchUp {
+  /** How many seconds late the slot may still run after each kind of change. */
+  readonly edit: number;
+  readonly resume: number;
+  readonly timer?: EditTimer | undefined;
+  /** The setting that keeps the slot from running. */
+  readonly prevention?: string | undefined;
+}
+
 /** An object without triggers and findings is not a schedule. */
 export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   readonly triggers: readonly Trigger[];
   readonly runsOnCreate?: boolean;
-  /** How many seconds late a missed slot may still run after each kind of change. Default: it does not run. */
-  readonly catchUp?: { readonly edit: number; readonly resume: number };
+  /** Default: a missed slot does not run. */
+  readonly catchUp?: CatchUp;
+  /** Slots that pass during this suspension do not run on resume. */
+  readonly forgetsSlots?: boolean;
   /** The operator has suspended the schedule, not a user. */
   readonly stopped?: boolean;
   /** Set if the status says that the last run failed. */

@@ -2,6 +2,15 @@ import type { DeleteReason } from '#core/model/change.ts';
 import type { OwnedBy } from '#core/run/ownership.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 
+/**
+ * A controller that does not look at a schedule when its expression or time zone changes. It wakes at the next slot
+ * of the old or the new expression, at the next write to the object, or when its cache resyncs.
+ */
+export interface EditTimer {
+  /** The longest time between two resyncs. */
+  readonly resyncSeconds: number;
+}
+
 /** Per-kind behaviour as data, so that the core never branches on a kind. */
 export interface KindRules {
   /**
@@ -22,6 +31,12 @@ export interface KindRules {
   readonly writer: 'manage' | 'observe';
   /** The name of the controller that manages observed objects. */
   readonly otherWriter: string;
+  /** Set if that controller drops a slot that is later than this, whatever the schedule's deadline. */
+  readonly otherWriterDeadlineSeconds?: number;
+  /** Set if that controller does not react to an edited expression at once. */
+  readonly otherWriterTimer?: EditTimer;
+  /** The setting that keeps an edit or a resume from running a past slot. */
+  readonly catchUpPrevention?: string;
   readonly maxRunName: number;
   /** The only status fields that Minutehand writes. */
   readonly statusFields: readonly string[];

@@ -43,6 +43,7 @@ export const DIAGNOSTIC_HELP = {
   SecondsFieldFirst: 'The operator reads the first of five cron fields as seconds.',
   EveryMinute:
     'The minute field is `*` although the schedule names an hour or a day, so it fires 60 times an hour.',
+  StepTooLarge: 'A step such as `*/90` exceeds the range of its field, so only the first value matches.',
   DependsOnVersion: 'Versions of the operator read the cron expression differently.',
   MissingTimeZone: 'A CronJob has no time zone, so it follows that of kube-controller-manager.',
   ClockChange: 'A clock change within a year skips or doubles a run.',
@@ -92,12 +93,14 @@ export const DIAGNOSTIC_HELP = {
   ManifestGone: 'An object in the state directory no longer has a manifest.',
   Prunable: 'The state of an object without a manifest would be removed by --prune.',
   Pruned: 'The state of an object without a manifest was removed.',
-  FiresOnMerge: 'The change makes a slot run in the first tick after it is merged.',
+  FiresOnMerge: 'The change makes a past slot due, or adds a schedule that runs at once.',
   RunsCancelled: 'The change cancels active runs.',
   RunsPruned: 'The change deletes finished runs.',
   FiringsChanged: 'The change moves, adds or removes firings of a schedule.',
   StopsFiring: 'The change stops a schedule from firing.',
   Unprotected: 'The change leaves data without an adequate backup.',
+  InvalidTrailer:
+    'An acknowledgement in a commit message is malformed, or the clone is too shallow to find it.',
   ManyStarts: 'More runs start in one minute than a guard allows.',
   InvalidConfig: 'The configuration has an invalid value.',
   InvalidCapture: 'A capture file is invalid.',

@@ -52,3 +52,10 @@ export interface Verdict {
 export function effectiveVerdict(verdict: Verdict): Verdict {
   return verdict.foreseen ?? verdict;
 }
+
+/** Returns the verdict's next slot, or undefined if the schedule is suspended. */
+export function nextSlotOfVerdict(verdict: Verdict | undefined): Instant | undefined {
+  if (verdict === undefined) return undefined;
+  const { code, next } = effectiveVerdict(verdict);
+  return code === 'suspended' ? undefined : next;
+}

@@ -186,6 +186,8 @@ export const backupPlan: ScheduleKind = {
     suspendHides: [],
     writer: 'manage',
     otherWriter: 'the Cozystack backup controller',
+    // `startingDeadline` in cozystack/internal/backupcontroller/plan_controller.go.
+    otherWriterDeadlineSeconds: 300,
     maxRunName: MAX_BACKUP_JOB_NAME,
     statusFields: STATUS_FIELDS,
     anchorAnnotation: { field: 'lastScheduleTime', annotation: LAST_SCHEDULE_ANNOTATION },

@@ -1,3 +1,4 @@
+import { CRON_JOB_TIMER } from '#api/cron-job-timer.ts';
 import { hostNameSuffixLength } from '#api/job-name.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { managerWarnings } from '#api/managed-by.ts';
@@ -189,6 +190,8 @@ export const cronJob: ScheduleKind = {
     suspendHides: ['InvalidSchedule', 'UnsupportedSchedule'],
     writer: 'observe',
     otherWriter: 'the built-in CronJob controller',
+    otherWriterTimer: CRON_JOB_TIMER,
+    catchUpPrevention: 'a short spec.startingDeadlineSeconds',
     maxRunName: MAX_RUN_NAME,
     statusFields: STATUS_FIELDS,
     handover: {

@@ -8,10 +8,12 @@ import { VOLSYNC_BACKUP } from './backups/volsync.ts';
 import { KOPIUR_RECORDS } from './kopiur.ts';
 import { checkLonghornVolumes } from './longhorn.ts';
 import {
+  checkKopiaMaintenance,
   checkVolSyncPattern,
   expandK8upRandom,
   warnAboutFiveFields,
   warnAboutVeleroVersion,
+  withKopiaMaintenanceSchedule,
 } from './rules.ts';
 import { ARGO_WORKFLOWS, CLOUD_NATIVE_PG_BACKUPS, K8UP_RUNS, LONGHORN_RUNS, VELERO_BACKUPS } from './runs.ts';
 
@@ -123,6 +125,29 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     backups: VOLSYNC_BACKUP,
   },
   {
+    // This kind comes from the fork that adds the kopia mover: perfectra1n/volsync.
+    operator: 'VolSync',
+    group: 'volsync.backube',
+    version: 'v1alpha1',
+    kind: 'KopiaMaintenance',
+    plural: 'kopiamaintenances',
+    dialect: 'kubernetes',
+    expressions: ['spec.trigger.schedule', 'spec.schedule'].map((cron) => ({
+      name: 'maintenance',
+      cron,
+      status: { succeeded: 'status.lastMaintenanceTime' },
+    })),
+    suspend: [
+      { path: 'spec.suspend', is: true },
+      { path: 'spec.enabled', is: false },
+      { path: 'spec.trigger.manual' },
+    ],
+    errors: [{ path: 'status.conditions[]', has: { type: 'MaintenanceHealthy', status: 'False' } }],
+    usesCronJob: true,
+    withDefaults: withKopiaMaintenanceSchedule,
+    refine: checkKopiaMaintenance,
+  },
+  {
     operator: 'K8up',
     group: 'k8up.io',
     version: 'v1',
@@ -146,7 +171,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     dialect: 'kubernetes',
     expressions: [{ cron: 'spec.cron' }],
     required: true,
-    onEdit: true,
+    usesCronJob: true,
     runs: [...LONGHORN_RUNS],
     refine: checkLonghornVolumes,
     backups: LONGHORN_BACKUP,

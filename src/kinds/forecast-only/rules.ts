@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
 import { TRANSLATORS } from '#api/forecast/dialects.ts';
+import { readPath } from '#api/forecast/paths.ts';
 import type { ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import type { Finding } from '#core/kind/kind.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { splitWords } from '#core/slot/blanks.ts';
 import { quote } from '#core/slot/problem.ts';
 import { compileTiming } from '#core/slot/timing.ts';
@@ -85,6 +88,21 @@ export const checkVolSyncPattern: Rule = checkEach(({ written, timing }) => {
     fix: 'use five numeric fields, such as `0 3 * * 0`',
   };
 });
+
+/** `spec.trigger.schedule` overrides the deprecated `spec.schedule`, whose default is 02:00. */
+export function withKopiaMaintenanceSchedule(object: KubeObject): KubeObject {
+  if (!isObject(object.spec)) return object;
+  const { schedule = '0 2 * * *', ...spec } = object.spec;
+  const isOverridden = readPath(object, 'spec.trigger.schedule') !== undefined;
+  return { ...object, spec: isOverridden ? spec : { ...spec, schedule } };
+}
+
+/** The operator deletes the CronJob of a disabled or manual object, so only `suspend` leaves a slot to catch up on. */
+export const checkKopiaMaintenance: Rule = (schedule) => {
+  const { object, suspended } = schedule;
+  const hasCronJob = readPath(object, 'spec.enabled') !== false && !readPath(object, 'spec.trigger.manual');
+  return checkVolSyncPattern({ ...schedule, forgetsSlots: suspended && !hasCronJob });
+};
 
 /** K8up derives the time of `@daily-random` and similar macros from the object's name and the job type. */
 export const expandK8upRandom: Rule = (schedule) => {

@@ -29,7 +29,7 @@ import {
 } from './observe.ts';
 import { changedPinSetting, hasNeverScheduled, instantOf, type SlotField, slotField } from './pin.ts';
 import { REFERENTS } from './referents.ts';
-import { PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
+import { KIND_ID, PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
 import { isRetentionCandidate, retainedBy, retention } from './retention.ts';
 import { admissionFindings, parseSpec, specFindings } from './rules.ts';
 import { DEFAULTS, Deletion, PolicyRef, ScheduleSpec, ScheduleTimingSpec } from './schema.ts';
@@ -233,7 +233,7 @@ function scheduleOf(
 }
 
 export const snapshotSchedule: ScheduleKind = {
-  id: 'snapshot-schedule',
+  id: KIND_ID,
   resource: SCHEDULE,
   run: SNAPSHOT,
   completed: {

@@ -2,6 +2,8 @@ import { resourceType } from '#core/object/resource.ts';
 
 const GROUP = 'kopiur.home-operations.com';
 
+export const KIND_ID = 'snapshot-schedule';
+
 export const SCHEDULE = resourceType(GROUP, 'v1alpha1', 'SnapshotSchedule', 'snapshotschedules', {
   shortNames: ['kopiasched'],
 });

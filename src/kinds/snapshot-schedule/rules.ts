@@ -7,6 +7,7 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { formatDuration, parseDuration } from '#core/time/duration.ts';
 import { ADVICE } from './advice.ts';
+import { KIND_ID } from './resources.ts';
 import { ScheduleSpec } from './schema.ts';
 
 /** The spec fields with semantic rules. Each is checked even if another field is invalid. */
@@ -106,7 +107,7 @@ function deadlineFindings(deadline: number | undefined, graceSeconds: number): F
   ];
 }
 
-/** `spec.deletion` is accepted for compatibility with Kopiur manifests. */
+/** `spec.deletion` applies only to the Snapshots that the Kopiur operator creates. */
 function deletionFindings({ deletion }: CheckableSpecFields): Finding[] {
   if (deletion === undefined) return [];
   return [
@@ -114,20 +115,22 @@ function deletionFindings({ deletion }: CheckableSpecFields): Finding[] {
       code: 'InvalidField',
       severity: 'warning',
       path: ['spec', 'deletion'],
-      what: 'spec.deletion has no effect',
-      why: 'deleting a schedule never deletes its Snapshots',
-      fix: 'remove it',
+      what: 'spec.deletion has no effect on the Snapshots that Minutehand creates',
+      why: 'they outlive their schedule; the setting still applies to those that the Kopiur operator created',
+      fix: 'remove it, unless the Kopiur operator has run this schedule',
     },
   ];
 }
 
 /** Rules enforced only at admission. A stored object that violates them is reported but still reconciled. */
-export function admissionFindings(spec: CheckableSpecFields, { graceSeconds }: Settings): Finding[] {
+export function admissionFindings(spec: CheckableSpecFields, { graceSeconds, writers }: Settings): Finding[] {
+  // The Kopiur operator has no grace period, and it honours `spec.deletion`.
+  const isObserved = writers[KIND_ID] === 'observe';
   const { jitter, startingDeadlineSeconds } = spec.schedule;
   return [
     ...(jitter === undefined ? [] : capFindings(jitter, JITTER_PATH)),
-    ...deadlineFindings(startingDeadlineSeconds, graceSeconds),
-    ...deletionFindings(spec),
+    ...deadlineFindings(startingDeadlineSeconds, isObserved ? 0 : graceSeconds),
+    ...(isObserved ? [] : deletionFindings(spec)),
   ];
 }
 

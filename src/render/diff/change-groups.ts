@@ -22,7 +22,16 @@ export interface ChangeGroup<T> {
 }
 
 /** Irreversible effects come first, then unexpected ones, then the rest. */
-const DANGERS: readonly GuardName[] = ['cancels', 'invalid', 'fires-now', 'never-fires', 'stops', 'prunes'];
+const DANGERS: readonly GuardName[] = [
+  'cancels',
+  'invalid',
+  'likely-mistake',
+  'fires-now',
+  'extra-run',
+  'never-fires',
+  'stops',
+  'prunes',
+];
 const MAX_NAMES = 3;
 const MAX_CLUSTERS = 5;
 

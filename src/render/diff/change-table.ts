@@ -5,9 +5,11 @@ import { spanText } from '#core/text/span-text.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';
+import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import { table } from '#render/markdown/table.ts';
 import { valueText } from '#render/plan/diff-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
+import { utcText } from '#render/text/moment-text.ts';
 import {
   groupChanges,
   groupName,
@@ -15,7 +17,7 @@ import {
   type ObjectDiff,
   type RankedChange,
 } from './change-groups.ts';
-import { type EffectLine, groupByTimeShift, pathText, timeShiftText } from './effect-lines.ts';
+import { type EffectLine, groupByTimeShift, shortPathText, timeShiftText } from './effect-lines.ts';
 
 const MAX_ROWS = 15;
 const FEW_ROWS = 6;
@@ -31,6 +33,7 @@ const DANGERS: Readonly<Partial<Record<GuardName, string>>> = {
   cancels: 'cancels runs',
   invalid: 'invalid',
   'fires-now': 'fires on merge',
+  'likely-mistake': 'likely mistake',
   'never-fires': 'never fires',
   stops: 'stops',
   prunes: 'prunes runs',
@@ -66,18 +69,25 @@ function firingEffects({ firings, change }: ScheduleDiff, windowSeconds: number)
   const { before, after, added, removed, moved } = firings;
   const period = windowSeconds === WEEK ? 'a week' : `in ${spanText(windowSeconds)}`;
   if (change === 'added' || change === 'removed')
-    return before + after === 0 ? [] : [`${plural(Math.max(before, after), 'firing')} ${period}`];
+    return before + after === 0
+      ? []
+      : [`${change === 'removed' ? 'had ' : ''}${plural(Math.max(before, after), 'firing')} ${period}`];
   if (before !== after) return [`${grouped(before)} → ${plural(after, 'firing')} ${period}`];
   const [[distance, group] = [0, []]] = groupByTimeShift(moved);
   const others = added.length + removed.length + moved.length - group.length;
   if (group.length <= others) return others === 0 ? [] : ['fires at other times'];
   if (distance === 0) return ['the range of start times changes'];
-  return [`${others > 0 ? 'mostly ' : ''}${timeShiftText(distance)}`];
+  return [`${others > 0 ? 'mostly ' : ''}moves ${timeShiftText(distance)}`];
+}
+
+function delayedRunEffects(one: ObjectDiff): readonly string[] {
+  const startsBy = isScheduleDiff(one) ? one.merge.firesNow?.startsBy : undefined;
+  return startsBy === undefined ? [] : [`**extra run** by ${utcText(startsBy)}`];
 }
 
 function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
   const texts = fields.map(({ path, before, after }) => {
-    const name = pathText(path).split('.').slice(-2).join('.');
+    const name = shortPathText(path);
     const [old, fresh] = [valueText(before), valueText(after)];
     const isShort = fields.length <= MAX_FIELDS && old.length + fresh.length <= MAX_VALUE;
     return codeSpan(truncateCodeUnits(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
@@ -86,7 +96,7 @@ function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
 }
 
 function quote({ label, text }: EffectLine): string {
-  return escapeMarkdown(truncateCodeUnits(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
+  return messageMarkdown(truncateCodeUnits(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
 }
 
 /** Returns the cells After and Effect. */
@@ -96,6 +106,7 @@ function cellsOf(change: RankedChange, windowSeconds: number): readonly string[]
   const isTimingShown = before !== after && before !== '' && after !== '';
   const effects = [
     ...new Set(lines.flatMap(({ guard }) => (guard && DANGERS[guard] ? `**${DANGERS[guard]}**` : []))),
+    ...delayedRunEffects(one),
     ...(one.change === 'added' || one.change === 'removed' ? [one.change] : []),
     ...lines
       .filter(({ label }) => QUOTED.includes(label))

@@ -2,7 +2,7 @@ import type { Diff, Tripped } from '#analysis/diff/diff.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { codeSpan, diffBlock } from '#render/markdown/code.ts';
+import { codeBlock, codeSpan, diffBlock } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
 import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
@@ -12,6 +12,7 @@ import {
   fitMarkdown,
   type MarkdownSection,
 } from '#render/markdown/fit-markdown.ts';
+import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import { valueText } from '#render/plan/diff-text.ts';
 import {
   type ChangeGroup,
@@ -25,7 +26,8 @@ import {
 import { changeTable } from './change-table.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
 import { type EffectLine, pathText, problemText, sentenceOf, shownFields } from './effect-lines.ts';
-import { basisText, guardText, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
+import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
 import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
 
 export interface CommentOptions extends FitOptions {
@@ -33,8 +35,6 @@ export interface CommentOptions extends FitOptions {
   readonly id: string;
 }
 
-const ACKNOWLEDGE_HINT =
-  '- If this is intended, pass `--acknowledge GUARD=NAMESPACE/NAME` or annotate the schedule with `minutehand.dev/acknowledge: GUARD`.';
 const MAX_LISTED = 100;
 const MAX_UNRESOLVED = 15;
 
@@ -47,7 +47,7 @@ function placeText(place: Place | undefined): string {
 }
 
 function sentence(line: EffectLine): string {
-  return sentenceOf(line, escapeMarkdown, ({ kind, name }) => `${escapeMarkdown(kind)} ${codeSpan(name)}`);
+  return sentenceOf(line, messageMarkdown, ({ kind, name }) => `${escapeMarkdown(kind)} ${codeSpan(name)}`);
 }
 
 function bullet(line: EffectLine): string {
@@ -92,12 +92,15 @@ function sectionOf(group: ChangeGroup<string>): MarkdownSection {
 
 /** States the result in one line. */
 function headline(comparison: Diff, tripped: readonly Tripped[]): string {
+  if (tripped.length > 0) return `## ${escapeMarkdown(failureText(comparison, tripped))}`;
   const { totals, referents } = comparison;
+  const { atOnce, later } = dueRunCounts(comparison);
   const counts = [
     [totals.changed + totals.affected, 'changed'],
     [totals.added, 'added'],
     [totals.removed, 'removed'],
-    [totals.firesNow, totals.firesNow === 1 ? 'fires on merge' : 'fire on merge'],
+    [atOnce, atOnce === 1 ? 'fires on merge' : 'fire on merge'],
+    [later, later === 1 ? 'gets an extra run' : 'get an extra run'],
   ] as const;
   const parts = [
     ...counts
@@ -114,7 +117,7 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
     ...coverageHeadline(comparison),
     ...unresolvedHeadline(comparison),
   ].join(' ');
-  return `## ${tripped.length > 0 ? 'Check failed: ' : ''}${escapeMarkdown(result.replace(/\.$/, ''))}`;
+  return `## ${escapeMarkdown(result.replace(/\.$/, ''))}`;
 }
 
 /** Shows values with the same edit once. Each value has the form `path: edit`. */
@@ -132,7 +135,9 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
   const hasRisen = (peak?.after?.starts ?? 0) > Math.max(1, peak?.before?.starts ?? 0);
   return [
     ...tripped.map((one) => `- **Guard tripped**: ${guardText(one, nameOf)}`),
-    ...(tripped.length > 0 ? [ACKNOWLEDGE_HINT] : []),
+    ...(comparison.accepted ?? []).map(
+      (one) => `- **Acknowledged** in commit ${one.commit}: ${guardText(one, nameOf)}`,
+    ),
     ...coverageLines(comparison, MAX_UNRESOLVED).map(
       ({ label, name, place, text }) =>
         `- **${label}**${name ? ` ${codeSpan(name)}` : ''}${place ? ` (${codeSpan(place)})` : ''}: ${escapeMarkdown(text)}`,
@@ -141,7 +146,7 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
       .slice(0, MAX_LISTED)
       .map(
         (one) =>
-          `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${escapeMarkdown(problemText(one))}`,
+          `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${messageMarkdown(problemText(one))}`,
       ),
     ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
     ...unresolvedLines(comparison, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
@@ -184,6 +189,9 @@ export function diffMarkdown(
     headline(comparison, tripped),
     ...changeTable(changes, comparison.until - comparison.now),
     ...(findings.length > 0 ? [findings.join('\n')] : []),
+    ...(tripped.length > 0
+      ? [ACKNOWLEDGE_HINT, codeBlock(trailerLines(tripped).join('\n'), 'text').trimEnd()]
+      : []),
   ].join('\n\n');
   const sections = groupChanges(changes, bodyOf).map(sectionOf);
   return fitMarkdown({ marker, head, sections, fold: 'Details', foot: footOf(comparison) }, options);

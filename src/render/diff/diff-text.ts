@@ -14,7 +14,8 @@ import {
   referentEffectLines,
   sentenceOf,
 } from './effect-lines.ts';
-import { basisText, guardText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
+import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import { basisText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
 
 const LABEL = 14;
@@ -56,6 +57,25 @@ function block(one: ScheduleDiff | ReferentDiff, lines: readonly EffectLine[], o
   return [head, ...[...lines, ...fields].map((each) => line(each, options))].join('\n');
 }
 
+function guardLines(
+  comparison: Diff,
+  tripped: readonly Tripped[],
+  { palette, width }: TextOptions,
+): readonly string[] {
+  const accepted = (comparison.accepted ?? []).map(
+    (one) => `${palette.good('acknowledged')}  ${guardText(one)} (commit ${one.commit})`,
+  );
+  if (tripped.length === 0) return accepted;
+  return [
+    ...accepted,
+    palette.strong(hanging('', `${failureText(comparison, tripped)}.`, width)),
+    ...tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`),
+    '',
+    ACKNOWLEDGE_HINT,
+    ...trailerLines(tripped),
+  ];
+}
+
 /** Renders a comparison for a terminal. */
 export function diffText(comparison: Diff, tripped: readonly Tripped[], options: TextOptions): string {
   if (isUnchanged(comparison)) return `${unchangedText(comparison)}\n`;
@@ -83,6 +103,6 @@ export function diffText(comparison: Diff, tripped: readonly Tripped[], options:
     const title = `${palette[label === 'Unprotected' ? 'bad' : 'warning'](label.toLowerCase())}  ${palette.strong(name)}  ${palette.faint(place)}`;
     return `${title.trimEnd()}\n${hanging('    ', text, options.width)}`;
   });
-  const guards = tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`);
+  const guards = guardLines(comparison, tripped, options);
   return `${[head.join('\n'), ...unresolved, ...data, ...loose, ...blocks, ...(guards.length === 0 ? [] : [guards.join('\n')])].join('\n\n')}\n`;
 }

@@ -1,8 +1,9 @@
-import type { FiresNowCause } from '#analysis/diff/catch-up.ts';
 import type { GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
+import type { FiresNow, FiresNowCause } from '#analysis/diff/fires-now.ts';
 import type { DayCount, MovedFiring } from '#analysis/diff/firing-changes.ts';
 import type { Firing } from '#analysis/diff/firings.ts';
 import { stopsFiring } from '#analysis/diff/guard.ts';
+import { isLikelyMistake } from '#analysis/diff/likely-mistakes.ts';
 import { nextBeyond } from '#analysis/diff/next-beyond.ts';
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -84,20 +85,39 @@ function holdReason(after: Verdict | undefined): string {
   return reason === undefined ? '' : ` (${escapeText(reason)})`;
 }
 
+function dueRunLines({
+  slot,
+  lateSeconds,
+  cause,
+  runs,
+  startsBy,
+  lapsesAt,
+  prevention,
+}: FiresNow): EffectLine[] {
+  const due = `slot ${utcText(slot)}`;
+  if (lapsesAt !== undefined) {
+    const text = `${due} is due, but runs only if a write or a resync wakes the controller before ${utcText(lapsesAt)}`;
+    return [{ label: 'may run', text }];
+  }
+  const why = `${CAUSES[cause]}${runs.length === 0 ? '' : '; creates'}`;
+  const late = lateSeconds === 0 ? 'due now' : `${spanText(lateSeconds)} late`;
+  const line: EffectLine =
+    startsBy === undefined
+      ? { label: 'fires now', text: `${due}, ${late}: ${why}`, runs, guard: 'fires-now' }
+      : {
+          label: 'extra run',
+          text: `${due} starts by ${utcText(startsBy)}, when the controller next wakes: ${why}`,
+          runs,
+          guard: 'extra-run',
+        };
+  return prevention === undefined
+    ? [line]
+    : [line, { label: '', text: `to avoid this run, set ${escapeText(prevention)}` }];
+}
+
 function mergeLines({ merge, after }: ScheduleDiff): readonly EffectLine[] {
   const { firesNow, noLongerFires, cancels, prunes, holds, releases } = merge;
-  const lines: EffectLine[] = [];
-  if (firesNow !== undefined) {
-    const { slot, lateSeconds, cause, runs } = firesNow;
-    const creates = runs.length === 0 ? '' : '; creates';
-    const late = lateSeconds === 0 ? 'due now' : `${spanText(lateSeconds)} late`;
-    lines.push({
-      label: 'fires now',
-      text: `slot ${utcText(slot)}, ${late}: ${CAUSES[cause]}${creates}`,
-      runs,
-      guard: 'fires-now',
-    });
-  }
+  const lines = firesNow === undefined ? [] : dueRunLines(firesNow);
   if (noLongerFires !== undefined)
     lines.push({ label: 'not now', text: `slot ${utcText(noLongerFires)} is due but will no longer run` });
   if (cancels.length > 0)
@@ -216,13 +236,25 @@ function problemLine(problem: Diagnostic): EffectLine {
   return {
     label: severity === 'error' ? 'broken' : 'warning',
     text: problemText(problem),
-    ...(severity === 'error' ? { guard: 'invalid' } : {}),
+    ...(severity === 'error' && { guard: 'invalid' }),
+    ...(isLikelyMistake(problem) && { guard: 'likely-mistake' }),
   };
 }
 
 /** `/spec/containers/0/image` as `spec.containers[0].image`. */
 export function pathText(pointer: string): string {
-  return pointerKeys(pointer)
+  return keysText(pointerKeys(pointer));
+}
+
+/** The end of a path: its last two named keys, with the list indexes that follow them. */
+export function shortPathText(pointer: string): string {
+  const keys = pointerKeys(pointer);
+  const named = keys.flatMap((key, index) => (/^\d+$/.test(key) ? [] : index));
+  return keysText(keys.slice(named.at(-2)));
+}
+
+function keysText(keys: readonly string[]): string {
+  return keys
     .map((key, index) =>
       /^\d+$/.test(key) ? `[${key}]` : /^[\w-]+$/.test(key) ? `${index === 0 ? '' : '.'}${key}` : `[${key}]`,
     )

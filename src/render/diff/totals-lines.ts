@@ -1,4 +1,5 @@
-import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
+import type { Diff, StatusBasis } from '#analysis/diff/diff.ts';
+import { startsAtOnce } from '#analysis/diff/fires-now.ts';
 import type { PeakChange, PeakMinute } from '#analysis/diff/peaks.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -51,7 +52,9 @@ function countsText({ totals, referents }: Diff): string {
   return `Schedules: ${shownItems.length === 0 ? 'none' : shownItems.join(', ')}${others}.`;
 }
 
-function startsText({ totals, days }: Diff): string {
+function startsText(comparison: Diff): string {
+  const { totals, days } = comparison;
+  const { atOnce, later } = dueRunCounts(comparison);
   const { firingsBefore, firingsAfter, firingsAdded, firingsRemoved, firingsMoved } = totals;
   const changes = [
     ['added', firingsAdded],
@@ -62,7 +65,7 @@ function startsText({ totals, days }: Diff): string {
     .filter(([, count]) => count > 0)
     .map(([word, count]) => `${grouped(count)} ${word}`);
   const perDay = days.length === 0 ? '' : ` By day: ${firingsPerDayText(days)}.`.replace('….', '…');
-  const now = totals.firesNow === 0 ? '' : `, and ${grouped(totals.firesNow)} on merge`;
+  const now = `${atOnce === 0 ? '' : `, and ${grouped(atOnce)} on merge`}${later === 0 ? '' : `, and ${grouped(later)} extra`}`;
   const changed = shownItems.length === 0 ? '' : ` (${shownItems.join(', ')})`;
   return `Starts: ${grouped(firingsBefore)} → ${grouped(firingsAfter)}${changed}${now}.${perDay}`;
 }
@@ -77,10 +80,21 @@ export function peakLine({ lane, before, after }: PeakChange): string {
   return `Most starts in one minute${where}: ${same ? peakText(after) : `${peakText(before)} → ${peakText(after)}`}.`;
 }
 
-function dangerText({ totals }: Diff): string | undefined {
-  const { firesNow, cancels, prunes, invalid, neverFires } = totals;
+/** Counts the due runs that start on merge, and those that start when their controller next wakes. */
+export function dueRunCounts({ schedules }: Diff): { readonly atOnce: number; readonly later: number } {
+  const due = schedules.flatMap(({ merge }) => merge.firesNow ?? []);
+  return {
+    atOnce: due.filter(startsAtOnce).length,
+    later: due.filter(({ startsBy }) => startsBy !== undefined).length,
+  };
+}
+
+function dangerText(comparison: Diff): string | undefined {
+  const { cancels, prunes, invalid, neverFires } = comparison.totals;
+  const { atOnce, later } = dueRunCounts(comparison);
   const parts = [
-    [firesNow, plural(firesNow, 'schedule fires now', 'schedules fire now')],
+    [atOnce, plural(atOnce, 'schedule fires now', 'schedules fire now')],
+    [later, `${plural(later, 'schedule gets', 'schedules get')} an extra run later`],
     [cancels, `${plural(cancels, 'run is', 'runs are')} cancelled`],
     [prunes, `${plural(prunes, 'run is', 'runs are')} pruned`],
     [invalid, `${plural(invalid, 'object')} would be invalid`],
@@ -88,12 +102,6 @@ function dangerText({ totals }: Diff): string | undefined {
   ] as const;
   const shownItems = parts.filter(([count]) => count > 0).map(([, text]) => text);
   return shownItems.length === 0 ? undefined : `On merge: ${listed(shownItems, shownItems.length)}.`;
-}
-
-export function guardText({ guard, schedules }: Tripped, nameOf = objectText): string {
-  const name = guard.name === 'peak' ? `peak>${guard.above}` : guard.name;
-  const whose = schedules.length === 0 ? '' : `: ${listed(schedules.map((key) => nameOf(key)))}`;
-  return `${name}${whose}`;
 }
 
 /** Returns the summary lines, starting with the dangerous effects. */

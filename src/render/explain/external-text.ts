@@ -25,9 +25,9 @@ function triggerLines({ written, timing, compiled, progress, seconds, range }: C
   ];
 }
 
-function catchUpText(seconds = 0): string {
+function catchUpText(seconds = 0, when = 'at once'): string {
   if (seconds === 0) return 'waits for the next slot';
-  return `runs a missed slot at once${Number.isFinite(seconds) ? `, if it is less than ${spanText(seconds)} old` : ''}`;
+  return `runs a missed slot ${when}${Number.isFinite(seconds) ? `, if it is less than ${spanText(seconds)} old` : ''}`;
 }
 
 /** Explains a forecast-only schedule. */
@@ -43,7 +43,7 @@ export function externalText(external: ForecastEntry, now: Instant, { palette }:
     ...triggers.flatMap(triggerLines),
     '',
     `When created:  ${schedule.runsOnCreate ? 'runs at once' : catchUpText()}`,
-    `When edited:   ${catchUpText(schedule.catchUp?.edit)}`,
+    `When edited:   ${catchUpText(schedule.catchUp?.edit, schedule.catchUp?.timer && 'when the CronJob controller next wakes')}`,
     `When resumed:  ${catchUpText(schedule.catchUp?.resume)}`,
     '',
     schedule.suspended ? 'The schedule is suspended. Next slots if it is resumed:' : 'Next slots:',

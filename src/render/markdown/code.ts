@@ -20,10 +20,14 @@ export function htmlCode(text: string): string {
   return `<code>${shown}</code>`;
 }
 
-/** The fence is longer than any backtick run in the text, so the text cannot close it. */
 export function diffBlock(text: string): string {
+  return codeBlock(text, 'diff');
+}
+
+/** The fence is longer than any backtick run in the text, so the text cannot close it. */
+export function codeBlock(text: string, language: 'diff' | 'text'): string {
   const lines = text.replace(/(?:\r\n|\n|\r)$/, '').split(/\r\n|\n|\r/);
   const shown = lines.map(escapeCommentLine).join('\n');
   const fence = '`'.repeat(Math.max(3, longestRun(shown) + 1));
-  return `${fence}diff\n${shown}\n${fence}\n`;
+  return `${fence}${language}\n${shown}\n${fence}\n`;
 }

@@ -7,6 +7,8 @@ export interface Commit {
   readonly prefix: string;
   /** The repository root relative to the working directory: `''` or `../`. */
   readonly up: string;
+  /** The clone lacks older history. */
+  readonly isShallow: boolean;
 }
 
 export type FoundCommit = { readonly commit: Commit } | { readonly fault: Fault };
@@ -82,8 +84,8 @@ export async function findCommit(revision: string, place: GitOptions): Promise<F
     place,
   );
   const id = found.ok ? new TextDecoder().decode(found.stdout).trim() : '';
-  if (/^[0-9a-f]{40,64}$/.test(id)) return { commit: { id, prefix, up } };
   const isShallow = shallow === 'true';
+  if (/^[0-9a-f]{40,64}$/.test(id)) return { commit: { id, prefix, up, isShallow } };
   return revisionError(
     `the ${from === undefined ? 'revision' : 'merge base'} ${revision} is not in this ${isShallow ? 'shallow clone' : 'clone'}`,
     fetchHint(from ?? revision, isShallow),

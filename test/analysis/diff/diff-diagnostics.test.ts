@@ -44,6 +44,6 @@ test.each([
       object: KEY,
       what: 'merging this deletes Snapshot tank-1',
     });
-    if (severity === 'error') expect(found?.fix).toContain('--acknowledge prunes=orchard/data');
+    if (severity === 'error') expect(found?.fix).toContain('Minutehand-Acknowledge: prunes=orchard/data');
   },
 );

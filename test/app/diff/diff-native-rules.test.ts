@@ -110,3 +110,16 @@ describe('the fires-now guard when a schedule is resumed', () => {
     expect(code).toBe(3);
   });
 });
+
+test.each([
+  ['snapshotSchedule: observe', []],
+  [
+    'snapshotSchedule: manage',
+    [{ what: 'spec.deletion has no effect on the Snapshots that Minutehand creates' }],
+  ],
+])('a new spec.deletion with the configuration %s gets the warnings %j', async (config, warnings) => {
+  const before = snapshots('nightly', { cron: '0 3 * * *' }) as { readonly spec: object };
+  const after = { ...before, spec: { ...before.spec, deletion: { onScheduleDelete: 'Delete' } } };
+  const { stdout } = await diff([before], [after], [], config);
+  expect(JSON.parse(stdout).schedules[0].broken).toMatchObject(warnings);
+});

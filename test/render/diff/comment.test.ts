@@ -23,8 +23,8 @@ function job(name: string, schedule: string, spec: object = {}): object {
 test('the diff comment merges 13 equal edits into one row', async () => {
   const all = (schedule: string): object[] => [...'abcdefghijklm'].map((name) => job(name, schedule));
   expect(await visible(all('0 14 * * *'), all('24 14 * * *'), '--acknowledge', 'fires-now')).toEqual([
-    '## 13 schedules changed, 13 fire on merge',
-    '| 13 × CronJob `shop/a`, `shop/b`, `shop/c` and 10 more | `0 14 * * *` | `24 14 * * *` | **fires on merge**; 24 min later |',
+    '## 13 schedules changed, 13 get an extra run',
+    '| 13 × CronJob `shop/a`, `shop/b`, `shop/c` and 10 more | `0 14 * * *` | `24 14 * * *` | **extra run** by Wed 2026-06-10 14:00 UTC; moves 24 min later |',
   ]);
 });
 
@@ -45,13 +45,17 @@ test('the diff comment starts with the check result, then the riskiest change', 
     job('c', '5 3 * * *', { suspend: true }),
   ];
   expect(await visible(base, head, '--fail-on', 'stops')).toEqual([
-    '## Check failed: 3 schedules changed, 1 removed',
+    '## Check failed: 2 schedules stop running',
     '| CronJob `shop/c` | `5 3 * * *` | `5 3 * * *` (suspended) | **stops**; 7 → 0 firings a week |',
-    '| CronJob `shop/d` | `9 3 * * *` |  | **stops**; removed; 7 firings a week |',
+    '| CronJob `shop/d` | `9 3 * * *` |  | **stops**; removed; had 7 firings a week |',
     '| CronJob `shop/a` | `0 */4 * * *` | `0 0 * * *` Europe/Berlin | 42 → 7 firings a week |',
     '| CronJob `shop/b` | `0 3 * * *` | same | edits `spec.concurrencyPolicy: (none) → Replace` |',
     '- **Guard tripped**: stops: CronJob `shop/c` and CronJob `shop/d`',
-    expect.stringContaining('--acknowledge'),
+    expect.stringContaining('message of a commit'),
+    '```text',
+    'Minutehand-Acknowledge: stops=shop/c',
+    'Minutehand-Acknowledge: stops=shop/d',
+    '```',
   ]);
 });
 
@@ -100,6 +104,16 @@ test('the diff comment merges the same edit in several clusters into one row tha
     'markdown',
   ];
   expect((await runMinutehand(argv, { cwd })).stdout).toContain(
-    '| CronJob `shop/a` in `clusters/prod` and `clusters/test` | `0 3 * * *` | `0 2 * * *` | 1 h earlier |',
+    '| CronJob `shop/a` in `clusters/prod` and `clusters/test` | `0 3 * * *` | `0 2 * * *` | moves 1 h earlier |',
   );
+});
+
+test('the diff comment shows the whole key of a label that has dots', async () => {
+  const labelled = (labels: Record<string, string>): object =>
+    cronJob('a', { metadata: { labels: { app: 'a', ...labels } } });
+  const [, row] = await visible(
+    [labelled({})],
+    [labelled({ 'recurring-job-group.longhorn.io/weekly': 'on' })],
+  );
+  expect(row).toContain('edits `labels[recurring-job-group.longhorn.io/weekly]: (none) → on`');
 });

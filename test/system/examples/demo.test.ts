@@ -13,7 +13,7 @@ async function demo(...args: string[]): Promise<string> {
 describe('the demo', () => {
   test('shows a tick, a diff and the status in two screens', async () => {
     const output = await demo();
-    expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +fires-now.*^overdue .*^healthy /ms);
+    expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +extra-run.*^overdue .*^healthy /ms);
     expect(output.split('\n').length).toBeLessThan(80);
   });
 

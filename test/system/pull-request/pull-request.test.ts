@@ -25,6 +25,7 @@ const BOT = 'github-actions[bot]';
 const DUMP = 'deploy/ledger-dump.yaml';
 const LIST = 'GET repos/team/gitops/issues/7/comments';
 const POST = 'POST repos/team/gitops/issues/7/comments';
+const TRAILER = 'Minutehand-Acknowledge: extra-run=finance/ledger-dump';
 const BASE = { GITHUB_BASE_REF: 'main' };
 
 let bundle = '';
@@ -143,7 +144,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
         /^::notice file=deploy\/ledger-dump\.yaml,line=7,col=13,title=FiringsChanged%3A CronJob .*::merging this moves 7 firings, /,
       ),
     ]);
-    expect(saidBy(first, 'Compare').stderr).toContain('guard fires-now: CronJob finance/ledger-dump');
+    expect(saidBy(first, 'Compare').stderr).toContain('guard extra-run: CronJob finance/ledger-dump');
     const { ids, uris } = readSarif(read(pull, 'diff.sarif'));
     expect({ ids, uris }).toEqual({ ids: ['FiresOnMerge'], uris: [DUMP] });
     expect(pull.git('ls-files', '--', ...uris).split('\n')).toEqual(uris);
@@ -175,7 +176,7 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect(comments).toEqual([forged, { id: posted?.id, author: BOT, body: expect.any(String) }]);
     expect(posted?.body).toContain('Guard tripped');
     expect(comments[1]?.body).not.toContain('Guard tripped');
-    expect(comments[1]?.body).toContain('1 schedule fires now');
+    expect(comments[1]?.body).toContain('1 schedule gets an extra run');
     expect(calls).toEqual([LIST, POST, LIST, LIST, `PATCH repos/team/gitops/issues/comments/${posted?.id}`]);
   });
 
@@ -223,20 +224,46 @@ describe.skipIf(IS_MISSING)(`github.yaml, with a stand-in for gh${SKIPPED}`, () 
     expect((await runner.board()).calls).toEqual([]);
   });
 
-  test('the documented workflow works on a shallow checkout', async () => {
+  test('passes a squashed merge group if a commit of the pull request has the trailer', async () => {
     const { pull, runner } = await openChanged();
-    pull.checkOutMerge();
-    const cwd = join(pull.folder, 'shallow');
-    pull.git('init', cwd);
-    pull.git('-C', cwd, 'remote', 'add', 'origin', `file://${pull.folder}/origin.git`);
-    pull.git('-C', cwd, 'fetch', '--depth=1', 'origin', 'refs/pull/7/merge');
-    pull.git('-C', cwd, 'checkout', 'FETCH_HEAD');
-    const [, text = ''] =
-      /```yaml\n(.*?)```/s.exec(readFileSync('docs/guides/pull-requests.md', 'utf8')) ?? [];
-    expect(runWorkflow(parseWorkflow(text), { cwd, runner, facts: FACTS, env: BASE }).code).toBe(3);
-    expect((await onlyComment(runner)).body).toBe(expected());
-    expect(pull.git('-C', cwd, 'status', '--porcelain')).toBe('');
+    await pull.push(3, {}, TRAILER);
+    const parent = pull.checkOutSquash('refs/pull/7/head');
+    const facts = {
+      ...FACTS,
+      'github.event_name': 'merge_group',
+      'github.event.merge_group.base_sha': parent,
+      'github.event.pull_request.head.repo.full_name': '',
+    };
+    const env = { GITHUB_BASE_REF: '', GITHUB_REF: `refs/heads/gh-readonly-queue/main/pr-7-${parent}` };
+    expect(runWorkflow(workflow, { cwd: pull.checkout, runner, facts, env })).toMatchObject({
+      code: 0,
+      summary: expect.stringContaining('**Acknowledged** in commit'),
+    });
   });
+
+  test.each([
+    ['change', 3],
+    [TRAILER, 0],
+  ])(
+    'the documented workflow on a shallow checkout with the earlier commit %j exits with %i',
+    async (message, code) => {
+      const { pull, runner } = await open();
+      await pull.push(1, {}, message);
+      pull.applyPatch();
+      await pull.push(2, {});
+      pull.checkOutMerge();
+      const cwd = join(pull.folder, 'shallow');
+      pull.git('init', cwd);
+      pull.git('-C', cwd, 'remote', 'add', 'origin', `file://${pull.folder}/origin.git`);
+      pull.git('-C', cwd, 'fetch', '--depth=1', 'origin', 'refs/pull/7/merge');
+      pull.git('-C', cwd, 'checkout', 'FETCH_HEAD');
+      const [, text = ''] =
+        /```yaml\n(.*?)```/s.exec(readFileSync('docs/guides/pull-requests.md', 'utf8')) ?? [];
+      expect(runWorkflow(parseWorkflow(text), { cwd, runner, facts: FACTS, env: BASE }).code).toBe(code);
+      expect((await onlyComment(runner)).body).toContain(code === 0 ? '**extra run** by' : expected());
+      expect(pull.git('-C', cwd, 'status', '--porcelain')).toBe('');
+    },
+  );
 
   test.each<[ExpressionValues, number]>([
     [{ 'inputs.fail-on': '' }, 0],
@@ -362,7 +389,7 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     const { pull, runner } = opened;
     const { code, stdout } = run(opened);
     expect(code).toBe(3);
-    expect(stdout).toMatch(/On merge: 1 schedule fires now\.[\s\S]*\ncomment posted\n$/);
+    expect(stdout).toMatch(/On merge: 1 schedule gets an extra run later\.[\s\S]*\ncomment posted\n$/);
     for (const part of readmeParts()) expect(stdout).toContain(part);
     const first = await onlyComment(runner);
     // The same commit and base produce the same comment as on GitHub.
@@ -415,6 +442,21 @@ describe.skipIf(IS_MISSING)(`gitlab-ci.yaml, with a stand-in for curl and GitLab
     pull.git('commit', '--quiet', '--allow-empty', '--message=next');
     expect(runTrain()).toBe(0);
     expect((await runner.board()).calls).toEqual([]);
+  });
+
+  test('passes a squashed merge train if a commit of the merge request has the trailer', async () => {
+    const { pull, runner } = await openChanged();
+    await pull.push(3, {}, TRAILER);
+    const variables = {
+      CI_MERGE_REQUEST_EVENT_TYPE: 'merge_train',
+      CI_MERGE_REQUEST_TARGET_BRANCH_SHA: pull.checkOutSquash('refs/merge-requests/7/head'),
+      CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: pull.git('-C', '../author', 'rev-parse', 'change'),
+    };
+    const result = runGitlabJob(job, {
+      cwd: pull.checkout,
+      runner: { ...runner, env: { ...runner.env, ...variables } },
+    });
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('acknowledged  extra-run') });
   });
 
   test('trips the stops guard if one schedule is removed and another is suspended', async () => {

@@ -24,12 +24,18 @@ export interface PullRequest {
   readonly checkout: string;
   readonly git: (...args: readonly string[]) => string;
   /** Edits files on the branch, and pushes a commit dated to this minute. */
-  readonly push: (minute: number, edits: Readonly<Record<string, (text: string) => string>>) => Promise<void>;
+  readonly push: (
+    minute: number,
+    edits: Readonly<Record<string, (text: string) => string>>,
+    message?: string,
+  ) => Promise<void>;
   readonly applyPatch: () => void;
   /** Commits to `main`. */
   readonly pushBase: (minute: number, files: Readonly<Record<string, string>>) => Promise<void>;
   /** Checks out the merge commit and fetches all branches, as actions/checkout does. */
   readonly checkOutMerge: () => void;
+  /** Publishes the branch as this ref, and checks out only a squash of it. Returns the parent of the squash. */
+  readonly checkOutSquash: (ref: string) => string;
   /** Checks out only the branch, as a GitLab runner does. */
   readonly checkOutHead: () => void;
 }
@@ -51,9 +57,9 @@ export async function openPullRequest(): Promise<PullRequest> {
     join(folder, name),
   ) as [string, string, string];
   const git = (...args: readonly string[]): string => runGit(author, 0, args);
-  const commit = (minute: number, branch: string): void => {
+  const commit = (minute: number, branch: string, message = 'change'): void => {
     git('add', '--all');
-    runGit(author, minute, ['commit', '--quiet', '--allow-empty', '--message=change']);
+    runGit(author, minute, ['commit', '--quiet', '--allow-empty', `--message=${message}`]);
     git('push', '--quiet', 'origin', `HEAD:${branch}`);
   };
   await mkdir(author);
@@ -82,7 +88,7 @@ export async function openPullRequest(): Promise<PullRequest> {
     folder,
     checkout,
     git: (...args) => runGit(checkout, 0, args),
-    push: async (minute, edits) => {
+    push: async (minute, edits, message) => {
       for (const [name, edit] of Object.entries(edits)) {
         const path = join(author, name);
         const text = await readFile(path, 'utf8');
@@ -90,7 +96,7 @@ export async function openPullRequest(): Promise<PullRequest> {
         if (edited === text) throw new Error(`nothing was edited in ${name}`);
         await writeFile(path, edited);
       }
-      commit(minute, 'change');
+      commit(minute, 'change', message);
       last = minute;
     },
     applyPatch: () => {
@@ -109,6 +115,13 @@ export async function openPullRequest(): Promise<PullRequest> {
       git('checkout', '--quiet', 'change');
       fetchAll();
       runGit(checkout, 0, ['checkout', '--quiet', '--detach', 'refs/remotes/pull/7/merge']);
+    },
+    checkOutSquash: (ref) => {
+      const squash = runGit(author, last, ['commit-tree', '-p', 'main', '-m', 'squash', 'change^{tree}']);
+      git('push', '--quiet', 'origin', `change:${ref}`, `${squash}:refs/heads/queue`);
+      runGit(checkout, 0, ['fetch', '--quiet', 'origin', 'queue']);
+      runGit(checkout, 0, ['checkout', '--quiet', '--detach', 'FETCH_HEAD']);
+      return git('rev-parse', 'main');
     },
     checkOutHead: () => {
       runGit(checkout, 0, ['fetch', '--quiet', 'origin', 'change']);

@@ -89,7 +89,9 @@ test('the docs and pipelines recommend the same guards, and the Action keeps its
     ...['README.md', 'docs/guides/pull-requests.md'].map((page) => readFileSync(page, 'utf8')),
   ];
   for (const text of texts) {
-    const asked = new Set([...text.matchAll(/fail-on:? (fires-now,[\w,-]+)/g)].map(([, guards]) => guards));
-    expect([...asked]).toEqual(['fires-now,invalid,never-fires,stops,unresolved-schedule,unprotected']);
+    const asked = new Set(
+      [...text.matchAll(/fail-on:? ((?:fires-now|recommended)[\w-]*)/g)].map(([, guards]) => guards),
+    );
+    expect([...asked]).toEqual(['recommended']);
   }
 });

@@ -1,0 +1,54 @@
+import { isLoss } from '#analysis/coverage/changes.ts';
+import type { Accepted, Diff, GuardName, Tripped } from '#analysis/diff/diff.ts';
+import { keyId } from '#core/object/key.ts';
+import { listed, plural } from '#core/text/plural.ts';
+import { objectText } from '#render/text/object-text.ts';
+import { coverageHeadline } from './coverage-lines.ts';
+
+/** What each guard found, after a count of one and of several. */
+const FINDINGS: Readonly<Record<Exclude<GuardName, 'peak' | 'unprotected'>, readonly [string, string]>> = {
+  'fires-now': ['schedule has a run due on merge', 'schedules have a run due on merge'],
+  'extra-run': ['schedule gets an extra run', 'schedules get an extra run'],
+  cancels: ['schedule has its unfinished runs cancelled', 'schedules have their unfinished runs cancelled'],
+  prunes: ['schedule or policy deletes finished runs', 'schedules or policies delete finished runs'],
+  invalid: ['manifest is invalid', 'manifests are invalid'],
+  'likely-mistake': ['manifest has a likely mistake', 'manifests have a likely mistake'],
+  'never-fires': ['schedule would never run', 'schedules would never run'],
+  stops: ['schedule stops running', 'schedules stop running'],
+  unresolved: [
+    'change may affect schedules and needs a manual review',
+    'changes may affect schedules and need a manual review',
+  ],
+  'unresolved-schedule': [
+    'change to a schedule needs a manual review',
+    'changes to schedules need a manual review',
+  ],
+};
+
+export const ACKNOWLEDGE_HINT =
+  'If this is intended, add the following to the message of a commit in this change:';
+
+function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): readonly string[] {
+  if (guard.name === 'peak')
+    return [`${plural(diff.peaks[0]?.after?.starts ?? 0, 'run starts', 'runs start')} in one minute`];
+  if (guard.name !== 'unprotected') return [plural(findings, ...FINDINGS[guard.name])];
+  const ids = new Set(schedules.map(keyId));
+  const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
+  return coverageHeadline({ ...diff, coverage }).map((sentence) => sentence.replace(/\.$/, ''));
+}
+
+/** States what the tripped guards found. */
+export function failureText(diff: Diff, tripped: readonly Tripped[]): string {
+  return `Check failed: ${tripped.flatMap((one) => findingTexts(one, diff)).join('; ')}`;
+}
+
+export function guardText({ guard, schedules }: Tripped | Accepted, nameOf = objectText): string {
+  const name = guard.name === 'peak' ? `peak>${guard.above}` : guard.name;
+  const names = [...new Set(schedules.map((key) => nameOf(key)))];
+  return names.length === 0 ? name : `${name}: ${listed(names)}`;
+}
+
+/** Returns the commit trailers that acknowledge all findings. */
+export function trailerLines(tripped: readonly Tripped[]): readonly string[] {
+  return [...new Set(tripped.flatMap(({ trailers }) => trailers))];
+}
