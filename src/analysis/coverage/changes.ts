@@ -161,14 +161,19 @@ export function coverageChanges(base: Coverage, head: Coverage): readonly Covera
     const before = formerOf(row);
     return asReplacement(row) ?? (before ? changeOf(before, row) : asNew(row, deleted)) ?? [];
   });
-  const changes = [...sources, ...others];
-  const shown = new Set(
-    changes
-      .filter(isLoss)
-      .flatMap((row) => [...row.backups, ...(formerOf(row)?.backups ?? [])])
-      .map(({ schedule }) => keyId(schedule)),
-  );
-  return [...changes, ...head.schedules.filter(({ key }) => !shown.has(keyId(key))).flatMap(asBroken)];
+  const broken = new Map(head.schedules.flatMap(asBroken).map((one) => [keyId(one.key), one]));
+  const shown = new Set<string>();
+  // A schedule that no longer finds the data is the cause of the loss, so it is reported with it.
+  const changes = [...sources, ...others].map((row) => {
+    if (!isLoss(row)) return row;
+    const own = row.backups.map(({ schedule }) => keyId(schedule));
+    const causes = (formerOf(row)?.backups ?? [])
+      .filter(({ schedule }) => !own.includes(keyId(schedule)))
+      .flatMap(({ schedule }) => broken.get(keyId(schedule))?.backups ?? []);
+    for (const { schedule } of [...row.backups, ...causes]) shown.add(keyId(schedule));
+    return { ...row, message: [row.message, describeBackups(causes)].filter(Boolean).join('; ') };
+  });
+  return [...changes, ...[...broken].flatMap(([id, one]) => (shown.has(id) ? [] : one))];
 }
 
 const CHANGE_TEXTS: Readonly<Record<CoverageChange['change'], string>> = {

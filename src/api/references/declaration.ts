@@ -10,6 +10,7 @@ import {
   type Inventory,
 } from '#core/kind/backup-rules.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { SECRET_GENERATORS, type Target } from './providers.ts';
@@ -34,6 +35,15 @@ const DEFAULT_TARGETS: Partial<Record<BackupReference['role'], Target>> = {
   endpoint: { group: '', kind: 'Service' },
   storageClass: { group: 'storage.k8s.io', kind: 'StorageClass', namespaced: false },
   snapshotClass: { group: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshotClass', namespaced: false },
+};
+
+/** An ExternalSecret creates its Secret only if its store exists. */
+const SECRET_STORE: ReferenceRule = {
+  role: 'secret',
+  in: ['ExternalSecret'],
+  path: 'spec.secretStoreRef',
+  group: 'external-secrets.io',
+  kind: 'SecretStore',
 };
 
 function databaseKindOf(home: Home, settings: NonNullable<BackupSettings['database']>): DatabaseKind {
@@ -70,6 +80,21 @@ function databaseKindOf(home: Home, settings: NonNullable<BackupSettings['databa
   };
 }
 
+/** Returns the claims of a database that is not in the manifests, and may be created elsewhere. */
+function claimsWithout(
+  database: DatabaseKind | undefined,
+  references: readonly BackupReference[],
+  { isLive, list }: Inventory,
+): readonly BackupSource[] {
+  return references.flatMap(({ role, state, key, what }) =>
+    role === 'source' && state === 'absent' && key && !isLive
+      ? list(CLAIM, key.namespace)
+          .filter((claim) => database?.owns(key, claim))
+          .map((claim) => ({ key: keyOf(claim), doubt: `${what} is not in the manifests` }))
+      : [],
+  );
+}
+
 function kindsOf({ kind, text }: Target): readonly string[] {
   if (kind === undefined) return [];
   return text === undefined ? [kind, `Cluster${kind}`] : [`${kind}/${text}`];
@@ -78,7 +103,7 @@ function kindsOf({ kind, text }: Target): readonly string[] {
 export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
   const { types = [], isClusterWide, trigger, sources } = declaration;
   const database = declaration.database && databaseKindOf(home, declaration.database);
-  const rules = declaration.references.map((rule): ReferenceRule => {
+  const rules = [...declaration.references, SECRET_STORE].map((rule): ReferenceRule => {
     if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
     const { group, kind } = database?.resource ?? CLAIM;
     return { ...(rule.role === 'source' ? { group, kind } : DEFAULT_TARGETS[rule.role]), ...rule };
@@ -96,7 +121,9 @@ export function backupRulesOf(home: Home, declaration: BackupDeclaration): Backu
       const named = references.flatMap(({ role, key, obstacle }) =>
         role === 'source' && key ? { key, isNamed: true, obstacle } : [],
       );
-      return sources?.(schedule, inventory, named) ?? named;
+      return (
+        sources?.(schedule, inventory, named) ?? [...named, ...claimsWithout(database, references, inventory)]
+      );
     },
   };
 }

@@ -156,17 +156,21 @@ function mentionedSecrets(
 
 function referencesOf(
   { source }: Provider,
-  { role }: ReferenceRule,
+  { role, kind }: ReferenceRule,
   context: Context,
 ): readonly BackupReference[] {
   const { rules, chain, inventory } = context;
-  if (!isChart(source) && rules.some((rule) => rule.in?.includes(source.kind)))
-    return chain.includes(source) ? [] : follow({ ...context, chain: [...chain, source], holder: source });
-  if (role === 'source' || role.endsWith('Class')) return [];
-  return [
-    ...(role === 'secret' ? [] : mentionedSecrets(source, context)),
-    ...(role === 'operator' || role === 'agent' ? [] : mentionedHosts(source, chain.map(keyOf), inventory)),
-  ];
+  const via = chain.map(keyOf);
+  const isDeclared = !isChart(source) && rules.some((rule) => rule.in?.includes(source.kind));
+  const declared =
+    isDeclared && !chain.includes(source)
+      ? follow({ ...context, chain: [...chain, source], holder: source })
+      : [];
+  if (role === 'secret')
+    return [...declared, ...(kind === SECRET.kind ? mentionedHosts(source, via, inventory) : [])];
+  if (isDeclared || role === 'source' || role.endsWith('Class')) return declared;
+  const isProgram = role === 'operator' || role === 'agent';
+  return [...mentionedSecrets(source, context), ...(isProgram ? [] : mentionedHosts(source, via, inventory))];
 }
 
 /** Describes a reference before its target is looked up. */

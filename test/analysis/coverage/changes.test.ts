@@ -3,12 +3,18 @@ import { expect, test } from 'vitest';
 import { diffJsonSchema } from '#schemas/diff-schema.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import {
+  annotated,
   backupBy,
   claim,
   cronJob,
   database,
+  deployment,
+  k8up,
   kopiur,
+  longhorn,
   maxGap,
+  mounting,
+  mountingJob,
   operator,
   release,
   scheduledBackup,
@@ -17,6 +23,7 @@ import {
   velero,
   volsync,
 } from './objects.ts';
+import { diffObjects } from './run.ts';
 
 const now = '2026-11-29T12:00:00Z';
 const GUARD = ['diff', '--fail-on', 'unprotected'];
@@ -27,11 +34,19 @@ const DUMPED = claim(backupBy('cronjob/dump'));
 const WEEKLY = volsync({}, '0 3 * * 0');
 const REPLICA = volsync({ sourcePVC: 'data-db-0' });
 const SECOND = [volsync({ restic: { repository: 's' } }, '0 4 * * *', 'second')];
-const mounting = (claimName: string) => {
-  const volumes = [{ name: 'files', persistentVolumeClaim: { claimName } }];
-  const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'dump:1' }], volumes };
-  return cronJob({ jobTemplate: { spec: { template: { spec } } } });
-};
+const MOVED = [...BACKED_UP, claim({ name: 'next' })];
+const ON_NEXT = deployment({}, mounting('next'));
+const chartOn = (existingClaim: string) => release({ persistence: { existingClaim } });
+const COPYING = velero({ defaultVolumesToFsBackup: true });
+/** The StorageClass is not in the manifests, so the backup is only probable. */
+const PROBABLE = [claim(), deployment(), COPYING];
+const OPTED_OUT = deployment(annotated({ 'backup.velero.io/backup-volumes-excludes': 'files' }));
+const k8upChart = (skipWithoutAnnotation?: boolean) => [
+  claim(),
+  k8up(),
+  release({ k8up: { skipWithoutAnnotation } }, { name: 'k8up' }),
+];
+const ON_LONGHORN = claim({}, { storageClassName: 'longhorn' });
 
 test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ['the backup is removed', BACKED_UP, [claim()], 'lost'],
@@ -86,7 +101,7 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
     [volsync(), release({ persistence: { size: '1Gi' } }, { name: 'data' })],
     undefined,
   ],
-  ['a dump mounts a missing claim', [DUMPED, mounting('data')], [DUMPED, mounting('dta')], 'lost'],
+  ['a dump mounts a missing claim', [DUMPED, mountingJob()], [DUMPED, mountingJob('dta')], 'lost'],
   ['the operator is removed', [...BACKED_UP, operator('volsync', {})], BACKED_UP, 'lost'],
   [
     'the operator is removed and the backup renamed',
@@ -108,12 +123,55 @@ test.each<[string, readonly object[], readonly object[], string | undefined]>([
   ],
   ['no backup has its Secret in the manifests', BACKED_UP, [...BACKED_UP, ...SECOND], undefined],
   ['another operator is removed', [...BACKED_UP, operator('velero', {})], BACKED_UP, undefined],
+  ['an app moves to a new claim', [...BACKED_UP, deployment()], [...MOVED, ON_NEXT], 'lost'],
+  ['an app moves to an existing claim', [...MOVED, deployment()], [...MOVED, ON_NEXT], 'lost'],
+  ['a chart moves to a new claim', [...BACKED_UP, chartOn('data')], [...MOVED, chartOn('next')], 'lost'],
+  [
+    'an app moves to a claim with a backup',
+    [...BACKED_UP, deployment()],
+    [...MOVED, ON_NEXT, volsync({ sourcePVC: 'next' }, '@daily', 'next')],
+    undefined,
+  ],
+  [
+    'an app moves to an exempt claim',
+    [...BACKED_UP, deployment()],
+    [...BACKED_UP, ON_NEXT, claim({ name: 'next', ...backupBy('exempt') })],
+    undefined,
+  ],
+  ['a probable file backup is turned off', PROBABLE, [claim(), deployment(), velero()], 'lost'],
+  ['a pod opts out of a probable file backup', PROBABLE, [claim(), OPTED_OUT, COPYING], 'lost'],
+  [
+    'the pod of a probable file backup is scaled to zero',
+    PROBABLE,
+    [claim(), deployment({}, mounting(), 0), COPYING],
+    'lost',
+  ],
+  [
+    "the file backup of a chart's pod is turned off",
+    [claim(), chartOn('data'), COPYING],
+    [claim(), chartOn('data'), velero()],
+    'lost',
+  ],
+  [
+    'moved snapshots replace a probable file backup',
+    PROBABLE,
+    [claim(), deployment(), velero({ snapshotMoveData: true })],
+    undefined,
+  ],
+  [
+    'a probable Longhorn backup leaves the default group',
+    [ON_LONGHORN, longhorn()],
+    [ON_LONGHORN, longhorn({ groups: [] })],
+    'lost',
+  ],
+  ["K8up's chart turns to opt-in", k8upChart(false), k8upChart(true), 'lost'],
+  ["K8up's chart drops a value that is the default", k8upChart(false), k8upChart(), undefined],
   ['another tool takes over', BACKED_UP, [claim(), ...kopiur()], undefined],
   ['the app is removed', [...BACKED_UP, cronJob()], [cronJob()], undefined],
   ['the claim becomes exempt', BACKED_UP, [claim(backupBy('exempt'))], undefined],
   ['the claim was already unprotected', [claim(), volsync({ paused: true })], [claim()], undefined],
 ])('diff --fail-on unprotected gives the expected coverage change when %s', async (_, base, head, change) => {
-  const { code, json } = await runOnObjects(GUARD, head, { now, base });
+  const { code, json } = await diffObjects(base, head);
   expect(json.coverage).toEqual(change && [expect.objectContaining({ change })]);
   expect(code).toBe([undefined, 'new', 'longer'].includes(change) ? 0 : 3);
   matchesSchema(json);

@@ -17,6 +17,8 @@ import {
   longhorn,
   manifest,
   maxGap,
+  mounting,
+  mountingJob,
   operator,
   plan,
   release,
@@ -66,6 +68,18 @@ const PLUGIN = { method: 'plugin', pluginConfiguration: { name: 'barman' } };
 const k8upOperator = (value: string) =>
   operator('k8up', { args: ['operator'], env: [{ name: 'BACKUP_SKIP_WITHOUT_ANNOTATION', value }] });
 const veleroServer = (...args: string[]) => operator('velero', { args: ['server', ...args] });
+const veleroPod = (name: string, args: string[], image = 'velero/velero:v1.17.1') =>
+  manifest('v1', 'Pod', name, { containers: [{ name, image, args }] }, { namespace: 'velero' });
+const FINISHED = { ...manifest('v1', 'Pod', 'dump-1', mounting()), status: { phase: 'Succeeded' } };
+const WITH_CSI = [claim(), CSI, SNAPSHOT_CLASS, veleroServer('--features=EnableCSI'), velero(FILES)];
+const ONLY_FILES = { ...FILES, snapshotVolumes: false };
+const BY_CLAIM_LABEL = [claim(LABELLED), deployment(), CSI, velero({ ...ONLY_FILES, labelSelector: GOLD })];
+const systemBackup = (policy: string) =>
+  longhorn({ task: 'system-backup', groups: [], parameters: { 'volume-backup-policy': policy } });
+const DETACHED = {
+  ...manifest('longhorn.io/v1beta2', 'Setting', 'allow-recurring-job-while-volume-detached', {}),
+  value: 'true',
+};
 const inGroup = (group: string, source: string) => ({
   labels: {
     [`recurring-job-group.longhorn.io/${group}`]: 'enabled',
@@ -209,6 +223,21 @@ const CASES: Record<
   ],
   Longhorn: [
     ['the default group', 'BackedUp', [claim(), longhorn(), LONGHORN]],
+    ['a claim that only a CronJob mounts', 'BackupUncertain', [claim(), longhorn(), LONGHORN, mountingJob()]],
+    ['a CronJob and a Deployment', 'BackedUp', [claim(), longhorn(), LONGHORN, mountingJob(), deployment()]],
+    [
+      'the setting for detached volumes',
+      'BackedUp',
+      [claim(), longhorn(), LONGHORN, mountingJob(), DETACHED],
+    ],
+    ['a system backup of all volumes', 'BackedUp', [claim(), systemBackup('always'), LONGHORN]],
+    [
+      'a system backup of some volumes',
+      'BackupUncertain',
+      [claim(), systemBackup('if-not-present'), LONGHORN],
+    ],
+    ['a system backup without volumes', 'NoBackup', [claim(), systemBackup('disabled'), LONGHORN]],
+    ['a system backup and another driver', 'NoBackup', [claim(), systemBackup('always'), CSI]],
     ['no group', 'NoBackup', [claim(), longhorn({ groups: [] }), LONGHORN]],
     ['another driver', 'NoBackup', [claim(), longhorn(), CSI]],
     ['an unknown class', 'BackupUncertain', [claim({}, { storageClassName: 'longhorn' }), longhorn()]],
@@ -290,6 +319,43 @@ const CASES: Record<
       'BackedUp',
       [MOUNTED, velero(), veleroServer('--default-volumes-to-fs-backup')],
     ],
+    [
+      'a node agent that is listed before the server',
+      'BackedUp',
+      [
+        MOUNTED,
+        velero({ snapshotVolumes: false }),
+        veleroPod('node-agent', ['node-agent', 'server']),
+        veleroPod('velero', ['server', '--default-volumes-to-fs-backup']),
+      ],
+    ],
+    [
+      "file system backup in the values of Velero's chart",
+      'BackedUp',
+      [
+        MOUNTED,
+        velero(),
+        release(
+          { configuration: { defaultVolumesToFsBackup: true } },
+          { name: 'velero', namespace: 'velero' },
+        ),
+      ],
+    ],
+    [
+      'a volume that no container mounts',
+      'BackupInactive',
+      [claim(), CSI, deployment({}, { ...mounting(), containers: [] }), velero(ONLY_FILES)],
+    ],
+    ['a finished pod that prevents the snapshot', 'BackupInactive', [WITH_CSI, mountingJob(), FINISHED]],
+    ['a claim that only a CronJob mounts', 'BackupUncertain', [WITH_CSI, mountingJob()]],
+    ['a workload without replicas, and snapshots', 'BackedUp', [WITH_CSI, deployment({}, mounting(), 0)]],
+    ['a label on the claim, and 1.17', 'BackedUp', [BY_CLAIM_LABEL, veleroPod('velero', ['server'])]],
+    [
+      'a label on the claim, and 1.14',
+      'BackupInactive',
+      [BY_CLAIM_LABEL, veleroPod('velero', ['server'], 'velero/velero:v1.14.1')],
+    ],
+    ['a label on the claim, and an unknown version', 'BackupUncertain', BY_CLAIM_LABEL],
     ['an unknown server', 'BackupUncertain', [MOUNTED, velero({ snapshotVolumes: false })]],
     ['an unknown pod', 'BackupUncertain', [claim(), CSI, velero(FILES)]],
     [

@@ -51,17 +51,19 @@ export const statefulSet = (replicas: number, template: Fields = {}, metadata: F
     metadata,
   );
 
-/** Mounts the claim `data` as the volume `files`. */
-export const deployment = (pod: Fields = {}) =>
-  manifest('apps/v1', 'Deployment', 'app', {
-    template: {
-      metadata: pod,
-      spec: {
-        containers: [{ ...CONTAINERS[0], volumeMounts: [{ name: 'files', mountPath: '/data' }] }],
-        volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'data' } }],
-      },
-    },
+/** The spec of a pod that mounts a claim as the volume `files`. */
+export const mounting = (claimName = 'data') => ({
+  containers: [{ ...CONTAINERS[0], volumeMounts: [{ name: 'files', mountPath: '/data' }] }],
+  volumes: [{ name: 'files', persistentVolumeClaim: { claimName } }],
+});
+
+export const mountingJob = (claimName = 'data') =>
+  cronJob({
+    jobTemplate: { spec: { template: { spec: { restartPolicy: 'Never', ...mounting(claimName) } } } },
   });
+
+export const deployment = (pod: Fields = {}, spec: Fields = mounting(), replicas = 1) =>
+  manifest('apps/v1', 'Deployment', 'app', { replicas, template: { metadata: pod, spec } });
 
 export const operator = (name: string, container: Fields) =>
   manifest(
