@@ -53,13 +53,16 @@ function pairTargets(base: readonly Target[], head: readonly Target[]): readonly
   });
   return [
     ...pairs,
-    ...[...gone].map((before): TargetPair => [before, { ...EMPTY_TARGET, name: before.name }]),
+    ...[...gone].map(
+      (before): TargetPair => [before, { ...EMPTY_TARGET, name: before.name, aliases: before.aliases }],
+    ),
   ];
 }
 
 /** Adds the target of the cluster that runs Argo CD, because the Applications for remote clusters are stored there. */
 function withArgoCluster(target: Target, all: readonly Target[]): readonly Target[] {
-  return [target, ...all.filter(({ name }) => target.name.startsWith(`${name}@`))];
+  const isHub = (name: string): boolean => target.aliases.some((alias) => alias.startsWith(`${name}@`));
+  return [target, ...all.filter(({ aliases }) => aliases.some(isHub))];
 }
 
 function ownersOf(target: Target, all: readonly Target[]): Target['owners'] {

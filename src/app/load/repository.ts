@@ -15,6 +15,7 @@ import {
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
+import { shortTargetName } from '#core/text/target-name.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { Target, TargetObject } from '#source/repository/targets.ts';
@@ -32,6 +33,7 @@ const MAX_LISTED = 5;
 
 export const EMPTY_TARGET: Target = {
   name: '.',
+  aliases: [],
   objects: [],
   collected: () => [],
   owners: new Map(),
@@ -39,13 +41,22 @@ export const EMPTY_TARGET: Target = {
   diagnostics: [],
 };
 
-/** A full name selects one target. Otherwise every target whose name contains the text as whole words is selected. */
+/**
+ * A target is selected by its own name or that of an entry point: by the full name, else by whole words, else by
+ * the short name.
+ */
 function selectTargets(repositories: readonly Repository[], wanted: string): readonly Repository[] {
-  const names = [...new Set(repositories.flatMap(({ targets }) => targets.map(({ name }) => name)))];
+  const all = repositories.flatMap(({ targets }) => targets);
+  const names = [...new Set(all.map(({ name }) => name))];
   const words = (name: string): string => `/${name}/`.replace(/[/@._-]+/g, '/');
-  const selected = names.includes(wanted)
-    ? [wanted]
-    : names.filter((name) => words(name).includes(words(wanted)));
+  const matching = (test: (name: string) => boolean): readonly string[] =>
+    all.filter(({ name, aliases }) => [name, ...aliases].some(test)).map(({ name }) => name);
+  const selected =
+    [
+      matching((name) => name === wanted),
+      matching((name) => words(name).includes(words(wanted))),
+      matching((name) => shortTargetName(name) === wanted),
+    ].find(({ length }) => length > 0) ?? [];
   if (selected.length === 0)
     throw new MinutehandError(
       'InvalidOptions',
@@ -224,6 +235,7 @@ export function mergeTargets(targets: readonly Target[]): Target {
     );
   return {
     name: '.',
+    aliases: [],
     objects: copies.flatMap((same) => same.slice(0, 1)),
     collected: (head) => targets.flatMap(({ collected }) => collected(head)),
     owners: new Map(targets.flatMap(({ owners }) => [...owners])),

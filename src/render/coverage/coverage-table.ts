@@ -8,6 +8,7 @@ import {
 import { keyText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
+import { targetShortener } from '#core/text/target-name.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -94,7 +95,9 @@ function fitted(
 }
 
 export function coverageText(report: CoverageReport, { palette, width }: TextOptions): string {
-  const tables = [...Map.groupBy(report.rows, ({ target }) => target)].flatMap(([target, rows]) => {
+  const tables = [
+    ...Map.groupBy(report.rows.map(targetShortener(report.rows)), ({ target }) => target),
+  ].flatMap(([target, rows]) => {
     const [head = '', ...lines] = fitted(
       columns(report).map((title) => title.toUpperCase()),
       rows.map((row) => cells(row, report)),
@@ -105,7 +108,9 @@ export function coverageText(report: CoverageReport, { palette, width }: TextOpt
     );
     return [...(target === undefined ? [] : [`${escapeText(target)}:`]), palette.faint(head), ...colored, ''];
   });
-  const missing = report.missingSources.map((one) => `  ${missingText(one, report)}`);
+  const missing = report.missingSources
+    .map(targetShortener([...report.rows, ...report.missingSources]))
+    .map((one) => `  ${missingText(one, report)}`);
   return [
     ...tables,
     ...(missing.length > 0 ? ['Backups without a source:', ...missing, ''] : []),
@@ -115,23 +120,27 @@ export function coverageText(report: CoverageReport, { palette, width }: TextOpt
 }
 
 export function coverageMarkdown(report: CoverageReport): string {
-  const tables = [...Map.groupBy(report.rows, ({ target }) => target)].map(([target, rows]) => {
-    const body = rows.map((row) => {
-      const [state = '', ...rest] = cells(row, report).map((cell) =>
-        cell === '-' ? cell : escapeMarkdown(cell),
+  const tables = [...Map.groupBy(report.rows.map(targetShortener(report.rows)), ({ target }) => target)].map(
+    ([target, rows]) => {
+      const body = rows.map((row) => {
+        const [state = '', ...rest] = cells(row, report).map((cell) =>
+          cell === '-' ? cell : escapeMarkdown(cell),
+        );
+        return [row.state === 'unprotected' ? `**${state}**` : state, ...rest];
+      });
+      const heading = target === undefined ? '' : `#### ${escapeMarkdown(target)}\n\n`;
+      return (
+        heading +
+        markdownTable(
+          columns(report).map((title) => ({ title })),
+          body,
+        )
       );
-      return [row.state === 'unprotected' ? `**${state}**` : state, ...rest];
-    });
-    const heading = target === undefined ? '' : `#### ${escapeMarkdown(target)}\n\n`;
-    return (
-      heading +
-      markdownTable(
-        columns(report).map((title) => ({ title })),
-        body,
-      )
-    );
-  });
-  const missing = report.missingSources.map((one) => `- ${escapeMarkdown(missingText(one, report))}\n`);
+    },
+  );
+  const missing = report.missingSources
+    .map(targetShortener([...report.rows, ...report.missingSources]))
+    .map((one) => `- ${escapeMarkdown(missingText(one, report))}\n`);
   return [
     `### Backup coverage at ${utcText(report.now)}\n`,
     `${summary(report)}\n`,

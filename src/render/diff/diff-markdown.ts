@@ -27,6 +27,7 @@ import { changeTable } from './change-table.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
 import { type EffectLine, pathText, problemText, sentenceOf, shownFields } from './effect-lines.ts';
 import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import { withShortTargets } from './short-targets.ts';
 import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
 import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
 
@@ -174,10 +175,11 @@ function footOf(comparison: Diff): string {
  * not modify it.
  */
 export function diffMarkdown(
-  comparison: Diff,
+  diff: Diff,
   tripped: readonly Tripped[],
   options: CommentOptions,
 ): FittedMarkdown {
+  const { comparison, target } = withShortTargets(diff);
   const marker = commentMarker('diff', options.id);
   if (isUnchanged(comparison)) {
     const head = `No change to the firings of ${plural(comparison.totals.unchanged, 'schedule')}.`;
@@ -187,6 +189,7 @@ export function diffMarkdown(
   const findings = findingBullets(comparison, tripped);
   const head = [
     headline(comparison, tripped),
+    ...(target === undefined ? [] : [`Target: ${codeSpan(target)}`]),
     ...changeTable(changes, comparison.until - comparison.now),
     ...(findings.length > 0 ? [findings.join('\n')] : []),
     ...(tripped.length > 0

@@ -15,6 +15,7 @@ import {
   sentenceOf,
 } from './effect-lines.ts';
 import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import { withShortTargets } from './short-targets.ts';
 import { basisText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
 
@@ -77,12 +78,14 @@ function guardLines(
 }
 
 /** Renders a comparison for a terminal. */
-export function diffText(comparison: Diff, tripped: readonly Tripped[], options: TextOptions): string {
+export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextOptions): string {
+  const { comparison, target } = withShortTargets(diff);
   if (isUnchanged(comparison)) return `${unchangedText(comparison)}\n`;
   const { palette } = options;
   const basis = basisText(comparison);
   const head = [
     palette.strong(sidesText(comparison)),
+    ...(target === undefined ? [] : [`Target: ${maskedText(target)}`]),
     ...(basis === undefined ? [] : [hanging('', basis, options.width)]),
     '',
     ...totalsLines(comparison).map((text) => hanging('', text, options.width)),

@@ -1,6 +1,7 @@
 import type { ForecastSlot, ScheduleForecast } from '#core/forecast/forecast.ts';
 import { compareKeys } from '#core/object/key.ts';
 import { distanceText } from '#core/text/span-text.ts';
+import { targetShortener } from '#core/text/target-name.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { localText, utcText } from '#render/text/moment-text.ts';
@@ -58,6 +59,7 @@ export function nextSlotsText(
   if (schedules.length === 0) return `${noneText(options)}\n`;
   const hasTargets = new Set(schedules.map(({ target }) => target)).size > 1;
   const rows = schedules
+    .map(targetShortener(schedules))
     .flatMap((schedule) => schedule.slots.map((slot): Row => ({ schedule, slot })))
     .sort((a, b) => a.slot.slot - b.slot.slot || compareKeys(a.schedule.key, b.schedule.key));
   const [head = '', ...lines] = table(

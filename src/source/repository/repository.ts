@@ -15,7 +15,7 @@ import {
 import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
-import { groupIntoTargets, type Target } from './targets.ts';
+import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
 import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
 import { renderRecursively, type WalkContext } from './walk.ts';
 import { openWorkspace, type Tool, type Workspace, type WorkspaceOptions } from './workspace.ts';
@@ -37,11 +37,13 @@ export interface Repository {
   readonly isRendered: (path: string) => boolean;
 }
 
+type RenderedSide = RenderedVersion & Omit<Repository, 'targets'>;
+
 async function runRenderer(
   command: string,
   { directory }: OpenedSide,
   context: WalkContext,
-): Promise<Repository> {
+): Promise<RenderedSide> {
   const { workspace } = context;
   const shell: Tool = {
     name: 'the renderer',
@@ -69,7 +71,9 @@ async function runRenderer(
   const render = async () => ({ documents, gaps: [] });
   const root = { name: '.', file: '-', render, ...(await renderRecursively(render, context)) };
   return {
-    targets: groupIntoTargets([root], context, (file) => file),
+    roots: [root],
+    context,
+    shown: (file) => file,
     unreached: [],
     isOpenEnded: false,
     isRendered: () => true,
@@ -81,7 +85,7 @@ async function readSide(
   known: Identity,
   request: RepositoryRequest,
   workspace: Workspace,
-): Promise<Repository> {
+): Promise<RenderedSide> {
   const { checkout } = side;
   const { entries, renderer } = request;
   const base = { checkout, workspace, isExcluded: excludeMatcher(request.exclude) };
@@ -94,7 +98,9 @@ async function readSide(
   };
   const roots = await (entries.length > 0 ? namedRoots(entries, context) : discoverEntryPoints(context));
   return {
-    targets: groupIntoTargets(roots, context, side.shown),
+    roots,
+    context,
+    shown: side.shown,
     unreached: findUnrenderedFiles(roots, context, side.shown, entries.length > 0),
     isOpenEnded: mayDeployUnrenderedFiles(roots),
     isRendered: (path) => roots.some(({ used }) => used.has(path) || used.has(joinPaths(path, 'Chart.yaml'))),
@@ -127,9 +133,15 @@ export async function readRepositories(
         ),
       ],
     };
-    const repositories: Repository[] = [];
-    for (const side of opened) repositories.push(await readSide(side, identity, request, workspace));
-    return repositories;
+    const rendered: RenderedSide[] = [];
+    for (const side of opened) rendered.push(await readSide(side, identity, request, workspace));
+    const targets = groupIntoTargets(rendered);
+    return rendered.map(({ unreached, isOpenEnded, isRendered }, index) => ({
+      targets: targets[index] ?? [],
+      unreached,
+      isOpenEnded,
+      isRendered,
+    }));
   } catch (error) {
     if (error instanceof RepositoryError) return { fault: error.fault };
     if (error instanceof Error && 'syscall' in error && 'path' in error)

@@ -4,6 +4,7 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
+import { type Delivery, nameClusters, targetName } from './clusters.ts';
 import { type GitOpsOwners, whyNotPruned } from './deployment.ts';
 import type { RenderedEntryPoint } from './entry-points.ts';
 import { at, memoized, omit } from './fields.ts';
@@ -39,6 +40,8 @@ export interface TargetObject extends SourcedObject, HasOwnerChain {
 /** One cluster or overlay. Object names are unique within it. */
 export interface Target {
   readonly name: string;
+  /** The names that its entry points would have as separate targets. */
+  readonly aliases: readonly string[];
   readonly objects: readonly TargetObject[];
   /** @param head the Flux and Argo CD objects that decide `isGarbageCollected` (default: its own) */
   readonly collected: (head?: GitOpsOwners) => readonly Collected[];
@@ -63,6 +66,21 @@ interface TargetShare {
   readonly unresolvedRenders: readonly UnresolvedRender[];
 }
 
+interface PlacedShare extends TargetShare {
+  /** The entry point or its group. */
+  readonly path: string;
+}
+
+interface Side {
+  readonly context: Context;
+  readonly groups: ReadonlyMap<string, readonly PlacedShare[]>;
+}
+
+/** One version of the repository, rendered. */
+export interface RenderedVersion extends Pick<Context, 'roots' | 'shown'> {
+  readonly context: WalkContext;
+}
+
 function isSchedule({ key }: RenderedObject, { workspace }: Context): boolean {
   return workspace.scheduleTypes.some(({ group, kind }) => group === key.group && kind === key.kind);
 }
@@ -85,23 +103,54 @@ function sharesOf(root: RenderedEntryPoint): readonly TargetShare[] {
   }));
 }
 
-function groupShares(
-  roots: readonly RenderedEntryPoint[],
-  context: Context,
-): ReadonlyMap<string, readonly TargetShare[]> {
-  const nameOf = (base: string, { cluster }: TargetShare): string =>
-    cluster === '' ? base : `${base}@${cluster}`;
-  const groups = Map.groupBy(roots.flatMap(sharesOf), (share) =>
-    nameOf(share.root.group ?? share.root.name, share),
+/** Groups the shares by entry point and destination. Entry points of one group are joined unless they collide. */
+function groupShares(context: Context): ReadonlyMap<string, readonly PlacedShare[]> {
+  const placed = (share: TargetShare, path: string): PlacedShare => ({ ...share, path });
+  const byName = (shares: readonly PlacedShare[]) =>
+    Map.groupBy(shares, ({ path, cluster }) => targetName({ path, destination: cluster }));
+  const groups = byName(
+    context.roots.flatMap(sharesOf).map((one) => placed(one, one.root.group ?? one.root.name)),
   );
-  const named = [...groups].flatMap(([name, shares]) => {
-    const ids = shares.flatMap(({ objects }) => [
-      ...new Set(objects.filter((one) => isSchedule(one, context)).map(idOf)),
-    ]);
-    const collides = new Set(ids).size < ids.length;
-    return shares.map((share) => ({ ...share, name: collides ? nameOf(share.root.name, share) : name }));
-  });
-  return Map.groupBy(named, ({ name }) => name);
+  return byName(
+    [...groups.values()].flatMap((shares) => {
+      const ids = shares.flatMap(({ objects }) => [
+        ...new Set(objects.filter((one) => isSchedule(one, context)).map(idOf)),
+      ]);
+      return new Set(ids).size < ids.length ? shares.map((one) => placed(one, one.root.name)) : shares;
+    }),
+  );
+}
+
+function isArgoCd({ root }: TargetShare): boolean {
+  const groups = new Set([...root.owners.values()].map(({ key }) => key.group));
+  return groups.has('argoproj.io') && !groups.has('kustomize.toolkit.fluxcd.io');
+}
+
+/** Two entry points that both define one of these objects are alternatives. Namespaces and settings are often repeated. */
+function exclusiveIds({ root, cluster, objects }: TargetShare, context: Context): readonly string[] {
+  const isExclusive = ({ key: { kind }, ...one }: RenderedObject): boolean =>
+    one.cluster === cluster &&
+    /^(?:Application(?:Set)?|Deployment|StatefulSet|PersistentVolumeClaim)$/.test(kind);
+  return [
+    ...objects.filter((one) => isSchedule(one, context)),
+    ...[...root.owners.values(), ...root.collected].filter(isExclusive),
+  ].map(idOf);
+}
+
+/** Finds the clusters of all sides together, so that a diff compares targets with the same entry points. */
+function clustersOf(sides: readonly Side[]): ReadonlyMap<string, string> {
+  const deliveries = new Map<string, Delivery>();
+  for (const [index, { groups, context }] of sides.entries())
+    for (const [name, shares] of groups) {
+      const share = shares.find(isArgoCd);
+      if (share === undefined) continue;
+      // An object that moves to another directory is no collision.
+      const own = shares.flatMap((one) => exclusiveIds(one, context)).map((id) => `${index} ${id}`);
+      const exclusive = [...(deliveries.get(name)?.exclusive ?? []), ...own];
+      deliveries.set(name, { path: share.path, destination: share.cluster, exclusive });
+    }
+  const others = sides.flatMap(({ groups }) => [...groups.keys()]).filter((name) => !deliveries.has(name));
+  return nameClusters([...deliveries.values()], others);
 }
 
 function refersTo({ key, value }: RenderedObject, other: RenderedObject): boolean {
@@ -222,7 +271,7 @@ function toTarget(
   shares: readonly TargetShare[],
   shared: readonly RenderedObject[],
   context: Context,
-): Target {
+): Omit<Target, 'aliases'> {
   const own = shares.flatMap(({ objects }) => objects);
   const root = shares[0]?.root.file ?? name;
   const all = shares.some((share) => share.root.isCluster) ? own : [...own, ...sharedReferents(own, shared)];
@@ -281,13 +330,8 @@ function toTarget(
   return { name, objects, collected, owners, unresolved, diagnostics };
 }
 
-/** Groups the rendered objects of all entry points into clusters and overlays. */
-export function groupIntoTargets(
-  roots: readonly RenderedEntryPoint[],
-  walkContext: WalkContext,
-  shown: Context['shown'],
-): readonly Target[] {
-  const context = { ...walkContext, roots, shown, places: createSourceLocator(walkContext.checkout) };
+function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, string>): readonly Target[] {
+  const { roots } = context;
   const referents = roots.flatMap(({ objects, isCluster }) =>
     isCluster ? [] : objects.filter(({ key }) => key.group.includes('.')),
   );
@@ -296,7 +340,26 @@ export function groupIntoTargets(
       ? [first]
       : [],
   );
-  return [...groupShares(roots, context)]
+  const aliases = Map.groupBy(clusters.keys(), (name) => clusters.get(name));
+  return [...Map.groupBy(groups, ([name]) => clusters.get(name) ?? name)]
     .sort(([a], [b]) => compareText(a, b))
-    .map(([name, shares]) => toTarget(name, shares.map(withoutDependents), shared, context));
+    .map(([name, members]) => ({
+      ...toTarget(
+        name,
+        members.flatMap(([, shares]) => shares.map(withoutDependents)),
+        shared,
+        context,
+      ),
+      aliases: aliases.get(name) ?? [name],
+    }));
+}
+
+/** Groups the rendered objects of all entry points into clusters and overlays. Returns one list per version. */
+export function groupIntoTargets(versions: readonly RenderedVersion[]): readonly (readonly Target[])[] {
+  const sides = versions.map(({ context: walkContext, roots, shown }): Side => {
+    const context = { ...walkContext, roots, shown, places: createSourceLocator(walkContext.checkout) };
+    return { context, groups: groupShares(context) };
+  });
+  const clusters = clustersOf(sides);
+  return sides.map((side) => targetsOf(side, clusters));
 }

@@ -1,0 +1,80 @@
+/**
+ * Decides which entry points of Argo CD describe the same cluster. A remote destination identifies its cluster. The
+ * in-cluster destination is relative to an Argo CD instance, so directories share it unless they are alternatives.
+ */
+import { compareText } from '#core/object/key.ts';
+
+/** The objects that one entry point, or one group of them, sends to one destination. */
+export interface Delivery {
+  /** The path of the entry point. */
+  readonly path: string;
+  /** Empty for the cluster that runs Argo CD. */
+  readonly destination: string;
+  /** The IDs of the objects that a cluster can have only once. */
+  readonly exclusive: readonly string[];
+}
+
+const ENVIRONMENT_DIRECTORY =
+  /(?<=(?:^|\/)(?:clusters|envs|environments|overlays|stages|sites|regions)\/)[^/.]+/g;
+const ENVIRONMENT_WORD =
+  /(?<![a-z])(?:(?:pre|non)?prod(?:uction)?|prd|stag(?:e|ing)|stg|dev|test(?:ing)?|qa|uat|sandbox)(?![a-z])/g;
+
+export function targetName({ path, destination }: Pick<Delivery, 'path' | 'destination'>): string {
+  return destination === '' ? path : `${path}@${destination}`;
+}
+
+/** The words of a path that name a cluster or stage, such as `east` in `clusters/east/apps`. */
+function environmentOf({ path, destination }: Delivery): string {
+  if (destination !== '') return '';
+  return [
+    ...new Set([ENVIRONMENT_DIRECTORY, ENVIRONMENT_WORD].flatMap((one) => path.match(one) ?? [])),
+  ].join();
+}
+
+/** Directories that name no environment join the others only if those all name the same one. */
+function byEnvironment(deliveries: readonly Delivery[]): readonly (readonly Delivery[])[] {
+  const groups = Map.groupBy(deliveries, environmentOf);
+  return groups.size - Number(groups.has('')) > 1 ? [...groups.values()] : [deliveries];
+}
+
+/** Splits entry points by directory, from the top, until no two in a group define the same object. */
+function withoutAlternatives(deliveries: readonly Delivery[], depth = 0): readonly (readonly Delivery[])[] {
+  const ids = deliveries.flatMap(({ exclusive }) => [...new Set(exclusive)]);
+  if (new Set(ids).size === ids.length) return [deliveries];
+  return [...Map.groupBy(deliveries, ({ path }) => path.split('/')[depth]).values()].flatMap((group) =>
+    withoutAlternatives(group, depth + 1),
+  );
+}
+
+/** The path segments that all entry points have: `apps/prod` and `infra/prod` give `prod`. */
+function sharedPath(deliveries: readonly Delivery[]): string {
+  const [first = [], ...others] = deliveries.map(({ path }) => path.split('/'));
+  return first.filter((segment) => others.every((other) => other.includes(segment))).join('/') || '.';
+}
+
+/**
+ * Maps the target name of each delivery to the name of its cluster.
+ * @param deliveries at most one per path and destination
+ * @param taken the names of the targets that Argo CD does not deploy
+ */
+export function nameClusters(
+  deliveries: readonly Delivery[],
+  taken: readonly string[],
+): ReadonlyMap<string, string> {
+  const sorted = deliveries.toSorted((a, b) => compareText(a.path, b.path));
+  const used = new Set(taken);
+  const clusters = [...Map.groupBy(sorted, ({ destination }) => destination).values()]
+    .flatMap(byEnvironment)
+    .flatMap((group) => withoutAlternatives(group));
+  const names = new Map<string, string>();
+  for (const cluster of clusters) {
+    const members = cluster.map(targetName);
+    const shared = targetName({ path: sharedPath(cluster), destination: cluster[0]?.destination ?? '' });
+    const isFree =
+      members.includes(shared) || !(used.has(shared) || sorted.some((one) => targetName(one) === shared));
+    const name = isFree ? shared : (members[0] ?? shared);
+    used.add(name);
+    for (const member of members) names.set(member, name);
+  }
+  return names;
+}
