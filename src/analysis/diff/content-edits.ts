@@ -1,4 +1,4 @@
-import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
+import { type JsonLeaf, leavesOf, looksLikeCron } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
 
 /** A value that differs between the two sides. */
@@ -13,12 +13,37 @@ function codeLines(leaf: JsonLeaf | undefined): readonly string[] {
   return String(leaf?.value ?? '')
     .split('\n')
     .map((line) => line.trimEnd())
-    .filter((line) => line !== '' && !/^\s*#(?!.*(?:\{\{|<<))/.test(line));
+    .filter((line) => line !== '' && !/^\s*(?:#|\/\/)(?!.*(?:\{\{|<<))/.test(line));
 }
 
 function lineLeaf({ path, label }: JsonLeaf, line: string): JsonLeaf {
   const [, key, value = line] = /^[\s-]*([\w./-]+): +["']?(.*?)["']?$/.exec(line) ?? [];
   return { path, label: key === undefined ? label : `${label}.${key}`, value: value.trim() };
+}
+
+/** Finds the cron expressions inside a longer text, such as a function call, a flag or a crontab line. */
+function embeddedCrons(leaf: JsonLeaf | undefined): readonly JsonLeaf[] {
+  if (typeof leaf?.value !== 'string' || !/[*@]/.test(leaf.value)) return [];
+  return codeLines(leaf)
+    .filter((line) => !looksLikeCron(lineLeaf(leaf, line).value))
+    .flatMap((line) => line.split(/["'`=]/))
+    .flatMap((piece) => [piece.trim(), piece.trim().split(/\s+/, 5).join(' ')].find(looksLikeCron) ?? [])
+    .map((value) => ({ ...leaf, value }));
+}
+
+/** Pairs the embedded expressions that differ, in their order. */
+function cronEdits([before, after]: LeafEdit): readonly LeafEdit[] {
+  const [old, fresh] = [embeddedCrons(before), embeddedCrons(after)];
+  const without = (own: readonly JsonLeaf[], other: readonly JsonLeaf[]): readonly JsonLeaf[] => {
+    if (own.length === other.length) return own.filter(({ value }, index) => value !== other[index]?.value);
+    const unmatched = Map.groupBy(other, ({ value }) => value);
+    return own.filter(({ value }) => unmatched.get(value)?.pop() === undefined);
+  };
+  return zip(without(old, fresh), without(fresh, old));
+}
+
+function zip(removed: readonly JsonLeaf[] = [], added: readonly JsonLeaf[] = []): readonly LeafEdit[] {
+  return (removed.length > added.length ? removed : added).map((_, index) => [removed[index], added[index]]);
 }
 
 /** Splits a multi-line value, such as a template or script, into one leaf per line. Other leaves are unchanged. */
@@ -43,10 +68,9 @@ function lineEdits([before, after]: LeafEdit): readonly LeafEdit[] {
     );
   };
   const [removed, added] = [onlyIn(before, old, fresh), onlyIn(after, fresh, old)];
-  const edits = [...new Set([...added.keys(), ...removed.keys()])].flatMap((label) => {
-    const [a = [], b = []] = [removed.get(label), added.get(label)];
-    return (a.length > b.length ? a : b).map((_, index): LeafEdit => [a[index], b[index]]);
-  });
+  const edits = [...new Set([...added.keys(), ...removed.keys()])].flatMap((label) =>
+    zip(removed.get(label), added.get(label)),
+  );
   // The lines may only have been reordered.
   return edits.length > 0 ? edits : [[before, after]];
 }
@@ -59,5 +83,5 @@ export function contentEdits(before: Json | undefined, after: Json | undefined):
   return [...new Set([...fresh.keys(), ...old.keys()])]
     .map((label): LeafEdit => [old.get(label), fresh.get(label)])
     .filter(([a, b]) => a?.value !== b?.value)
-    .flatMap((edit) => (edit.some(isText) ? lineEdits(edit) : [edit]));
+    .flatMap((edit) => [...(edit.some(isText) ? lineEdits(edit) : [edit]), ...cronEdits(edit)]);
 }

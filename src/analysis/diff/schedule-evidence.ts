@@ -1,4 +1,7 @@
-/** Decides whether a change that could not be evaluated shows a sign of touching a schedule. */
+/**
+ * Decides whether a change that could not be evaluated shows a sign of touching a schedule. It does if the input can
+ * be deployed, and an edited value is a schedule, includes one, or sets when it runs or what it selects.
+ */
 import {
   isRepositoryError,
   isTimingLeaf,
@@ -16,6 +19,11 @@ const SCHEDULE_WORD = /(?<![a-z])cron|[a-z]Cron|[sS]chedule(?![rR])|[bB]ackup|vo
 /** Values that turn a block of settings on or off, or that decide which of its slots run. */
 const SWITCH = /(?:^|\.)(?:enabled?|disabled?|create|concurrencyPolicy|startingDeadlineSeconds)$/;
 const INCLUDE = /(?:^|\.)(?:resources|components|bases|valueFiles|valuesFiles)\[\d+\]$/;
+/** Keys that decide which data a schedule reads, and where it stores the copy. */
+const SELECTION = /(?:in|ex)clude|selector|namespaces|claim|pvc|location|snapshotVolumes|FsBackup|^groups/i;
+/** Settings of a pod or of its monitoring, which use the same words. */
+const POD_SETTING =
+  /(?:^|\.)(?:env|\w*containers|nodeSelector|affinity|topology\w+|\w+Monitor|networkPolicy)\b/i;
 
 function marksSchedule({ label, value }: JsonLeaf): boolean {
   if (looksLikeCron(value)) return true;
@@ -30,13 +38,23 @@ function keyPath({ label, path: [first] }: JsonLeaf): string {
   return typeof first === 'string' && /[./]/.test(first) ? label.slice(first.length) : label;
 }
 
-function isEvidence(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
-  const { label, value } = leaf;
-  if (marksSchedule(leaf)) return true;
-  if (INCLUDE.test(label)) {
-    const name = String(value).replace(/^[./]+|\?.*/g, '');
-    return SCHEDULE_WORD.test(name) || marks.some(({ path }) => `/${path[0]}/`.includes(`/${name}/`));
-  }
+/** Returns the value's keys below each block that has a cron expression, such as `a.` for `a.trigger.schedule`. */
+function keysInScheduleBlocks({ label }: JsonLeaf, marks: readonly JsonLeaf[]): readonly string[] {
+  return marks
+    .filter((mark) => looksLikeCron(mark.value) && !POD_SETTING.test(keyPath(mark)))
+    .map((mark) => mark.label.replace(/(?:\b(?:schedule|trigger)\.)?[^.]*$/, ''))
+    .filter((block) => label.startsWith(block))
+    .map((block) => label.slice(block.length));
+}
+
+function includesSchedule({ label, value }: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
+  if (!INCLUDE.test(label)) return false;
+  const name = String(value).replace(/^[./]+|\?.*/g, '');
+  return SCHEDULE_WORD.test(name) || marks.some(({ path }) => `/${path[0]}/`.includes(`/${name}/`));
+}
+
+function setsTiming(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
+  const { label } = leaf;
   if (!isTimingLeaf(leaf) && !SWITCH.test(label)) return false;
   const block = label.replace(/[^.]*$/, '');
   return (
@@ -50,6 +68,19 @@ function isEvidence(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
   );
 }
 
+function setsSelection(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
+  return keysInScheduleBlocks(leaf, marks).some((keys) => SELECTION.test(keys) && !POD_SETTING.test(keys));
+}
+
+function isEvidence(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
+  return [marksSchedule, includesSchedule, setsTiming, setsSelection].some((test) => test(leaf, marks));
+}
+
+/** The schedules of an evaluated object are forecast, so only the timing that others inherit from it is open. */
+function isInherited(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
+  return isTimingLeaf(leaf) && keysInScheduleBlocks(leaf, marks).length === 0;
+}
+
 /**
  * Whether an unevaluated change shows evidence of affecting a schedule.
  * @param edits the changed values, without images and compute resources
@@ -59,12 +90,16 @@ export function touchesSchedule(
   after: UnresolvedInput | undefined,
   edits: readonly LeafEdit[],
 ): boolean {
+  const { use, holdsSchedule, reason } = after ?? before ?? {};
+  // A file that nothing deploys matters only if its author may have forgotten to list it.
+  if (use === 'optional' || (use === 'unused' && after === undefined)) return false;
   // A change that repairs a failed build must not trip the guard.
-  if (after === undefined && before?.holdsSchedule && isRepositoryError(before)) return false;
+  if (after === undefined && holdsSchedule && reason && isRepositoryError({ reason })) return false;
   const sides = [before, after].filter((one) => one !== undefined);
-  if (sides.some(({ holdsSchedule }) => holdsSchedule)) return true;
+  if (sides.some((one) => one.holdsSchedule)) return true;
   const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
   // Any input of a ResourceSet can affect any part of its template, including a schedule.
-  if (marks.length > 0 && sides.some(({ reason }) => reason === 'resource-set')) return true;
-  return edits.some((edit) => edit.some((leaf) => leaf !== undefined && isEvidence(leaf, marks)));
+  if (marks.length > 0 && sides.some((one) => one.reason === 'resource-set')) return true;
+  const test = use === 'referent' ? isInherited : isEvidence;
+  return edits.some((edit) => edit.some((leaf) => leaf !== undefined && test(leaf, marks)));
 }

@@ -122,6 +122,7 @@ export function changedReferents(
       return {
         id,
         reason: 'not-rendered',
+        use: 'referent',
         message,
         file,
         line,

@@ -13,12 +13,12 @@ import {
 } from './builders/kustomization-file.ts';
 import { kustomize } from './builders/kustomize.ts';
 import { ancestors, type Checkout, filesBelow, isWithin, joinPaths } from './checkout.ts';
-import { GITOPS_KINDS, mentionsCron, type RenderedDocument } from './documents.ts';
+import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
 import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { at, memoized, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
 import { pathInBootstrapArtifact } from './flux/sources.ts';
-import type { RenderStep } from './rendered-object.ts';
+import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import { renderRecursively, type WalkContext, type WalkResult } from './walk.ts';
 
@@ -64,12 +64,32 @@ export function chartOf(file: string, checkout: Checkout): string | undefined {
   return ancestors(file).findLast((directory) => checkout.has(joinPaths(directory, 'Chart.yaml')));
 }
 
+/**
+ * A bootstrapped Kustomization builds its own directory again. If it has variables, Flux applies only that build, so
+ * the first one drops the objects that use them.
+ */
+function withoutSubstitutedLater(
+  directory: string,
+  output: RenderOutput,
+  { workspace }: Scope,
+): RenderOutput {
+  const bootstrap = output.documents.find(({ kind, text, file = directory }) => {
+    if (kind !== 'Kustomization' || !/^ +postBuild:/m.test(text)) return false;
+    return joinPaths('.', textAt(parseMap(text, file, workspace), 'spec', 'path')) === directory;
+  });
+  if (bootstrap === undefined) return output;
+  const isKept = (one: RenderedDocument): boolean =>
+    one === bootstrap || LOOKUP_KINDS.includes(one.kind) || !one.text.includes('${');
+  return { ...output, documents: output.documents.filter(isKept) };
+}
+
 function clusterEntry(directory: string, checkout: Checkout, file = directory): EntryPoint {
   return {
     name: directory,
     file: findKustomizationFile(directory, checkout) ?? file,
     isCluster: true,
-    render: (scope) => buildDirectory(directory, scope),
+    render: async (scope) =>
+      withoutSubstitutedLater(directory, await buildDirectory(directory, scope), scope),
   };
 }
 

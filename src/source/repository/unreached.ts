@@ -63,6 +63,11 @@ function hidesFiles({ reason, owner, file }: UnresolvedRender): boolean {
   return owner === undefined || /^(?:Kustomization|ResourceSet|Application(?:Set)?)$/.test(owner.key.kind);
 }
 
+function isInComponent(file: string, { checkout }: WalkContext): boolean {
+  const kustomization = findKustomizationFile(posix.dirname(file), checkout);
+  return kustomization !== undefined && kindsMentionedIn(checkout.text(kustomization)).includes('Component');
+}
+
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -101,6 +106,7 @@ export function findUnrenderedFiles(
   return [...new Set(units)].map((path) => ({
     id: path,
     isUnlisted: used.has(findKustomizationFile(posix.dirname(path), checkout) ?? ''),
+    ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
     reason: 'not-rendered',
     message: `${path} may hold a schedule, but nothing was found that deploys it; list it in a kustomization or Application, or pass --entry`,
     file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),

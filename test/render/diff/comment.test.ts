@@ -104,7 +104,7 @@ test('the diff comment merges the same edit in several clusters into one row tha
     'markdown',
   ];
   expect((await runMinutehand(argv, { cwd })).stdout).toContain(
-    '| CronJob `shop/a` in `clusters/prod` and `clusters/test` | `0 3 * * *` | `0 2 * * *` | moves 1 h earlier |',
+    '| CronJob `shop/a` in `prod` and `test` | `0 3 * * *` | `0 2 * * *` | moves 1 h earlier |',
   );
 });
 

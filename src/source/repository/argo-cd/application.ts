@@ -172,6 +172,9 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
         },
       }),
     );
+  // A diff compares these files as part of the gap, so they are not listed again as unreached.
+  for (const file of gaps.flatMap(({ content }) => Object.keys(content)).filter(checkout.has))
+    scope.inputs.add(file);
   const manifests = files.filter((file) => /\.(?:ya?ml|json)$/.test(file));
   // Argo CD ignores a malformed file only if it does not look like a manifest.
   const malformed = manifests
