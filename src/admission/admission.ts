@@ -1,8 +1,8 @@
 import { readLabelSelector } from '#api/label-selector.ts';
+import { builtInResource } from '#core/object/built-in-resources.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
-import { builtInResource } from './built-in-resources.ts';
 import { createCelEvaluator } from './cel/evaluator.ts';
 import type { ParsedCrd } from './crd.ts';
 import { createCrdValidator } from './crd-rules.ts';

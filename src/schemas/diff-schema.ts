@@ -1,7 +1,11 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
 import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
+
 import type { FiresNowCause } from '#analysis/diff/fires-now.ts';
+
+import { OUTCOMES } from '#analysis/merge/outcomes.ts';
+
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { coverageRowShape } from './coverage-schema.ts';
@@ -126,9 +130,10 @@ function diffSchema() {
     mended: z.array(diagnostic()),
     fields: z.array(fieldDiff()),
   };
+  const undeployed = z.optional(z.strictObject({ reason: z.enum(UNDEPLOYED_REASONS), message: z.string() }));
   const schedule = z.strictObject({
     ...common,
-    undeployed: z.optional(z.strictObject({ reason: z.enum(UNDEPLOYED_REASONS), message: z.string() })),
+    undeployed,
     unknown: z.optional(z.enum(['unreadable', 'unselected'])),
     before: z.optional(verdict()),
     after: z.optional(verdict()),
@@ -163,6 +168,33 @@ function diffSchema() {
     accepted: z.optional(
       z.array(
         z.strictObject({ guard: z.enum(GUARD_NAMES), schedules: z.array(objectKey()), commit: z.string() }),
+      ),
+    ),
+    objects: z.optional(
+      z.array(
+        z.strictObject({
+          ...objectRef(),
+          target: z.optional(z.string()),
+          outcome: z.enum(OUTCOMES),
+          otherwise: z.array(z.enum(OUTCOMES)),
+          afterwards: z.optional(z.enum(OUTCOMES)),
+          undeployed,
+          cause: z.optional(z.string()),
+        }),
+      ),
+    ),
+    blocked: z.optional(z.array(objectKey())),
+    deletions: z.optional(
+      z.array(
+        z.strictObject({
+          object: objectKey(),
+          target: z.optional(z.string()),
+          place: z.optional(place()),
+          effect: z.enum(['loses-data', 'deletes-data', 'resets-schedule']),
+          certain: z.boolean(),
+          message: z.string(),
+          fix: z.optional(z.string()),
+        }),
       ),
     ),
     tripped: z.array(

@@ -41,7 +41,7 @@ const EXCEPTIONS = {
 const ORDER = {
   '#core/':
     'text time object slot model run kind checks change decide forecast reconcile read-plan manual capture',
-  '#analysis/': 'explain health coverage telemetry notify timeline simulation diff',
+  '#analysis/': 'explain health coverage telemetry notify timeline simulation merge diff',
   '#render/': 'text diagnostics plan explain simulation manual',
   '#store/cluster/': 'http auth read write lease',
 };

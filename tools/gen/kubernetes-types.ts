@@ -4,6 +4,9 @@ import type { Generated } from './generated.ts';
 /** The official client's models are generated from Kubernetes' OpenAPI document. Upgrade the package for a newer schema. */
 const MODELS = new URL('gen/models/', import.meta.resolve('@kubernetes/client-node'));
 
+const ROOTS =
+  'ConfigMap CronJob DaemonSet Deployment Ingress Job Namespace PersistentVolumeClaim Secret Service ServiceAccount StatefulSet';
+
 interface Attribute {
   readonly name: string;
   readonly baseName: string;
@@ -29,7 +32,7 @@ function declarationOf(model: string): Promise<string> {
 }
 
 async function make(): Promise<string> {
-  const models = new Set(['V1CronJob', 'V1Job']);
+  const models = new Set(ROOTS.split(' ').map((kind) => `V1${kind}`));
   const lines: string[] = [];
   for (const model of models) {
     const module = await import(new URL(`${model}.js`, MODELS).href);
@@ -37,7 +40,7 @@ async function make(): Promise<string> {
     const declaration = await declarationOf(model);
     const fields = attributes.map((attribute) => {
       // The server ignores the status of a manifest.
-      if (attribute.type.endsWith('JobStatus')) return [attribute.baseName, 'any'];
+      if (attribute.baseName === 'status') return [attribute.baseName, 'any'];
       for (const used of attribute.type.match(/\w*V1\w+/g) ?? []) models.add(used);
       const required = declaration.includes(`'${attribute.name}':`) ? '!' : '';
       return [attribute.baseName, typeOf(attribute) + required];
@@ -48,5 +51,5 @@ async function make(): Promise<string> {
   return `{"version":${JSON.stringify(version)},"types":{\n${lines.sort().join(',\n')}\n}}\n`;
 }
 
-/** Every type reachable from CronJob and Job, one per line. src/api/openapi/types.ts describes the notation. */
+/** Every type reachable from the roots, one per line. src/api/openapi/types.ts describes the notation. */
 export const KUBERNETES_TYPES: Generated = { path: 'src/api/openapi/types.json', make };

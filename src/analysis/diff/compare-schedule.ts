@@ -1,8 +1,9 @@
+import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { BaseKind, ManifestCapability } from '#core/kind/kind.ts';
 import { comparePlaces, type Diagnostic } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
-import { isLeftRunning, isPostponed, type Undeployed } from '#core/model/undeployed.ts';
+import { isLeftRunning, isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { ACKNOWLEDGE_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -24,7 +25,8 @@ export interface DiffContext {
   readonly kinds: readonly ComparedKind[];
   readonly firingsOf: FiringsFinder;
   readonly rules: Omit<FieldDiffRules, 'defaults'>;
-  readonly undeployed?: ((id: string) => Undeployed | undefined) | undefined;
+  /** What Flux or Argo CD does to each object that is not unchanged. */
+  readonly outcomes?: ReadonlyMap<string, ObjectOutcome> | undefined;
 }
 
 export type ComparedKind = BaseKind & Partial<ManifestCapability>;
@@ -182,11 +184,14 @@ function unseenName(
  * Applies the deployment state. A postponed change is still guarded, because the commit that deploys it will not
  * show it.
  */
-function deploymentOf(undeployed: Undeployed | undefined): Partial<ScheduleDiff> {
+function deploymentOf(outcome: ObjectOutcome | undefined): Partial<ScheduleDiff> {
+  const { undeployed, deletion, results } = outcome ?? {};
+  // A new object has no missed slot to catch up on.
+  const isNew = deletion?.isCertain && results?.[0] === 'recreated';
   return {
     ...(undeployed && { undeployed }),
     ...(isLeftRunning(undeployed) && { change: 'removed' }),
-    ...(isPostponed(undeployed) && { merge: NO_EFFECTS }),
+    ...((isPostponed(undeployed) || isNew) && { merge: NO_EFFECTS }),
   };
 }
 
@@ -228,7 +233,7 @@ export function compareSchedule(id: string, context: DiffContext): ScheduleDiff 
     neverFires: unknown === undefined && hasNoFutureSlot(fresh) && !hasNoFutureSlot(old),
     fields,
     acknowledged: acknowledgedBy(source ?? oldSource),
-    ...deploymentOf(context.undeployed?.(id)),
+    ...deploymentOf(context.outcomes?.get(id)),
   };
   return hasDifferences(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
 }

@@ -32,7 +32,9 @@ interface TargetSides {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
   readonly target?: string | undefined;
-  readonly undeployed?: DiffContext['undeployed'];
+  readonly merge?:
+    | { readonly outcomes: DiffContext['outcomes']; readonly rejections: readonly Diagnostic[] }
+    | undefined;
 }
 
 export interface CompareInput {
@@ -176,7 +178,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
   const { base, head, target } = sides;
   const context: DiffContext = {
     ...input,
-    undeployed: sides.undeployed,
+    outcomes: sides.merge?.outcomes,
     before: indexDiffSide(base),
     after: indexDiffSide(head),
     firingsOf: firingsFinder(window),
@@ -194,7 +196,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
   return {
     schedules: [...seen, ...listed(unseenSchedules(context))].sort(byName),
     referents: listed(referentsOf({ ...input, ...sides }, context)),
-    loose: unattributedProblems(context),
+    loose: [...unattributedProblems(context), ...(sides.merge?.rejections ?? [])],
     unchanged: ids.length - seen.length,
     before,
     after,

@@ -4,11 +4,19 @@ import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 
-/** Annotations that tools write and users do not declare. */
+/** Annotations and labels that tools write and users do not declare. */
 const KEPT_BY_TOOLS = [
   LAST_APPLIED_ANNOTATION,
   'kustomize.toolkit.fluxcd.io/checksum',
+  'kustomize.toolkit.fluxcd.io/name',
+  'kustomize.toolkit.fluxcd.io/namespace',
+  'helm.toolkit.fluxcd.io/name',
+  'helm.toolkit.fluxcd.io/namespace',
+  'meta.helm.sh/release-name',
+  'meta.helm.sh/release-namespace',
   'argocd.argoproj.io/tracking-id',
+  'argocd.argoproj.io/installation-id',
+  'argocd.argoproj.io/instance',
 ];
 
 export type ValueEquivalence = (keys: readonly string[], before: Json, after: Json) => boolean;
@@ -33,7 +41,7 @@ function isEmpty(value: Json): boolean {
 function declaredPart({ metadata, status: _status, kind: _kind, ...rest }: KubeObject): JsonObject {
   const { labels, annotations, ownerReferences } = metadata;
   const declared: Record<string, Json> = {
-    labels: { ...labels },
+    labels: withoutKept(labels),
     annotations: withoutKept(annotations),
     ownerReferences: (ownerReferences ?? []) as unknown as Json,
   };

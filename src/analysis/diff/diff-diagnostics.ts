@@ -118,6 +118,12 @@ export function diffDiagnostics(
       ? diagnostic
       : { ...diagnostic, severity: 'warning', ...(one.change === 'new' && { fix }) };
   });
+  const deleted = (comparison.deletions ?? []).map(({ key, place, effect, message, fix }): Diagnostic => {
+    const subject = { key, change: 'changed', ...(place && { place }) } as const;
+    const found = { code: 'ObjectDeleted', guard: 'loses-data', what: message } as const;
+    const severity = effect === 'loses-data' ? severityOf(subject, found) : 'note';
+    return { ...toDiagnostic(subject, found, severity), ...(fix && { fix }) };
+  });
   const broken = [...comparison.schedules, ...comparison.referents].flatMap(({ key, broken: problems }) =>
     problems.map(
       (one): Diagnostic =>
@@ -151,9 +157,16 @@ export function diffDiagnostics(
       ...(object === undefined ? {} : { object }),
     };
   });
-  return [...broken, ...comparison.broken, ...unresolved, ...effects, ...pruned, ...data, ...peak].sort(
-    compareDiagnostics,
-  );
+  return [
+    ...broken,
+    ...comparison.broken,
+    ...unresolved,
+    ...effects,
+    ...pruned,
+    ...deleted,
+    ...data,
+    ...peak,
+  ].sort(compareDiagnostics);
 }
 
 /** An informational note for a schedule whose firings change but continue. */

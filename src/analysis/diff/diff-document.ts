@@ -71,6 +71,10 @@ function editsOf({
   };
 }
 
+function defined<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
+  return Object.fromEntries(Object.entries(value).filter(([, one]) => one !== undefined)) as never;
+}
+
 function named(type: ReferentDiff['type'], key: ObjectKey): ObjectDocument {
   return toObjectDocument(apiVersionOf(type), key);
 }
@@ -124,6 +128,9 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     broken,
     coverage = [],
     accepted = [],
+    objects = [],
+    blocked = [],
+    deletions = [],
     ...rest
   } = comparison;
   return {
@@ -149,6 +156,20 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     })),
     ...(coverage.length > 0 && {
       coverage: coverage.map((one) => ({ change: one.change, ...toCoverageRowDocument(one, now) })),
+    }),
+    ...(objects.length > 0 && {
+      objects: objects.map(({ apiVersion, key, ...result }) => ({
+        ...toObjectDocument(apiVersion, key),
+        ...defined(result),
+      })),
+    }),
+    ...(blocked.length > 0 && { blocked: blocked.map(toKeyDocument) }),
+    ...(deletions.length > 0 && {
+      deletions: deletions.map(({ key, isCertain, ...one }) => ({
+        object: toKeyDocument(key),
+        certain: isCertain,
+        ...defined(one),
+      })),
     }),
     ...(accepted.length > 0 && {
       accepted: accepted.map(({ guard, schedules: keys, commit }) => ({

@@ -8,6 +8,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { DayCount, FiringChanges } from './firing-changes.ts';
 import type { MergeEffects } from './merge-effects.ts';
+import type { DeletedObject, ObjectResult } from './object-results.ts';
 import type { PeakChange } from './peaks.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 
@@ -144,6 +145,11 @@ export interface Diff {
   /** Data that loses its backup, exceeds its gap, or is new and not protected. */
   readonly coverage?: readonly CoverageChange[];
   readonly accepted?: readonly Accepted[];
+  /** In a repository, the objects of all kinds that are not unchanged. */
+  readonly objects?: readonly ObjectResult[];
+  /** The Flux and Argo CD objects that the change keeps from applying anything. */
+  readonly blocked?: readonly ObjectKey[];
+  readonly deletions?: readonly DeletedObject[];
   /** New problems that belong to no object. */
   readonly broken: readonly Diagnostic[];
 }
@@ -162,6 +168,7 @@ export const GUARD_NAMES = [
   'unprotected',
   'extra-run',
   'likely-mistake',
+  'loses-data',
 ] as const;
 
 export type GuardName = (typeof GUARD_NAMES)[number];
@@ -180,6 +187,7 @@ export const RECOMMENDED_GUARDS: readonly Exclude<GuardName, 'peak'>[] = [
   'extra-run',
   'invalid',
   'likely-mistake',
+  'loses-data',
   'never-fires',
   'stops',
   'unprotected',

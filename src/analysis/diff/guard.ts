@@ -46,7 +46,10 @@ function problemMatches(
   test: (one: Diagnostic) => boolean,
 ): readonly Match[] {
   const objects: readonly (ScheduleDiff | ReferentDiff)[] = [...schedules, ...referents];
-  return [...objects.filter((one) => one.broken.some(test)), ...broken.filter(test).map(() => ({}))];
+  return [
+    ...objects.filter((one) => one.broken.some(test)),
+    ...broken.filter(test).map(({ object }) => ({ key: object })),
+  ];
 }
 
 function unresolvedMatches({ unresolved }: Diff, test: (one: UnresolvedChange) => boolean): readonly Match[] {
@@ -75,6 +78,7 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   stops: ({ schedules }) => schedules.filter(stopsFiring),
   unresolved: (diff) => unresolvedMatches(diff, () => true),
   'unresolved-schedule': (diff) => unresolvedMatches(diff, ({ touchesSchedule }) => touchesSchedule),
+  'loses-data': ({ deletions = [] }) => deletions.filter(({ effect }) => effect === 'loses-data'),
   unprotected: ({ coverage = [] }) => coverage.filter(isLoss).map(({ key }) => ({ key })),
 };
 

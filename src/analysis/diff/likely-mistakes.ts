@@ -10,6 +10,7 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   EveryMinute: true,
   StepTooLarge: true,
   UnknownKey: true,
+  UnsetVariable: true,
   UnknownManager: true,
   InvalidHandover: true,
   // A field that resembles no known one may come from a newer CRD.

@@ -1,10 +1,12 @@
 import { type FieldCursor, isList, isObject, type ObjectField, pathOf, report, valueAt } from '#api/field.ts';
-import { type FieldProblem, type Issue, issueFinding, pathText, wrongType } from '#api/issue.ts';
+import { type FieldProblem, type Issue, issueFinding, pathText, unsupported, wrongType } from '#api/issue.ts';
 import { quantityProblem } from '#api/quantity.ts';
 import { booleanProblem, integerProblem } from '#api/read-scalar.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { GITOPS_RULES } from './gitops-rules.ts';
+import { GITOPS_TYPES } from './gitops-types.ts';
 import { MAY_BE_OMITTED, POD_RULES } from './pod-rules.ts';
 import { required } from './rule.ts';
 import { elementType, KUBERNETES_VERSION, STRUCTS, type Struct } from './types.ts';
@@ -66,6 +68,15 @@ const SCALARS: Readonly<Record<string, (value: Json) => FieldProblem | undefined
   int32: (value) => integerProblem(value, 32),
   int64: (value) => integerProblem(value, 64),
   IntOrString: (value) => (typeof value === 'string' ? undefined : integerProblem(value, 32)),
+  Duration: (value) =>
+    typeof value === 'string' && /^(?:\d+(?:\.\d+)?(?:ms|s|m|h))+$/.test(value)
+      ? undefined
+      : {
+          kind: 'invalid',
+          value,
+          detail: 'must be a duration',
+          fix: 'use the units ms, s, m and h, as in 1h30m',
+        },
   Quantity: (value) => {
     const detail = quantityProblem(value);
     return detail === undefined ? undefined : { kind: 'invalid', value, detail };
@@ -92,7 +103,7 @@ function unknownField(field: ObjectField, key: string, type: string, levels: rea
     why: 'kubectl rejects unknown fields by default; other clients drop them',
     fix:
       adviseOnField(key, levels) ??
-      `remove it, or use --validate=warn if it is newer than Kubernetes ${KUBERNETES_VERSION}`,
+      `remove it, or use --validate=warn if it is newer than ${type in GITOPS_TYPES ? 'this version of Minutehand' : `Kubernetes ${KUBERNETES_VERSION}`}`,
   };
 }
 
@@ -107,7 +118,7 @@ function checkStruct(field: ObjectField, type: string, walk: Walk): void {
   for (const [key, declared] of Object.entries(struct)) {
     if (declared.endsWith('!') && !MAY_BE_OMITTED.has(`${type}.${key}`)) required(key)(field);
   }
-  for (const rule of POD_RULES[type] ?? []) rule(field);
+  for (const rule of POD_RULES[type] ?? GITOPS_RULES[type] ?? []) rule(field);
 }
 
 function checkList(field: FieldCursor, value: Json, type: string, walk: Walk): void {
@@ -129,7 +140,9 @@ function checkValue(field: FieldCursor, value: Json, type: string, walk: Walk): 
     const fault = scalar(value);
     if (fault !== undefined) report(field, [], fault);
   } else if (type.startsWith('[]')) checkList(field, value, type.slice(2), walk);
-  else if (!isObject(value)) report(field, [], wrongType(value, 'an object'));
+  else if (type.includes('|')) {
+    if (!type.split('|').includes(String(value))) report(field, [], unsupported(value, type.split('|')));
+  } else if (!isObject(value)) report(field, [], wrongType(value, 'an object'));
   else if (type.startsWith('{}')) {
     for (const [key, item = null] of Object.entries(value))
       checkValue(child(field, key), item, type.slice(2), walk);

@@ -1,8 +1,10 @@
 import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
-import type { Coverage, CoverageRow } from '#analysis/coverage/coverage.ts';
+
+import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import { type DeletedObject, deletedObjects } from '#analysis/diff/object-results.ts';
 import {
   fromCollected,
   listCoverageObjects,
@@ -18,15 +20,14 @@ import type { Observed } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import { whyNotPruned } from '#source/repository/deployment.ts';
-import type { Collected, Target } from '#source/repository/targets.ts';
+import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
 import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
 
-interface Sides extends Pick<TargetSides, 'target' | 'targets' | 'undeployed'> {
+interface Sides extends Pick<TargetSides, 'target' | 'targets' | 'merge'> {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
   readonly inputs: readonly [SideInput, SideInput];
@@ -45,48 +46,17 @@ function sourcesOf(observed: Observed): readonly SourcedObject[] {
   return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
 }
 
-/**
- * The objects that are removed from Git but stay in the cluster. Data counts as deleted if its backup schedule
- * awaits a prune.
- */
-function leftBehind(
-  rows: readonly CoverageRow[],
-  base: readonly Collected[],
-  head: readonly Collected[],
-  reasonOf: (key: ObjectKey) => string | undefined,
-): readonly Collected[] {
-  const awaitsGarbageCollection = (key: ObjectKey): boolean => reasonOf(key) === 'awaits-prune';
-  const awaitingPrune = rows.filter(
-    ({ key, backups }) =>
-      reasonOf(key) === undefined && backups.some(({ schedule }) => awaitsGarbageCollection(schedule)),
-  );
-  const skipped = new Set([...head, ...awaitingPrune].map(({ key }) => keyId(key)));
-  return base.filter(
-    (one) => !skipped.has(keyId(one.key)) && !one.isGarbageCollected && !awaitsGarbageCollection(one.key),
-  );
-}
-
-/** The unrendered charts that leave Git but stay installed. */
-function chartsLeftBehind(before: Target, after: Target): readonly UnresolvedInput[] {
-  const present = new Set([...after.owners.values()].map(({ key }) => keyId(key)));
-  const kept = [...before.owners.values()]
-    .filter((one) => !present.has(keyId(one.key)))
-    // The chart's objects are unknown, so pass the release as both the object and its parent.
-    .filter((one) => whyNotPruned({ ...one, parent: one }, after.owners)?.reason === 'not-pruned');
-  const ids = new Set(kept.map(({ key }) => keyId(key)));
-  return before.unresolved.filter(({ object }) => object && ids.has(keyId(object)));
-}
-
 function repositoryRows(
   sides: Sides,
   [before, after]: NonNullable<Sides['targets']>,
   rowsOf: RowReader,
 ): Rows {
   const [old, fresh] = [before.collected(), after.collected()];
-  const reasonOf = (key: ObjectKey): string | undefined => sides.undeployed?.(keyId(key))?.reason;
+  const reasonOf = (key: ObjectKey): string | undefined =>
+    sides.merge?.outcomes.get(keyId(key))?.undeployed?.reason;
   const base = rowsOf(sides.base, old.map(fromCollected), { unresolved: before.unresolved });
-  const objects = [...fresh, ...leftBehind(base.rows, old, fresh, reasonOf)].map(fromCollected);
-  const unresolved = [...after.unresolved, ...chartsLeftBehind(before, after)];
+  const objects = fresh.map(fromCollected);
+  const unresolved = [...after.unresolved, ...(after.leftInstalled ?? [])];
   const dependencies = { objects: (after.uncompared?.() ?? []).map(fromCollected) };
   const whyStopped = (key: ObjectKey): string | undefined =>
     reasonOf(key) === 'awaits-prune' ? 'the next prune deletes it' : undefined;
@@ -135,11 +105,11 @@ async function clusterRows(
   return [base, rowsOf(sides.head, [...head.values()], { base, dependencies })];
 }
 
-/** Finds the data that a change leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
+/** Finds the data that a change deletes or leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
 export async function findCoverageChanges(
   all: readonly Sides[],
   request: DiffRequest,
-): Promise<readonly CoverageChange[]> {
+): Promise<{ readonly coverage: readonly CoverageChange[]; readonly deletions: readonly DeletedObject[] }> {
   const { read, now, selection, options } = request;
   const kinds = scheduleKinds(read);
   const gapOf = longestGapFinder(now);
@@ -167,10 +137,22 @@ export async function findCoverageChanges(
       : [NO_DATA, NO_DATA];
   };
   const changes: CoverageChange[] = [];
+  const deletions: DeletedObject[] = [];
   for (const sides of all) {
     const [base, head] = await rowsOfSides(sides);
+    const { merge, target } = sides;
+    if (merge !== undefined)
+      deletions.push(
+        ...deletedObjects({
+          outcomes: merge.outcomes,
+          rows: base.rows,
+          isSchedule: (key) => sides.head.reconciliation.entries.has(keyId(key)),
+          placeOf: (object) => merge.head.locate(object as RenderedObject, []),
+          target,
+        }),
+      );
     for (const one of coverageChanges(base, head))
       if (one.change !== 'new' || sides.base.complete) changes.push({ ...one, target: sides.target });
   }
-  return changes;
+  return { coverage: changes, deletions };
 }

@@ -4,6 +4,7 @@ import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import { toDiffDocument } from '#analysis/diff/diff-document.ts';
 import { acceptedFindings, expandGuards, trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import { objectResults } from '#analysis/diff/object-results.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
 import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
@@ -17,18 +18,22 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { keyId } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#source/unevaluated.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
-import { addedOrChangedObjects } from './changed-objects.ts';
+
+import { addedOrChangedObjects, type ChangedObject } from './changed-objects.ts';
+
 import { readCommitTrailers } from './commit-trailers.ts';
+
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
-import { withDefaultNamespaces } from './live-state.ts';
+import { idOf, withDefaultNamespaces } from './live-state.ts';
 import { guardNotices, nothingComparedNotices } from './notices.ts';
-import { repositorySides } from './repository-sides.ts';
+import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
 import { sameMeaning } from './same-meaning.ts';
 import { hasFailedReads, revisionOf, type SideInput, type SideSource } from './side.ts';
@@ -48,7 +53,7 @@ interface DiffSide {
   readonly objects: readonly SourcedObject[];
 }
 
-interface DecidedTarget {
+interface DecidedTarget extends Pick<TargetSides, 'target' | 'targets' | 'merge'> {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
   readonly inputs: readonly [SideInput, SideInput];
@@ -71,7 +76,7 @@ export async function diff(
     headSource.kind === 'repository' ? await repositorySides(baseSource, headSource, request) : undefined;
   const targets: DecidedTarget[] = [];
   for (const sides of repository?.sides ?? [{ base: baseSource, head: headSource }])
-    targets.push({ ...sides, ...(await decideTarget(sides.base, sides.head, request)) });
+    targets.push(await decideTarget(sides, request));
   const ticks = targets.flatMap((one) => one.ticks);
   const base = { source: baseSource, objects: targets.flatMap(({ inputs }) => inputs[0].input.objects) };
   const head = { source: headSource, objects: targets.flatMap(({ inputs }) => inputs[1].input.objects) };
@@ -87,7 +92,12 @@ export async function diff(
       repository?.unresolved ??
       targets.flatMap(({ inputs }) => changedUnresolved(...inputs, knownTypes(read))),
   });
-  const found = { ...compared, coverage: await findCoverageChanges(targets, request) };
+  const found = {
+    ...compared,
+    ...(await findCoverageChanges(targets, request)),
+    objects: targets.flatMap(({ merge, target }) => objectResults(merge?.outcomes.values() ?? [], target)),
+    blocked: targets.flatMap(({ merge }) => merge?.blocked ?? []),
+  };
   const { comparison, tripped, acknowledgements, warnings } = await applyGuards(
     found,
     baseSource,
@@ -135,17 +145,35 @@ async function applyGuards(
   return { comparison: { ...found, accepted, broken }, tripped, acknowledgements, warnings };
 }
 
+/** The built-in objects for which validation found an error that the API server raises too. */
+function rejectedIds({ diagnostics }: ComparedSide, touched: readonly ChangedObject[]): ReadonlySet<string> {
+  const changed = new Set(touched.map(({ source }) => idOf(source)));
+  const errors = diagnostics.filter(
+    (one) => isError(one) && !['NeverFires', 'UnknownField'].includes(one.code),
+  );
+  return new Set(
+    errors
+      .flatMap(({ object }) => (object?.group === 'batch' ? keyId(object) : []))
+      .filter((id) => changed.has(id)),
+  );
+}
+
 async function decideTarget(
-  baseSource: SideSource,
-  headSource: ManifestSource,
+  sides: Omit<TargetSides, 'head'> & { readonly head: ManifestSource },
   request: DiffRequest,
 ): Promise<DecidedTarget> {
-  const inputs = await readSides(baseSource, headSource, request);
+  const { merge } = sides;
+  const inputs = await readSides(sides.base, sides.head, request);
   const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, request);
-  const touched = addedOrChangedObjects(decidedBase, decidedHead, request);
+  // The rules for updates do not apply to an object that is deleted first.
+  const touched = addedOrChangedObjects(decidedBase, decidedHead, request).map((one) =>
+    merge?.outcomes.get(idOf(one.source))?.deletion?.isCertain ? { ...one, old: undefined } : one,
+  );
   const checked = await withValidation([decidedBase, decidedHead], ticks, touched, request);
   const [base, head, policyErrors] = await withRuleViolations(...checked, touched, request);
-  return { base, head, inputs, ticks, policyErrors };
+  const rejected = rejectedIds(head, touched);
+  const corrected = merge && rejected.size > 0 && { merge: merge.rejecting(rejected) };
+  return { ...sides, ...corrected, base, head, inputs, ticks, policyErrors };
 }
 
 async function readSides(

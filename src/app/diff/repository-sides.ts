@@ -8,29 +8,23 @@ import {
   toSource,
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
-import type { Undeployed } from '#core/model/undeployed.ts';
+import { serverChecks } from '#app/validate/rendered-findings.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
-import { whyNotAppliedOnMerge, whyNotPruned } from '#source/repository/deployment.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
+import { mergeTarget, type TargetMerge, type TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
 import { type SideSource, sideName } from './side.ts';
-import {
-  changedReferents,
-  missingFluxDependencies,
-  prunedNamespaceErrors,
-  type TargetPair,
-} from './side-effects.ts';
+import { changedReferents } from './side-effects.ts';
 
 export interface TargetSides {
   readonly base: SideSource;
   readonly head: RenderedSource;
   /** Set if there are several targets, or one was selected. */
   readonly target?: string;
-  /** The rendered base and head. A cluster base is empty. */
+  /** The rendered base, and the head as it is after the merge. A cluster base is empty. */
   readonly targets?: TargetPair;
-  /** Why the change to the schedule with this ID is not applied on merge. */
-  readonly undeployed?: (id: string) => Undeployed | undefined;
+  readonly merge?: TargetMerge;
 }
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
@@ -65,10 +59,6 @@ function withArgoCluster(target: Target, all: readonly Target[]): readonly Targe
   return [target, ...all.filter(({ aliases }) => aliases.some(isHub))];
 }
 
-function ownersOf(target: Target, all: readonly Target[]): Target['owners'] {
-  return new Map(withArgoCluster(target, all).flatMap(({ owners }) => [...owners]));
-}
-
 function unresolvedIds(targets: readonly Target[]): ReadonlySet<string> {
   return new Set(targets.flatMap(({ unresolved }) => unresolved.map(({ id }) => id)));
 }
@@ -89,43 +79,14 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
   const delivering = new Set(
     own.size === 0 ? [] : other.objects.filter((one) => one.isSchedule).flatMap((one) => one.lineage),
   );
-  const owners = ownersOf(other, others);
   return {
     ...target,
     objects: visible(target.objects, () => other.objects),
-    collected: (head = owners) => visible(target.collected(head), other.collected),
+    collected: () => visible(target.collected(), other.collected),
     uncompared: () => (open.size === 0 ? [] : target.collected().filter(isHidden)),
     unresolved: target.unresolved
       .filter((one) => open.has(one.id) || !isHidden(one))
       .map((one) => (delivering.has(one.id) && !open.has(one.id) ? { ...one, holdsSchedule: true } : one)),
-  };
-}
-
-/** Adds the schedules to the head that stay in the cluster although they left Git, and the objects that they need. */
-function asDeployed(
-  [base, head]: TargetPair,
-  heads: readonly Target[],
-): Pick<TargetSides, 'undeployed'> & { readonly head: Target } {
-  const owners = ownersOf(head, heads);
-  const byId = ({ objects }: Target) => new Map(objects.map((one) => [one.lineage[0], one]));
-  const [old, fresh] = [byId(base), byId(head)];
-  const left = base.objects.filter((one) => !fresh.has(one.lineage[0]) && whyNotPruned(one.rendered, owners));
-  const parents = new Set(left.filter((one) => one.isSchedule).map((one) => one.rendered.parent));
-  return {
-    head: {
-      ...head,
-      diagnostics: [
-        ...head.diagnostics,
-        ...prunedNamespaceErrors([base, head]),
-        ...missingFluxDependencies([base, head]),
-      ],
-      objects: [...head.objects, ...left.filter((one) => parents.has(one.rendered.parent))],
-    },
-    undeployed: (id) => {
-      const object = (fresh.get(id) ?? old.get(id))?.rendered;
-      const kept = object && !fresh.has(id) ? whyNotPruned(object, owners) : undefined;
-      return kept ?? (object && whyNotAppliedOnMerge(object, base.owners, owners));
-    },
   };
 }
 
@@ -179,9 +140,11 @@ export async function repositorySides(
   const isOne = statuses !== undefined || before.targets.length + after.targets.length === 0;
   const targetsOf = ({ targets }: Repository): readonly Target[] =>
     isOne ? [mergeTargets(targets)] : targets;
-  const pairs = pairTargets(targetsOf(before), targetsOf(after)).map(
+  const whole = pairTargets(targetsOf(before), targetsOf(after));
+  const pairs = whole.map(
     ([a, b]): TargetPair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
   );
+  const checks = await serverChecks(options.validate);
   const label = ({ name }: Target): { target?: string } =>
     pairs.length > 1 || head.target ? { target: name } : {};
   const matters = ({ objects, diagnostics, unresolved, collected }: Target): boolean =>
@@ -195,13 +158,14 @@ export async function repositorySides(
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };
   return {
-    sides: pairs
-      .filter((pair, index) => index === 0 || pair.some(matters))
-      .map((targets) => {
-        const deployed = asDeployed(targets, after.targets);
-        const sources = { base: sourceOf(targets[0], base), head: sourceOf(deployed.head, head) };
-        return { ...deployed, ...sources, targets, ...label(targets[1]) };
-      }),
+    sides: whole.flatMap(([a, b], index): TargetSides | [] => {
+      const [old, fresh] = pairs[index] ?? [a, b];
+      const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
+      const merge = mergeTarget([old, fresh], clusters, checks);
+      if (index > 0 && !matters(old) && !matters(merge.head)) return [];
+      const sources = { base: sourceOf(old, base), head: sourceOf(merge.head, head) };
+      return { ...sources, merge, targets: [old, merge.head], ...label(b) };
+    }),
     unresolved: distinctChanges([
       ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
       ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),

@@ -63,7 +63,7 @@ export async function loadDiffRequest(
     options,
     read: {
       ...read,
-      collect: [...kindsNeededForCoverage(scheduleKinds(read)), 'GitRepository'],
+      collect: kindsNeededForCoverage(scheduleKinds(read)),
     },
     now,
     selection: selectionOf(options, read.config),

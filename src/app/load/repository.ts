@@ -36,7 +36,8 @@ export const EMPTY_TARGET: Target = {
   aliases: [],
   objects: [],
   collected: () => [],
-  owners: new Map(),
+  manifests: [],
+  locate: () => undefined,
   unresolved: [],
   diagnostics: [],
 };
@@ -237,8 +238,9 @@ export function mergeTargets(targets: readonly Target[]): Target {
     name: '.',
     aliases: [],
     objects: copies.flatMap((same) => same.slice(0, 1)),
-    collected: (head) => targets.flatMap(({ collected }) => collected(head)),
-    owners: new Map(targets.flatMap(({ owners }) => [...owners])),
+    collected: () => targets.flatMap(({ collected }) => collected()),
+    manifests: targets.flatMap(({ manifests }) => manifests),
+    locate: (targets[0] ?? EMPTY_TARGET).locate,
     unresolved: targets.flatMap(({ unresolved }) => unresolved),
     diagnostics: targets.flatMap(({ diagnostics }) => diagnostics),
   };

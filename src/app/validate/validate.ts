@@ -31,6 +31,7 @@ import { backupReferenceWarnings } from './backup-references.ts';
 import { buildCheckContext } from './check-context.ts';
 import { type CheckContext, checkObject, forecastEntryOf, kindOf } from './check-object.ts';
 import { withObsoleteAsErrors } from './obsolete-version.ts';
+import { renderedFindings, serverChecks } from './rendered-findings.ts';
 
 export type ValidateOptions = CommonOptions &
   Optional<{
@@ -105,6 +106,7 @@ async function validateRepository(
   const repository = await loadRepository(ports, source, { ...settings, collect }, options);
   const results: ValidateResult[] = [];
   const advice: Diagnostic[] = [];
+  const checks = await serverChecks(options.validate);
   for (const target of repository.targets)
     results.push(
       await validateManifests(
@@ -124,6 +126,7 @@ async function validateRepository(
     ...repository.targets.flatMap(({ collected, unresolved }) =>
       backupReferenceWarnings(kinds, collected().map(fromCollected), () => unresolved),
     ),
+    ...repository.targets.flatMap((target) => renderedFindings(target, checks)),
     ...shownAdvice(advice, options),
   ]).sort(compareDiagnostics);
   const notEvaluated = new Map(

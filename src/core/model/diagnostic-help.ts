@@ -98,6 +98,8 @@ export const DIAGNOSTIC_HELP = {
   RunsPruned: 'The change deletes finished runs.',
   FiringsChanged: 'The change moves, adds or removes firings of a schedule.',
   StopsFiring: 'The change stops a schedule from firing.',
+  UnsetVariable: 'A manifest uses a variable that its Flux Kustomization does not set.',
+  ObjectDeleted: 'The change deletes a claim or a database, or deletes a schedule and creates it again.',
   Unprotected: 'The change leaves data without an adequate backup.',
   InvalidTrailer:
     'An acknowledgement in a commit message is malformed, or the clone is too shallow to find it.',

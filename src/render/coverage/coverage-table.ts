@@ -29,7 +29,7 @@ const TONES: Readonly<Record<CoverageState, ColorRole>> = {
 };
 
 /** For example `PVC shop/files` or `StatefulSet shop/db (data)`. */
-export function coverageRowName({ key, volume }: CoverageRow): string {
+export function coverageRowName({ key, volume }: Pick<CoverageRow, 'key' | 'volume'>): string {
   return `${keyText(key).replace(/^PersistentVolumeClaim/, 'PVC')}${volume === undefined ? '' : ` (${volume})`}`;
 }
 

@@ -25,7 +25,7 @@ import {
 } from './change-groups.ts';
 import { changeTable } from './change-table.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
-import { type EffectLine, pathText, problemText, sentenceOf, shownFields } from './effect-lines.ts';
+import { type EffectLine, looseProblemText, pathText, sentenceOf, shownFields } from './effect-lines.ts';
 import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
@@ -147,7 +147,7 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
       .slice(0, MAX_LISTED)
       .map(
         (one) =>
-          `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${messageMarkdown(problemText(one))}`,
+          `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${messageMarkdown(looseProblemText(one))}`,
       ),
     ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
     ...unresolvedLines(comparison, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [

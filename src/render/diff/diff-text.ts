@@ -10,7 +10,7 @@ import {
   type EffectLine,
   effectLines,
   fieldTexts,
-  problemText,
+  looseProblemText,
   referentEffectLines,
   sentenceOf,
 } from './effect-lines.ts';
@@ -47,7 +47,7 @@ function placeOf(place: Place | undefined): string {
 function looseText(problem: Diagnostic, { palette, width }: TextOptions): string {
   const isError = problem.severity === 'error';
   const label = isError ? 'broken' : 'warning';
-  const text = hanging(`${label}  `, `${placeOf(problem.place)}${problemText(problem)}`, width);
+  const text = hanging(`${label}  `, `${placeOf(problem.place)}${looseProblemText(problem)}`, width);
   return `${palette[isError ? 'bad' : 'warning'](label)}${text.slice(label.length)}`;
 }
 
@@ -103,7 +103,7 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
     ].join('\n'),
   );
   const data = coverageLines(comparison, MAX_UNRESOLVED).map(({ label, name = '', place = '', text }) => {
-    const title = `${palette[label === 'Unprotected' ? 'bad' : 'warning'](label.toLowerCase())}  ${palette.strong(name)}  ${palette.faint(place)}`;
+    const title = `${palette[label === 'Unprotected' || label === 'Data loss' ? 'bad' : 'warning'](label.toLowerCase())}  ${palette.strong(name)}  ${palette.faint(place)}`;
     return `${title.trimEnd()}\n${hanging('    ', text, options.width)}`;
   });
   const guards = guardLines(comparison, tripped, options);

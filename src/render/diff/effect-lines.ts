@@ -9,7 +9,7 @@ import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
-import { compareText } from '#core/object/key.ts';
+import { compareText, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -226,9 +226,15 @@ function clockLines({ clockChanges }: ScheduleDiff): readonly EffectLine[] {
   }));
 }
 
-export function problemText({ code, what, fix }: Diagnostic): string {
+function problemText({ code, what, fix }: Diagnostic): string {
   const way = fix === undefined ? '' : `; ${maskedText(fix)}`;
   return `${code}: ${maskedText(what)}${way}`;
+}
+
+/** For a problem that is not listed under its object. */
+export function looseProblemText(problem: Diagnostic): string {
+  const { object, what } = problem;
+  return problemText(object === undefined ? problem : { ...problem, what: `${keyText(object)}: ${what}` });
 }
 
 function problemLine(problem: Diagnostic): EffectLine {

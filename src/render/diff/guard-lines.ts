@@ -13,6 +13,7 @@ const FINDINGS: Readonly<Record<Exclude<GuardName, 'peak' | 'unprotected'>, read
   prunes: ['schedule or policy deletes finished runs', 'schedules or policies delete finished runs'],
   invalid: ['manifest is invalid', 'manifests are invalid'],
   'likely-mistake': ['manifest has a likely mistake', 'manifests have a likely mistake'],
+  'loses-data': ['volume or database loses its data', 'volumes or databases lose their data'],
   'never-fires': ['schedule would never run', 'schedules would never run'],
   stops: ['schedule stops running', 'schedules stop running'],
   unresolved: [
@@ -34,7 +35,9 @@ function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): read
   if (guard.name !== 'unprotected') return [plural(findings, ...FINDINGS[guard.name])];
   const ids = new Set(schedules.map(keyId));
   const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
-  return coverageHeadline({ ...diff, coverage }).map((sentence) => sentence.replace(/\.$/, ''));
+  return coverageHeadline({ ...diff, coverage, deletions: [] }).map((sentence) =>
+    sentence.replace(/\.$/, ''),
+  );
 }
 
 /** States what the tripped guards found. */

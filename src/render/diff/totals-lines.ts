@@ -12,8 +12,23 @@ import { unresolvedHeadline } from './unresolved-lines.ts';
 
 const MAX_LANES = 5;
 
-export function isUnchanged({ schedules, referents, broken, unresolved, coverage = [] }: Diff): boolean {
-  return schedules.length + referents.length + broken.length + unresolved.length + coverage.length === 0;
+export function isUnchanged({
+  schedules,
+  referents,
+  broken,
+  unresolved,
+  coverage = [],
+  deletions = [],
+}: Diff): boolean {
+  return (
+    schedules.length +
+      referents.length +
+      broken.length +
+      unresolved.length +
+      coverage.length +
+      deletions.length ===
+    0
+  );
 }
 
 export function sidesText({ base, head, now, until }: Diff): string {

@@ -61,6 +61,7 @@ export const LOOKUP_KINDS = [
   'ResourceSetInputProvider',
 ];
 
+const LARGE_CRD = 30_000;
 const MAX_SHOWN = 1_000_000;
 const CRON =
   /(?<![\w*,/-])[\d*H][\d*,/()-]* +[\d*H][\d*,/()-]* +[\d*?HL][\w*,/-]* +[\w*,/?-]+ +[\w*?]|@(?:yearly|monthly|weekly|daily|midnight|hourly|every)\b/g;
@@ -151,9 +152,9 @@ export function isKnownKind(kind: string, { once, types }: Workspace): boolean {
   );
 }
 
-/** The schemas are most of a CustomResourceDefinition's size, and nothing reads them. */
+/** Drops the schemas of a large CustomResourceDefinition, so its objects are not validated. */
 export function withoutCrdSchemas(text: string): string {
-  if (!/^kind: CustomResourceDefinition\s*$/m.test(text)) return text;
+  if (text.length < LARGE_CRD || !/^kind: CustomResourceDefinition\s*$/m.test(text)) return text;
   return text.replace(/^( +)openAPIV3Schema:\r?\n(?:\1 .*\r?\n|\r?\n)*/gm, '');
 }
 

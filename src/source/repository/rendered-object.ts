@@ -1,5 +1,6 @@
+import type { Manifest, PackagedChart } from '#core/model/manifest.ts';
 import { keyId } from '#core/object/key.ts';
-import type { Json, JsonObject, ObjectKey } from '#core/object/object.ts';
+import type { Json, JsonObject } from '#core/object/object.ts';
 import type { Reader } from './builders/helm.ts';
 import type { RenderedDocument, RenderGap } from './documents.ts';
 import type { VariableLookup } from './flux/substitute.ts';
@@ -16,28 +17,15 @@ export interface RenderOutput {
   readonly variables?: VariableLookup | undefined;
   /** Labels and annotations to add. */
   readonly metadata?: JsonObject;
+  /** The name of a HelmRelease's chart, if the chart is in a Git repository. */
+  readonly chart?: string | undefined;
   readonly packaged?: PackagedChart | undefined;
 }
 
-/** A chart in this repository that Flux packages again only when its version changes. */
-export interface PackagedChart {
-  /** Its Chart.yaml. */
-  readonly file: string;
-  readonly version: string;
-  /** Digests of the chart's files and of the release's values. */
-  readonly files: string;
-  readonly values: string;
-}
-
-/** An object as Flux or Argo CD would apply it to a cluster. */
-export interface RenderedObject {
-  readonly key: ObjectKey;
-  /** The object's content. Values that are unknown offline are replaced with placeholders. */
-  readonly value: JsonObject;
+/** An object as Flux or Argo CD would apply it to a cluster. Unknown values are replaced with placeholders. */
+export interface RenderedObject extends Manifest {
   readonly document: RenderedDocument;
-  /** Neither the manifest nor its owner sets a namespace, so `key` has a default one. */
-  readonly lacksNamespace: boolean;
-  readonly cluster: string;
+  readonly output: RenderOutput;
   /** The Flux or Argo CD object that deploys this object. */
   readonly parent: RenderedObject | undefined;
   /** The files that its rendering read. */

@@ -5,9 +5,8 @@ import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { type Delivery, nameClusters, targetName } from './clusters.ts';
-import { type GitOpsOwners, whyNotPruned } from './deployment.ts';
 import type { RenderedEntryPoint } from './entry-points.ts';
-import { at, memoized, omit } from './fields.ts';
+import { at, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
 import { createSourceLocator, type SourceLocator } from './source-locator.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
@@ -26,10 +25,6 @@ export interface Collected extends HasOwnerChain {
   readonly key: ObjectKey;
   readonly value: JsonObject;
   readonly placeOf: (path: FieldPath) => Place;
-  /** A Flux or Argo CD object deploys it. */
-  readonly isManaged: boolean;
-  /** Flux or Argo CD deletes it when it leaves Git. */
-  readonly isGarbageCollected: boolean;
 }
 
 export interface TargetObject extends SourcedObject, HasOwnerChain {
@@ -43,11 +38,14 @@ export interface Target {
   /** The names that its entry points would have as separate targets. */
   readonly aliases: readonly string[];
   readonly objects: readonly TargetObject[];
-  /** @param head the Flux and Argo CD objects that decide `isGarbageCollected` (default: its own) */
-  readonly collected: (head?: GitOpsOwners) => readonly Collected[];
+  readonly collected: () => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
   readonly uncompared?: () => readonly Collected[];
-  readonly owners: GitOpsOwners;
+  /** In a diff, the unrendered charts that leave Git but stay installed. */
+  readonly leftInstalled?: readonly UnresolvedInput[];
+  /** The objects of all kinds. */
+  readonly manifests: readonly RenderedObject[];
+  readonly locate: (object: RenderedObject, path: FieldPath) => Place | undefined;
   readonly unresolved: readonly (UnresolvedInput & HasOwnerChain)[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -93,7 +91,7 @@ function sharesOf(root: RenderedEntryPoint): readonly TargetShare[] {
       '',
       ...objects.keys(),
       ...unresolvedRenders.keys(),
-      ...root.collected.map(({ cluster }) => cluster),
+      ...root.manifests.map(({ cluster }) => cluster),
     ]),
   ].map((cluster) => ({
     root,
@@ -122,19 +120,19 @@ function groupShares(context: Context): ReadonlyMap<string, readonly PlacedShare
 }
 
 function isArgoCd({ root }: TargetShare): boolean {
-  const groups = new Set([...root.owners.values()].map(({ key }) => key.group));
-  return groups.has('argoproj.io') && !groups.has('kustomize.toolkit.fluxcd.io');
+  const has = (group: string, kind: string): boolean =>
+    root.manifests.some(({ key }) => key.group === group && key.kind.startsWith(kind));
+  return has('argoproj.io', 'Application') && !has('kustomize.toolkit.fluxcd.io', 'Kustomization');
 }
 
 /** Two entry points that both define one of these objects are alternatives. Namespaces and settings are often repeated. */
 function exclusiveIds({ root, cluster, objects }: TargetShare, context: Context): readonly string[] {
-  const isExclusive = ({ key: { kind }, ...one }: RenderedObject): boolean =>
+  const isExclusive = (one: RenderedObject): boolean =>
     one.cluster === cluster &&
-    /^(?:Application(?:Set)?|Deployment|StatefulSet|PersistentVolumeClaim)$/.test(kind);
-  return [
-    ...objects.filter((one) => isSchedule(one, context)),
-    ...[...root.owners.values(), ...root.collected].filter(isExclusive),
-  ].map(idOf);
+    /^(?:Application(?:Set)?|Deployment|StatefulSet|PersistentVolumeClaim)$/.test(one.key.kind);
+  return [...objects.filter((one) => isSchedule(one, context)), ...root.manifests.filter(isExclusive)].map(
+    idOf,
+  );
 }
 
 /** Finds the clusters of all sides together, so that a diff compares targets with the same entry points. */
@@ -307,27 +305,33 @@ function toTarget(
       .filter(({ file }) => file === undefined || !context.isExcluded(file))
       .map((item) => toUnresolved(item, share.root, context)),
   );
-  const owners = new Map(shares.flatMap((share) => [...share.root.owners]));
+  const manifests = shares.flatMap((share) =>
+    share.root.manifests.filter(({ cluster }) => cluster === share.cluster),
+  );
   const found = shares.flatMap((share) =>
     share.root.collected.filter(({ cluster }) => cluster === share.cluster),
   );
-  const unique = [...new Map(found.map((one) => [idOf(one), one])).values()];
-  const collectedFor = (head: GitOpsOwners): readonly Collected[] =>
-    unique.map((one) => ({
+  const collected = [...new Map(found.map((one) => [idOf(one), one])).values()].map(
+    (one): Collected => ({
       key: one.key,
-      value: one.value,
+      get value() {
+        return one.value;
+      },
       placeOf: (path) => locate(one, path, root, context),
       get lineage() {
         return ownerChainIds(one);
       },
-      isManaged: one.parent !== undefined,
-      get isGarbageCollected() {
-        return whyNotPruned(one, head) === undefined;
-      },
-    }));
-  const known = new Map<GitOpsOwners, readonly Collected[]>();
-  const collected: Target['collected'] = (head = owners) => memoized(known, head, () => collectedFor(head));
-  return { name, objects, collected, owners, unresolved, diagnostics };
+    }),
+  );
+  return {
+    name,
+    objects,
+    collected: () => collected,
+    manifests,
+    locate: (object, path) => locate(object, path, root, context),
+    unresolved,
+    diagnostics,
+  };
 }
 
 function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, string>): readonly Target[] {

@@ -1,30 +1,27 @@
 import pLimit from 'p-limit';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
-import { groupOf } from '#core/object/resource.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import { planApplicationRender } from './argo-cd/application.ts';
 import { planApplicationSetRender } from './argo-cd/application-set.ts';
-import { type GitOpsOwner, gitOpsOwnerId } from './deployment.ts';
 import {
   canAffectSchedules,
   isKnownKind,
   LOOKUP_KINDS,
-  parseMap,
   type RenderedDocument,
   shouldCollect,
 } from './documents.ts';
 import { buildFailed, catchUnresolvable, RepositoryError, Unresolvable } from './errors.ts';
-import { deepMerge, mapAt, memoized, omit, pick, textAt } from './fields.ts';
+import { memoized, pick } from './fields.ts';
 import { planHelmReleaseRender } from './flux/helm-release.ts';
 import { planKustomizationRender, planResourceSetRender } from './flux/kustomization.ts';
-import { substitute, UNKNOWN_VALUE_PATTERN } from './flux/substitute.ts';
+import { UNKNOWN_VALUE_PATTERN } from './flux/substitute.ts';
+import { type ObjectSource, toRenderedObject } from './read-rendered.ts';
 import {
   type FindRendered,
   idOf,
   ownerChainIds,
   type RenderedObject,
-  type RenderOutput,
   type RenderPlan,
   type RenderPlanner,
   type RenderStep,
@@ -60,7 +57,8 @@ export interface WalkResult {
   readonly objects: RenderedObject[];
   /** The objects of the kinds in `collect`. */
   readonly collected: RenderedObject[];
-  readonly owners: Map<string, GitOpsOwner>;
+  /** The objects of all kinds. */
+  readonly manifests: RenderedObject[];
   readonly unresolvedRenders: UnresolvedRender[];
   readonly otherRepositories: Set<string>;
   /** The files that were rendered. */
@@ -75,9 +73,8 @@ export interface WalkContext extends Pick<Scope, 'checkout' | 'workspace' | 'ide
   readonly follows: boolean;
 }
 
-type Source = Pick<RenderedObject, 'parent' | 'inputs' | 'cluster'> & { readonly output: RenderOutput };
-/** Candidates by cluster and kind, and again by name. They are parsed on demand. */
-type Index = Map<string, (() => RenderedObject)[]>;
+/** The objects that others refer to, by cluster and kind, and again by name. */
+type Index = Map<string, RenderedObject[]>;
 
 interface Walk extends WalkContext, WalkResult {
   readonly index: Index;
@@ -86,49 +83,11 @@ interface Walk extends WalkContext, WalkResult {
   pending: (readonly [RenderedObject, RenderPlan])[];
 }
 
-function toRenderedObject(
-  document: RenderedDocument,
-  { output, ...source }: Source,
-  walk: Walk,
-  variant: 'marked' | 'likely' = 'marked',
-): RenderedObject {
-  const substituted = substitute(document.text, output.variables);
-  for (const [marker, doubt] of substituted.doubts) walk.doubts.set(marker, doubt);
-  const parsed = parseMap(
-    substituted[variant],
-    document.file ?? `a rendered ${document.kind}`,
-    walk.workspace,
-  );
-  const [group, kind] = [groupOf(textAt(parsed, 'apiVersion')), document.kind];
-  const isClusterScoped = walk.workspace.types.some(
-    (type) => type.group === group && type.kind === kind && !type.namespaced,
-  );
-  const stated = textAt(parsed, 'metadata', 'namespace') || output.namespace;
-  const namespace = isClusterScoped ? '' : stated || (group.includes('fluxcd') ? 'flux-system' : 'default');
-  const metadata = deepMerge(omit(mapAt(parsed, 'metadata'), 'namespace'), {
-    ...output.metadata,
-    ...(isClusterScoped ? {} : { namespace }),
-  });
-  return {
-    ...source,
-    document,
-    lacksNamespace: !isClusterScoped && !stated,
-    key: { group, kind, namespace, name: textAt(metadata, 'name') },
-    value: { ...omit(parsed, 'sops'), metadata },
-  };
-}
-
-function addToIndex(index: Index, source: Source, walk: Walk): Index {
-  for (const document of source.output.documents) {
-    if (!LOOKUP_KINDS.includes(document.kind) && document.kind !== 'HelmChart') continue;
-    const [, name = '?'] = /^metadata:\n(?: .*\n)*? {2}name: ([\w.-]+)$/m.exec(document.text) ?? [];
-    let rendered: RenderedObject | undefined;
-    const open = (): RenderedObject => {
-      rendered ??= toRenderedObject(document, source, walk);
-      return rendered;
-    };
-    for (const key of ['*', name])
-      memoized(index, `${source.cluster} ${document.kind} ${key}`, () => []).push(open);
+function addToIndex(index: Index, objects: readonly RenderedObject[]): Index {
+  for (const object of objects) {
+    const { kind, name } = object.key;
+    if (!LOOKUP_KINDS.includes(kind) && kind !== 'HelmChart') continue;
+    for (const key of ['*', name]) memoized(index, `${object.cluster} ${kind} ${key}`, () => []).push(object);
   }
   return index;
 }
@@ -144,11 +103,8 @@ function attempt(open: () => RenderedObject): readonly RenderedObject[] {
 }
 
 function finder(index: Index, cluster: string): FindRendered {
-  return (kind, namespace, name) =>
-    (name === undefined ? ['*'] : [name, '?'])
-      .flatMap((key) => index.get(`${cluster} ${kind} ${key}`) ?? [])
-      .flatMap(attempt)
-      .filter(({ key }) => key.namespace === namespace && (name === undefined || key.name === name));
+  return (kind, namespace, name = '*') =>
+    (index.get(`${cluster} ${kind} ${name}`) ?? []).filter(({ key }) => key.namespace === namespace);
 }
 
 /** Explains the first unknown value in a field that decides the object's effect. */
@@ -183,7 +139,6 @@ function enqueue(object: RenderedObject, planner: RenderPlanner, walk: Walk): re
   }
   try {
     walk.pending.push([object, planner(object)]);
-    walk.owners.set(gitOpsOwnerId(object), object);
     return [];
   } catch (error) {
     if (!(error instanceof Unresolvable)) throw error;
@@ -193,8 +148,8 @@ function enqueue(object: RenderedObject, planner: RenderPlanner, walk: Walk): re
 }
 
 /** Reports unset variables, which are usually shell variables in a script. The schedule is still forecast. */
-function unsetVariables(owner: RenderedObject, { variables }: RenderOutput): readonly UnresolvedRender[] {
-  return [...substitute(owner.document.text, variables).unset].map((name) => ({
+function unsetVariables(owner: RenderedObject): readonly UnresolvedRender[] {
+  return owner.unset.map((name) => ({
     id: `${idOf(owner)} \${${name}}`,
     reason: 'unset-variable',
     message: `nothing sets \${${name}}, so Flux replaces it with nothing or rejects the build; write $\${${name}} to keep it`,
@@ -204,13 +159,15 @@ function unsetVariables(owner: RenderedObject, { variables }: RenderOutput): rea
 }
 
 /** Queues a Flux or Argo CD object for rendering, or stores any other relevant object. Returns what is unresolved. */
-function classify(owner: RenderedObject, source: Source, walk: Walk): readonly UnresolvedRender[] {
+function classify(owner: RenderedObject, source: ObjectSource, walk: Walk): readonly UnresolvedRender[] {
   const { document } = owner;
   const { group, kind } = owner.key;
   const planner = PLANNERS.get(`${group}/${kind}`);
   if (planner !== undefined && !walk.follows) return [];
   const likely =
-    source.output.variables === undefined ? owner : toRenderedObject(document, source, walk, 'likely');
+    source.output.variables === undefined
+      ? owner
+      : toRenderedObject(document, source, walk, { variant: 'likely' });
   const content = { spec: likely.value['spec'] ?? null };
   const report = (item: Pick<UnresolvedRender, 'reason' | 'message'>): UnresolvedRender[] => [
     { id: idOf(owner), owner, content, ...item },
@@ -226,34 +183,52 @@ function classify(owner: RenderedObject, source: Source, walk: Walk): readonly U
   if (isKnown && owner.lacksNamespace && source.parent?.key.kind === 'Kustomization')
     return report({ reason: 'build-failed', message: NO_NAMESPACE });
   if (isKnownKind(kind, walk.workspace)) walk.objects.push(likely);
-  return isKnown ? unsetVariables(owner, source.output) : [];
+  return isKnown ? unsetVariables(owner) : [];
 }
 
-async function accept(source: Source, walk: Walk): Promise<void> {
+/** Reads one document, and evaluates it if it can affect schedules. */
+function acceptDocument(
+  document: RenderedDocument,
+  source: ObjectSource,
+  walk: Walk,
+): RenderedObject | undefined {
   const { output, parent: owner } = source;
-  addToIndex(walk.index, source, walk);
+  const { kind, file, text } = document;
+  const isExcluded = file !== undefined && walk.isExcluded(file);
+  const isRelevant =
+    !isExcluded && !LOOKUP_KINDS.includes(kind) && canAffectSchedules(kind, text, walk.workspace);
+  try {
+    const object = toRenderedObject(document, source, walk, { isLazy: !isRelevant });
+    addToIndex(walk.index, [object]);
+    if (isRelevant) walk.unresolvedRenders.push(...classify(object, source, walk));
+    return isExcluded ? undefined : object;
+  } catch (error) {
+    if (!(error instanceof Unresolvable)) throw error;
+    if (isExcluded || !(isRelevant || output.variables)) return undefined;
+    const { reason, message } = error;
+    walk.unresolvedRenders.push({
+      id: `${idOf(owner)} ${file}`,
+      reason,
+      message,
+      content: text,
+      owner,
+      file,
+    });
+    // A script that Flux cannot substitute must not hide the object.
+    const plain = { ...source, output: { ...output, variables: undefined } };
+    return attempt(() => toRenderedObject(document, plain, walk))[0];
+  }
+}
+
+function accept(source: ObjectSource, walk: Walk): void {
+  const { output, parent: owner } = source;
   for (const gap of output.gaps)
     walk.unresolvedRenders.push({ ...gap, id: `${idOf(owner)} ${gap.id}`, owner });
   for (const document of output.documents) {
-    const { kind, file, text } = document;
-    if (file !== undefined && walk.isExcluded(file)) continue;
-    let found: readonly RenderedObject[] = [];
-    if (shouldCollect(kind, text, walk.workspace)) {
-      // A script that Flux cannot substitute must not hide the object.
-      const plain = { ...source, output: { ...output, variables: undefined } };
-      found = attempt(() => toRenderedObject(document, source, walk));
-      walk.collected.push(
-        ...(found.length > 0 ? found : attempt(() => toRenderedObject(document, plain, walk))),
-      );
-    }
-    if (LOOKUP_KINDS.includes(kind) || !canAffectSchedules(kind, text, walk.workspace)) continue;
-    const unresolvedRenders = await catchUnresolvable(
-      () => classify(found[0] ?? toRenderedObject(document, source, walk), source, walk),
-      ({ reason, message }) => [
-        { id: `${idOf(owner)} ${file}`, reason, message, content: text, owner, file },
-      ],
-    );
-    walk.unresolvedRenders.push(...unresolvedRenders);
+    const object = acceptDocument(document, source, walk);
+    if (object === undefined) continue;
+    walk.manifests.push(object);
+    if (shouldCollect(document.kind, document.text, walk.workspace)) walk.collected.push(object);
   }
 }
 
@@ -261,7 +236,7 @@ async function run(
   render: RenderStep,
   parent: RenderedObject | undefined,
   walk: Walk,
-): Promise<Source | UnresolvedRender> {
+): Promise<ObjectSource | UnresolvedRender> {
   const { checkout, workspace, identity } = walk;
   const cluster = parent?.cluster ?? '';
   const inputs = new Set<string>();
@@ -274,13 +249,18 @@ async function run(
     otherRepositories: walk.otherRepositories,
     content: {},
     find: finder(walk.index, cluster),
-    findIn: (output) => finder(addToIndex(new Map(), { output, parent, inputs, cluster }, walk), cluster),
+    findIn: (output) => {
+      const objects = output.documents
+        .filter(({ kind }) => LOOKUP_KINDS.includes(kind))
+        .flatMap((one) =>
+          attempt(() => toRenderedObject(one, { output, parent, inputs, cluster }, walk, { isLazy: true })),
+        );
+      return finder(addToIndex(new Map(), objects), cluster);
+    },
   };
-  const result = await catchUnresolvable<Source | UnresolvedRender>(
+  const result = await catchUnresolvable<ObjectSource | UnresolvedRender>(
     async () => {
       const output = await render(scope);
-      const { packaged } = output;
-      if (parent && packaged) walk.owners.set(gitOpsOwnerId(parent), { ...parent, packaged });
       return { output, parent, inputs, cluster: output.cluster || cluster };
     },
     (error) => describeFailedRender(error, parent, scope),
@@ -307,7 +287,7 @@ export async function renderRecursively(entry: RenderStep, context: WalkContext)
   const walked: WalkResult = {
     objects: [],
     collected: [],
-    owners: new Map(),
+    manifests: [],
     unresolvedRenders: [],
     otherRepositories: new Set(),
     used: new Set(),
@@ -326,14 +306,16 @@ export async function renderRecursively(entry: RenderStep, context: WalkContext)
   while (wave.length + walk.pending.length > 0) {
     // Results are accepted in order, so the outcome does not depend on which process ends first.
     for (const result of await limit.map(wave, ([render, parent]) => run(render, parent, walk))) {
-      if ('output' in result) await accept(result, walk);
+      if ('output' in result) accept(result, walk);
       else walk.unresolvedRenders.push(result);
     }
     wave = nextWave(walk);
   }
   const unresolvedRenders = walked.unresolvedRenders.map((item) =>
-    withSubstitutionConfigMaps(item, context.checkout, (name) =>
-      (walk.index.get(`${item.owner?.cluster ?? ''} ConfigMap ${name}`) ?? []).flatMap(attempt),
+    withSubstitutionConfigMaps(
+      item,
+      context.checkout,
+      (name) => walk.index.get(`${item.owner?.cluster ?? ''} ConfigMap ${name}`) ?? [],
     ),
   );
   return { ...walked, unresolvedRenders };

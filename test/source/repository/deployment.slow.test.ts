@@ -6,7 +6,7 @@ import { argo, CHART, diff, type Files, flux, manifest, next, release, SOURCE } 
 const JOB = cronJob('job', '0 1 * * *');
 const annotated = (annotations: object): string =>
   JOB.replace('metadata:', `metadata:\n  annotations: ${JSON.stringify(annotations)}`);
-const PRUNING = { syncPolicy: { automated: { prune: true } } };
+const PRUNING = { syncPolicy: { automated: { prune: true, allowEmpty: true } } };
 const FINALIZER = 'metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]';
 
 /** An entry point deploys `index`, which deploys `app`, which deploys the CronJob. */

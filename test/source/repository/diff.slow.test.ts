@@ -327,7 +327,7 @@ it.each([
 );
 
 it.each([
-  [{}, ['invalid']],
+  [{}, ['invalid', 'stops']],
   [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, []],
 ])('diff trips the expected guards on removing a Namespace with the labels %j', async (labels, guards) => {
   const namespace = JSON.stringify({

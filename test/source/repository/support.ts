@@ -24,16 +24,28 @@ const NAMESPACE_PATCH = {
 
 export function flux(name: string, spec: object = {}): string {
   return manifest('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', name, {
-    spec: { path: name, sourceRef: SOURCE, patches: [NAMESPACE_PATCH], ...spec },
+    spec: {
+      interval: '10m',
+      prune: true,
+      path: name,
+      sourceRef: SOURCE,
+      patches: [NAMESPACE_PATCH],
+      ...spec,
+    },
   });
 }
 
 export function release(name: string, spec: object): string {
-  return manifest('helm.toolkit.fluxcd.io/v2', 'HelmRelease', name, { spec });
+  return manifest('helm.toolkit.fluxcd.io/v2', 'HelmRelease', name, { spec: { interval: '10m', ...spec } });
 }
 
 export function argo(name: string, source: object, more: object = {}): string {
-  const spec = { source: { repoURL: REPO_URL, ...source }, destination: { namespace: 'apps' }, ...more };
+  const spec = {
+    project: 'default',
+    source: { repoURL: REPO_URL, ...source },
+    destination: { namespace: 'apps' },
+    ...more,
+  };
   return manifest('argoproj.io/v1alpha1', 'Application', name, { spec });
 }
 

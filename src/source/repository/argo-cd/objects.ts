@@ -48,7 +48,6 @@ export const Application = fields({
   sources: list(mapField),
   sourceHydrator: fields({ drySource: mapField }),
   destination: fields({ name: text, server: text, namespace: text }),
-  syncPolicy: fields({ automated: fields({ enabled: flag, prune: flag }) }),
 });
 export type Application = z.output<typeof Application>;
 
@@ -59,7 +58,6 @@ export const ApplicationSet = fields({
   templatePatch: text,
   goTemplate: flag,
   goTemplateOptions: texts,
-  syncPolicy: fields({ preserveResourcesOnDeletion: flag }),
 });
 export type ApplicationSet = z.output<typeof ApplicationSet>;
 

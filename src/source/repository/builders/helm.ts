@@ -28,6 +28,8 @@ export interface Release {
 }
 
 export interface Reader {
+  /** Flux runs kustomize without Helm. */
+  readonly lacksHelm?: boolean | undefined;
   readonly checkout: Checkout;
   /** The user's own repository. Set only if `checkout` is a different one that it refers to. */
   readonly home?: Checkout | undefined;

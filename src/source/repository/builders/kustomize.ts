@@ -44,13 +44,13 @@ export async function kustomize(
 ): Promise<RenderResult> {
   const { manifests, onlyIf, keepsCrds } = options;
   const slimmed = keepsCrds ? undefined : new Set<string>();
-  const { checkout, home, workspace, inputs } = reader;
+  const { checkout, home, workspace, inputs, lacksHelm } = reader;
   const file = findKustomizationFile(directory, checkout);
   if (file !== undefined && manifests === undefined) inputs.add(file);
   const staged = await stage(
     directory,
     kustomization,
-    { checkout, home, workspace, inputs, slimmed, trail: [], budget: { count: 0 } },
+    { checkout, home, workspace, inputs, lacksHelm, slimmed, trail: [], budget: { count: 0 } },
     manifests,
   );
   const { name, gaps } = staged;

@@ -148,6 +148,10 @@ function optional(
 /** Inflates a chart with Helm directly, because `--enable-helm` would download it and write next to the sources. */
 function stageChart(chart: JsonObject, kustomization: JsonObject, draft: Draft): Promise<readonly string[]> {
   const { checkout, directory, workspace } = draft;
+  if (draft.lacksHelm)
+    throw buildFailed(
+      `${draft.file} has helmCharts, but Flux runs kustomize without Helm; use a HelmRelease`,
+    );
   const [name, version, repository] = [
     textAt(chart, 'name'),
     textAt(chart, 'version'),

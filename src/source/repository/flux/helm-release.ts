@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { PackagedChart } from '#core/model/manifest.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
 import { parseIfYaml } from '#source/comparable.ts';
@@ -16,13 +17,7 @@ import { parseMap, type RenderResult } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
 import { mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths } from '#source/repository/git-source.ts';
-import type {
-  PackagedChart,
-  RenderedObject,
-  RenderOutput,
-  RenderPlan,
-  Scope,
-} from '#source/repository/rendered-object.ts';
+import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
 import { digest } from '#source/repository/workspace.ts';
 import { HelmChart, HelmRelease, type Reference, Source } from './objects.ts';
 import {
@@ -151,15 +146,18 @@ async function postRender(release: Release, spec: HelmRelease, scope: Scope): Pr
   return { ...(await kustomize('.', edits, scope, { manifests })), gaps };
 }
 
+function chartField(chart: string, field: string, { checkout, workspace }: Scope): string {
+  const file = joinPaths(chart, 'Chart.yaml');
+  return textAt(parseMap(checkout.text(file), file, workspace), field);
+}
+
 /** Call this after the rendering, when `inputs` holds the files of the chart. */
-function packagedChart(chart: string, { checkout, workspace, inputs, content }: Scope): PackagedChart {
+function packagedChart(chart: string, scope: Scope): PackagedChart {
+  const { checkout, inputs, content } = scope;
   const file = joinPaths(chart, 'Chart.yaml');
   return {
     file,
-    version: JSON.stringify([
-      textAt(parseMap(checkout.text(file), file, workspace), 'version'),
-      content['chart'],
-    ]),
+    version: JSON.stringify([chartField(chart, 'version', scope), content['chart']]),
     files: digest(...[...inputs].flatMap((one) => [one, checkout.bytes(one)])),
     values: digest(JSON.stringify(content)),
   };
@@ -197,6 +195,7 @@ async function render(spec: HelmRelease, object: RenderedObject, home: Scope): P
     namespace,
     metadata: spec.commonMetadata,
     cluster: remoteClusterName(spec),
+    chart: local && chartField(local, 'name', scope),
     packaged: followsVersion && local !== undefined ? packagedChart(local, scope) : undefined,
   };
 }

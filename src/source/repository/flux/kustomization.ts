@@ -22,6 +22,7 @@ import type {
 import { Kustomization, ResourceSet, Source } from './objects.ts';
 import {
   countMissing,
+  keysOf,
   lookUp,
   remoteClusterName,
   sourcePath,
@@ -114,6 +115,14 @@ function variablesOf(
   );
   if (sources.length + Object.keys(inline).length === 0 && postBuild.substituteStrategy !== 'Always')
     return undefined;
+  const names = postBuild.substituteFrom.flatMap(
+    (one) => keysOf(withDefaultNamespace(one, object), find) ?? [],
+  );
+  const invalid = [...names, ...Object.keys(inline)].find((name) => !/^[A-Za-z_]\w*$/.test(name));
+  if (invalid !== undefined)
+    throw buildFailed(
+      `Flux rejects the variable name ${invalid}; use only letters, digits and _, and no digit first`,
+    );
   sources.push((name) => (Object.hasOwn(inline, name) ? { value: textAt(inline, name) } : {}));
   return (name) => {
     let result: Variable = {};
@@ -145,7 +154,10 @@ async function render(spec: Kustomization, object: RenderedObject, home: Scope):
   const source = lookUp(withDefaultNamespace(spec.sourceRef, object), scope.find);
   const { ignore: rules } = parseAs(Source, source?.value['spec'], `${spec.sourceRef.kind}: spec`);
   const edits = { namespace, namePrefix, nameSuffix, patches, images, components };
-  const output = dropExternalFilePaths(scope, await buildDirectory(directory, scope, edits, rules));
+  const output = dropExternalFilePaths(
+    scope,
+    await buildDirectory(directory, { ...scope, lacksHelm: true }, edits, rules),
+  );
   const ignored =
     spec.sourceRef.kind === 'GitRepository' &&
     [...scope.inputs].find((file) => isIgnored(file, rules, scope));

@@ -8,7 +8,6 @@ export type Reference = z.output<typeof Reference>;
 
 const named = fields({ name: text });
 const applied = {
-  suspend: flag,
   targetNamespace: text,
   commonMetadata: mapField,
   kubeConfig: fields({ secretRef: named, configMapRef: named }),
@@ -20,8 +19,6 @@ export const Kustomization = fields({
   ...edits,
   sourceRef: Reference,
   path: text,
-  prune: flag,
-  deletionPolicy: text,
   namePrefix: text,
   nameSuffix: text,
   components: texts,
@@ -33,12 +30,6 @@ export const Kustomization = fields({
   }),
 });
 export type Kustomization = z.output<typeof Kustomization>;
-
-/** The dependencies of a Kustomization or HelmRelease. */
-export const FluxDependencies = fields({
-  dependsOn: list(fields({ namespace: text, name: text })),
-  sourceRef: Reference,
-});
 
 export const HelmChart = fields({
   chart: text,

@@ -134,8 +134,12 @@ export async function sourcePath(
   return [scope.checkout.resolve('.', path), scope];
 }
 
-/** The keys of a Secret, if its manifest or the object that generates it lists them all. */
-function secretKeys({ namespace, name }: Reference, find: FindRendered): readonly string[] | undefined {
+/** The keys of a ConfigMap or Secret, if its manifest or the object that generates it lists them all. */
+export function keysOf(
+  { kind, namespace, name }: Reference,
+  find: FindRendered,
+): readonly string[] | undefined {
+  if (kind !== 'Secret') return Object.keys(mapAt(find(kind, namespace, name)[0]?.value, 'data'));
   const [manifest] = [...find('Secret', namespace, name), ...find('SealedSecret', namespace, name)];
   if (manifest !== undefined) {
     const { data: secret } = ConfigMapOrSecret.safeParse(manifest.value);
@@ -162,7 +166,7 @@ export function variablesFromConfigMapOrSecret(
   const label = referenceText(reference);
   const absent: Variable = { doubt: `may come from ${label}, which is not in the repository` };
   if (reference.kind === 'Secret') {
-    const keys = secretKeys(reference, find);
+    const keys = keysOf(reference, find);
     if (keys === undefined) return () => absent;
     return (name) => (keys.includes(name) ? { doubt: `comes from ${label}` } : {});
   }

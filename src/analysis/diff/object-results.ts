@@ -1,0 +1,142 @@
+import type { CoverageRow, CoveringSchedule } from '#analysis/coverage/coverage.ts';
+import { fieldOf } from '#analysis/merge/inventory.ts';
+import { isHeld, type ObjectOutcome, type Outcome } from '#analysis/merge/outcomes.ts';
+import { contentsKey, isContents } from '#analysis/merge/unrendered.ts';
+import type { Manifest } from '#core/model/manifest.ts';
+import type { Undeployed } from '#core/model/undeployed.ts';
+import { compareKeys, keyId, keyText } from '#core/object/key.ts';
+import type { ObjectKey, Place } from '#core/object/object.ts';
+import { listed } from '#core/text/plural.ts';
+
+/** What the merge does to an object of any kind. */
+export interface ObjectResult {
+  readonly apiVersion: string;
+  readonly key: ObjectKey;
+  readonly target?: string | undefined;
+  /** The result on merge. In a race, the most destructive one. */
+  readonly outcome: Outcome;
+  /** The other possible results of a race. */
+  readonly otherwise: readonly Outcome[];
+  /** The result for a held object once it is released. */
+  readonly afterwards?: Outcome | undefined;
+  readonly undeployed?: Undeployed | undefined;
+  /** Why it is deleted. */
+  readonly cause?: string | undefined;
+}
+
+/** A claim or database that the merge deletes, or a schedule that loses its state. */
+export interface DeletedObject {
+  readonly key: ObjectKey;
+  readonly target?: string | undefined;
+  readonly place?: Place | undefined;
+  /**
+   * - `loses-data`: the head still declares the data.
+   * - `deletes-data`: the data leaves Git too.
+   * - `resets-schedule`: a schedule is deleted and created again.
+   */
+  readonly effect: 'loses-data' | 'deletes-data' | 'resets-schedule';
+  /** False in a race, and for the storage of a chart that is not rendered. */
+  readonly isCertain: boolean;
+  readonly message: string;
+  readonly fix?: string | undefined;
+}
+
+export function objectResults(
+  outcomes: Iterable<ObjectOutcome>,
+  target: string | undefined,
+): readonly ObjectResult[] {
+  return [...outcomes]
+    .filter(({ key }) => !isContents(key))
+    .sort((a, b) => compareKeys(a.key, b.key))
+    .map((one) => {
+      const { key, before, after, undeployed, deletion } = one;
+      const [first, ...otherwise] = one.results;
+      const apiVersion = (after ?? before)?.apiVersion ?? '';
+      const result = isHeld(one)
+        ? ({ outcome: 'held', afterwards: first, otherwise: [] } as const)
+        : { outcome: first, otherwise };
+      return { apiVersion, key, target, ...result, undeployed, cause: deletion?.why };
+    });
+}
+
+/** The claims of a StatefulSet outlive it, unless it says otherwise or its Namespace goes too. */
+function takesData({ before, deletion }: ObjectOutcome): boolean {
+  return (
+    deletion !== undefined &&
+    (before?.key.kind !== 'StatefulSet' ||
+      deletion.container?.key.kind === 'Namespace' ||
+      fieldOf(before, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete')
+  );
+}
+
+function deletionSentence(
+  { deletion, results, undeployed }: ObjectOutcome,
+  subject: string,
+  isCertain: boolean,
+): string {
+  const through = deletion?.container ? ` with ${keyText(deletion.container.key)}` : '';
+  const again = results[0] === 'recreated' ? ' and created again' : '';
+  const race = deletion?.isCertain ? '' : '; the result depends on which controller is faster';
+  const delay = isHeld({ undeployed }) ? `; ${undeployed?.message}` : '';
+  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}, because ${deletion?.why}${race}${delay}`;
+}
+
+function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
+  const caveat = obstacle ?? doubt;
+  return caveat === undefined ? keyText(schedule) : `${keyText(schedule)} (${caveat})`;
+}
+
+function safeOrder({ deletion }: ObjectOutcome): string {
+  return deletion?.protection === undefined
+    ? 'revert that part of the change, or plan a restore'
+    : `use two commits: first ${deletion.protection} and wait until that is applied, then make this change`;
+}
+
+export interface DeletionSources {
+  readonly outcomes: ReadonlyMap<string, ObjectOutcome>;
+  /** The data of the base, with its backups. */
+  readonly rows: readonly CoverageRow[];
+  readonly isSchedule: (key: ObjectKey) => boolean;
+  readonly placeOf: (object: Manifest) => Place | undefined;
+  readonly target: string | undefined;
+}
+
+export function deletedObjects({
+  outcomes,
+  rows,
+  isSchedule,
+  placeOf,
+  target,
+}: DeletionSources): readonly DeletedObject[] {
+  const data = [...Map.groupBy(rows, ({ key }) => keyId(key)).values()].flatMap(
+    ([row]): DeletedObject | [] => {
+      if (row === undefined || row.state === 'exempt') return [];
+      const { key, place, backups } = row;
+      const isChart = row.mentionedBy !== undefined;
+      const outcome = outcomes.get(keyId(isChart ? contentsKey(key) : key));
+      if (outcome === undefined || !takesData(outcome)) return [];
+      const isCertain = !isChart && outcome.deletion?.isCertain === true;
+      const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
+      const backup =
+        backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
+      const common = { key, target, place, isCertain, message: `${sentence}; ${backup}` };
+      return outcome.after
+        ? { ...common, effect: 'loses-data', fix: safeOrder(outcome) }
+        : { ...common, effect: 'deletes-data' };
+    },
+  );
+  const schedules = [...outcomes.values()].flatMap((one): DeletedObject | [] => {
+    const { key, after, deletion } = one;
+    if (!after || !deletion || !isSchedule(key)) return [];
+    const message = `${deletionSentence(one, 'it', deletion.isCertain)}; it loses its status, and the runs that it owns`;
+    return {
+      key,
+      target,
+      place: placeOf(after),
+      effect: 'resets-schedule',
+      isCertain: deletion.isCertain,
+      message,
+    };
+  });
+  return [...data, ...schedules];
+}

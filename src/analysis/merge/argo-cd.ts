@@ -1,0 +1,126 @@
+/**
+ * The rules of Argo CD 3.4 and later. Sources: `autoSync` and `shouldBeDeleted` in its controller/appcontroller.go,
+ * controller/sync.go, and applicationset/utils/policy.go.
+ */
+import type { Manifest } from '#core/model/manifest.ts';
+import { keyText } from '#core/object/key.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { fieldOf, itemsOf } from './inventory.ts';
+import { type Condition, type Controller, ignoredField, mark, markOf, setting, when } from './rule.ts';
+
+const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
+const HOOKS = [mark('argocd.argoproj.io/hook', /^(?!Skip$).+/), mark('helm.sh/hook', /^(?!crd-install$).+/)];
+
+function optionsOf(application: Manifest): readonly string[] {
+  return itemsOf(application, 'spec.syncPolicy.syncOptions').map(String);
+}
+
+/** The object's own option wins over the Application's. */
+function option(wanted: string): Condition {
+  const prefix = wanted.replace(/(?<==).*/, '');
+  return (owner, object) => {
+    const own = markOf(object, SYNC_OPTIONS)
+      .split(/\s*,\s*/)
+      .find((one) => one.startsWith(prefix));
+    if (own !== undefined)
+      return own === wanted ? `${keyText(object.key)} has ${SYNC_OPTIONS}: ${own}` : undefined;
+    const version = /^(?:Prune|Delete)=/.test(wanted)
+      ? ', which applies to its objects from Argo CD 3.4'
+      : '';
+    return optionsOf(owner).includes(wanted)
+      ? `${keyText(owner.key)} has the sync option ${wanted}${version}`
+      : undefined;
+  };
+}
+
+function isAutomated(application: Manifest): boolean {
+  const automated = fieldOf(application, 'spec.syncPolicy.automated');
+  return automated !== undefined && memberAt(automated, 'enabled') !== false;
+}
+
+function automates(application: Manifest, action: string): boolean {
+  return isAutomated(application) && fieldOf(application, `spec.syncPolicy.automated.${action}`) === true;
+}
+
+/** An ApplicationSet adds the finalizer to Applications that have none, unless it preserves their resources. */
+function cascades(application: Manifest): boolean {
+  const finalizers = itemsOf(application, 'metadata.finalizers').map(String);
+  const { parent } = application;
+  return finalizers.length === 0 && parent?.key.kind === 'ApplicationSet'
+    ? fieldOf(parent, 'spec.syncPolicy.preserveResourcesOnDeletion') !== true
+    : finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io'));
+}
+
+/** Any other difference starts a sync, which applies the ignored fields too unless it respects them. */
+function ignoredPointers(application: Manifest, { key }: Manifest): readonly string[] {
+  return itemsOf(application, 'spec.ignoreDifferences').flatMap((rule) => {
+    const isTarget = (['group', 'kind', 'namespace', 'name'] as const).every((field) =>
+      ['*', key[field]].includes(String(memberAt(rule, field) ?? (field === 'group' ? '' : '*'))),
+    );
+    return isTarget ? [memberAt(rule, 'jsonPointers') ?? []].flat().map(String) : [];
+  });
+}
+
+const forcedReplace: Condition = (...args) =>
+  option('Force=true')(...args) && option('Replace=true')(...args);
+
+export const APPLICATION: Controller = {
+  exceptions: [
+    [
+      ['sync'],
+      'suspended',
+      (owner, _, sides) => mark('argocd.argoproj.io/skip-reconcile', /^true$/)(owner, owner, sides),
+    ],
+    [['create', 'update'], 'skipped', mark('argocd.argoproj.io/hook', /^Skip$/)],
+    [['update'], 'skipped', ignoredField(ignoredPointers)],
+    [
+      ['create', 'update'],
+      'awaits-sync',
+      when((owner) => !isAutomated(owner), 'does not sync automatically'),
+    ],
+    ...HOOKS.map((hook) => [['prune'], 'not-pruned', hook] as const),
+    [['prune'], 'not-pruned', option('Prune=false')],
+    [['prune'], 'awaits-prune', option('Prune=confirm')],
+    [['prune'], 'awaits-prune', when((owner) => !automates(owner, 'prune'), 'does not prune automatically')],
+    [
+      ['prune'],
+      'awaits-prune',
+      when(
+        (owner, _, { head }) => head.childrenOf(owner).length === 0 && !automates(owner, 'allowEmpty'),
+        'would be empty, and does not have allowEmpty: true',
+      ),
+    ],
+    [['delete'], 'not-pruned', when((owner) => !cascades(owner), 'has no resources finalizer')],
+    [
+      ['delete'],
+      'not-pruned',
+      when((_, { key }) => key.kind === 'CustomResourceDefinition', 'deletes no CRD'),
+    ],
+    [['delete'], 'not-pruned', option('Delete=false')],
+    [['delete'], 'not-pruned', mark('helm.sh/resource-policy', /^keep$/)],
+    [['delete'], 'awaits-prune', option('Delete=confirm')],
+  ],
+  racesWithOwnSpec: true,
+  forces: [option('Force=true')],
+  replaces: [forcedReplace, ...HOOKS],
+  restores: (application) => automates(application, 'selfHeal'),
+  createsNamespace: (application) =>
+    optionsOf(application).includes('CreateNamespace=true')
+      ? String(fieldOf(application, 'spec.destination.namespace'))
+      : undefined,
+  protection: () => `annotate it with ${SYNC_OPTIONS}: Prune=false,Delete=false`,
+};
+
+const POLICY = 'syncPolicy.applicationsSync';
+
+export const APPLICATION_SET: Controller = {
+  exceptions: [
+    [['update'], 'skipped', setting(POLICY, 'create-only')],
+    [['update'], 'skipped', setting(POLICY, 'create-delete')],
+    [['prune'], 'not-pruned', setting(POLICY, 'create-only')],
+    [['prune'], 'not-pruned', setting(POLICY, 'create-update')],
+  ],
+  racesWithOwnSpec: false,
+  restores: () => true,
+  protection: (owner) => `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(owner.key)}`,
+};

@@ -1,0 +1,81 @@
+import type { Manifest } from '#core/model/manifest.ts';
+import { type Undeployed, undeployed } from '#core/model/undeployed.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { APPLICATION, APPLICATION_SET } from './argo-cd.ts';
+import { KUSTOMIZATION } from './flux.ts';
+import { HELM_RELEASE } from './helm.ts';
+import { type Inventory, isSameObject, itemsOf, type ManifestRef, type Sides } from './inventory.ts';
+import type { Controller, Step } from './rule.ts';
+
+const CONTROLLERS: ReadonlyMap<string, Controller> = new Map([
+  ['kustomize.toolkit.fluxcd.io/Kustomization', KUSTOMIZATION],
+  ['helm.toolkit.fluxcd.io/HelmRelease', HELM_RELEASE],
+  ['argoproj.io/Application', APPLICATION],
+  ['argoproj.io/ApplicationSet', APPLICATION_SET],
+]);
+
+export function controllerOf({ key }: ManifestRef): Controller | undefined {
+  return CONTROLLERS.get(`${key.group}/${key.kind}`);
+}
+
+/** Why the owner's controller leaves out a step for an object, if it does. */
+export function exceptionTo(
+  step: Step,
+  owner: Manifest,
+  object: Manifest,
+  sides: Sides,
+): Undeployed | undefined {
+  for (const [steps, reason, condition] of controllerOf(owner)?.exceptions ?? []) {
+    const why = steps.includes(step) ? condition(owner, object, sides) : undefined;
+    if (why) return undeployed(reason, why);
+  }
+  return undefined;
+}
+
+/** An exception that only one side of the change has is uncertain, because the controller may see either side. */
+export interface LikelyException {
+  readonly exception: Undeployed;
+  readonly isCertain: boolean;
+}
+
+/** @param owner the owner in the head */
+export function exceptionOnMerge(
+  step: Step,
+  owner: Manifest,
+  object: Manifest,
+  sides: Sides,
+): LikelyException | undefined {
+  const old = (controllerOf(owner)?.racesWithOwnSpec && sides.base.get(owner)) || owner;
+  const after = exceptionTo(step, owner, object, sides);
+  // The controller acts again when its spec changes, so a setting that is lifted protects nothing.
+  if (after === undefined) return undefined;
+  return {
+    exception: after,
+    isCertain: old === owner || exceptionTo(step, old, object, sides) !== undefined,
+  };
+}
+
+export function referencesAt(owner: Manifest, path: string): readonly ManifestRef[] {
+  const { cluster, key } = owner;
+  return itemsOf(owner, path).map((one) => ({
+    cluster,
+    key: {
+      ...key,
+      namespace: String(memberAt(one, 'namespace') || key.namespace),
+      name: String(memberAt(one, 'name')),
+    },
+  }));
+}
+
+/** Whether a Kustomization or HelmRelease depends on another one, directly or not. */
+export function waitsFor(
+  waiter: ManifestRef | undefined,
+  other: ManifestRef | undefined,
+  side: Inventory,
+): boolean {
+  const direct = (one: Manifest | undefined): readonly Manifest[] =>
+    (one ? referencesAt(one, 'spec.dependsOn') : []).flatMap((ref) => side.get(ref) ?? []);
+  const found = new Set(direct(waiter && side.get(waiter)));
+  for (const one of found) for (const next of direct(one)) found.add(next);
+  return [...found].some((one) => isSameObject(one, other));
+}

@@ -1,0 +1,148 @@
+import type { Manifest } from '#core/model/manifest.ts';
+import type { Undeployed } from '#core/model/undeployed.ts';
+import { keyText } from '#core/object/key.ts';
+import { controllerOf, exceptionOnMerge, exceptionTo, waitsFor } from './controllers.ts';
+import { hasSameContent, isSameObject, perObject, type Sides } from './inventory.ts';
+
+/** An object is deleted once its controllers have applied the change. It may be created again afterwards. */
+export interface Deletion {
+  /** False if the result depends on which controller is faster. */
+  readonly isCertain: boolean;
+  /** The first cause, such as the removal of a Kustomization. */
+  readonly why: string;
+  /** The owner that stays and starts the deletion. There is none for an object that nothing deploys. */
+  readonly by: Manifest | undefined;
+  /** The Namespace or CustomResourceDefinition that takes the object with it. */
+  readonly container?: Manifest | undefined;
+  /** The step that an earlier commit can take to keep the object. */
+  readonly protection?: string | undefined;
+}
+
+/** `kept` is set for an object that leaves its build and stays in the cluster. */
+export interface Fate {
+  readonly deletion?: Deletion | undefined;
+  readonly kept?: Undeployed | undefined;
+}
+
+export interface DeletionInput extends Sides {
+  /** Whether the head could not render the place that the object came from. */
+  readonly isHidden: (object: Manifest) => boolean;
+  readonly changesImmutableField: (old: Manifest, fresh: Manifest) => boolean;
+}
+
+function worst(fates: readonly Fate[]): Fate {
+  return (
+    fates.find(({ deletion }) => deletion?.isCertain) ??
+    fates.find(({ deletion }) => deletion) ??
+    fates.find(({ kept }) => kept) ??
+    {}
+  );
+}
+
+/** Finds the objects of the base that the change deletes. */
+export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
+  const { base, head, isHidden } = input;
+
+  const isBuildChanged = perObject(false, (owner) => {
+    const children = head.childrenOf(owner);
+    const differs = (one: Manifest): boolean => !base.copies(one).some((old) => hasSameContent(old, one));
+    return children.length !== base.childrenOf(owner).length || children.some(differs);
+  });
+
+  /** The owner stays, and its controller acts on the new build. */
+  function underOwner(old: Manifest, owner: Manifest, next: Manifest): Fate {
+    const controller = controllerOf(owner);
+    const fresh = head.copies(old).find(({ parent }) => isSameObject(parent, owner));
+    const edit = controller?.reinstalls?.(owner, next, input);
+    if (edit !== undefined) {
+      const why = `the ${edit} of ${keyText(owner.key)} changes, so Flux uninstalls the release`;
+      return withOwner(old, owner, { isCertain: true, why, by: next });
+    }
+    if (fresh !== undefined) return { deletion: replacement(old, fresh, next) };
+    if (isHidden(old)) return {};
+    const { exception, isCertain } = exceptionOnMerge('prune', next, old, input) ?? {};
+    if (isCertain) return { kept: exception };
+    const moved = head.get(old)?.parent;
+    const why = `${keyText(old.key)} ${moved ? `moves to ${keyText(moved.key)} from` : 'leaves'} ${keyText(owner.key)}${exception ? ', which may prune before it gets its new settings' : ''}`;
+    // A setting that the change lifts is still in force if the controller is faster than its parent.
+    const isSure = !exception && !(controller?.racesWithOwnSpec && exceptionTo('prune', owner, old, input));
+    return { deletion: { isCertain: isSure, why, by: next, protection: controller?.protection(owner) } };
+  }
+
+  function replacement(old: Manifest, fresh: Manifest, owner: Manifest): Deletion | undefined {
+    const { replaces = [], forces = [] } = controllerOf(owner) ?? {};
+    if (replaces.length === 0 ? hasSameContent(old, fresh) : !isBuildChanged(owner)) return undefined;
+    const first = (conditions: typeof forces): string | undefined =>
+      conditions.map((condition) => condition(owner, fresh, input)).find(Boolean);
+    const forced = !hasSameContent(old, fresh) && input.changesImmutableField(old, fresh) && first(forces);
+    const why = forced ? `an immutable field changes, and ${forced}` : first(replaces);
+    if (!why || exceptionTo('update', owner, fresh, input)?.reason === 'skipped') return undefined;
+    return { isCertain: true, why, by: owner };
+  }
+
+  /** The owner is deleted, or deletes all of its objects. */
+  function withOwner(old: Manifest, owner: Manifest, deletion: Deletion): Fate {
+    // It is not known how the outermost Application is deleted, so assume that its objects go with it.
+    const isAssumed = deletion.by === undefined && owner.key.kind === 'Application' && !head.get(old);
+    const kept = isAssumed ? undefined : exceptionTo('delete', owner, old, input);
+    if (kept) return { kept };
+    const isRoot = deletion.protection === undefined || !head.get(owner);
+    const protection = isRoot ? controllerOf(owner)?.protection(owner) : deletion.protection;
+    return { deletion: { ...deletion, container: undefined, protection } };
+  }
+
+  const isSuspended = (owner: Manifest | undefined): boolean =>
+    owner !== undefined && exceptionOnMerge('sync', owner, owner, input)?.isCertain === true;
+
+  /** Which one certainly acts first: the owner that deletes an object, or the one that takes it over. */
+  function firstToAct(deleter: Manifest | undefined, taker: Manifest): 'deleter' | 'taker' | undefined {
+    if (isSuspended(taker) || waitsFor(taker, deleter, head)) return 'deleter';
+    // An owner applies its build before it prunes.
+    if (isSameObject(deleter, taker) || isSuspended(deleter)) return 'taker';
+    return waitsFor(deleter, taker, base) && waitsFor(deleter, taker, head) ? 'taker' : undefined;
+  }
+
+  /** A controller does not delete an object that another one of its kind has taken over in time. */
+  function afterTakeover(old: Manifest, owner: Manifest, deletion: Deletion): Deletion | undefined {
+    const fresh = head.get(old);
+    if (fresh === undefined || head.copies(old).some(({ parent }) => isSameObject(parent, owner)))
+      return deletion;
+    const taker = head.ownerOf(fresh);
+    if (taker === undefined) return undefined;
+    const first = taker.key.kind === owner.key.kind ? firstToAct(deletion.by, taker) : 'deleter';
+    if (first !== undefined) return first === 'deleter' ? deletion : undefined;
+    // A controller deletes an owner sooner than it sets up a new one.
+    const isRenamed = !base.get(taker) && !head.get(owner) && deletion.by !== undefined;
+    return { ...deletion, isCertain: deletion.isCertain && isRenamed };
+  }
+
+  function ofCopy(old: Manifest): Fate {
+    const owner = base.ownerOf(old);
+    if (owner === undefined) {
+      const isGone = !head.get(old) && !isHidden(old);
+      return isGone
+        ? { deletion: { isCertain: true, why: `${keyText(old.key)} is removed`, by: undefined } }
+        : {};
+    }
+    const { deletion: inherited, kept } = fateOf(owner);
+    const next = head.get(owner);
+    const fate = worst([
+      inherited ? withOwner(old, owner, inherited) : {},
+      next ? underOwner(old, owner, next) : { kept },
+    ]);
+    return fate.deletion ? { deletion: afterTakeover(old, owner, fate.deletion) } : fate;
+  }
+
+  function withContainer(container: Manifest): Fate {
+    const { deletion } = fateOf(container);
+    // Nothing is known to prune a Namespace that no Flux or Argo CD object deploys.
+    if (deletion === undefined || container.parent === undefined) return {};
+    const protection = deletion.protection?.replace(/\bit\b/, keyText(container.key));
+    return { deletion: { ...deletion, container, protection } };
+  }
+
+  const fateOf: (old: Manifest) => Fate = perObject({}, (old) =>
+    worst([...base.containersOf(old).map(withContainer), ...base.copies(old).map(ofCopy)]),
+  );
+  return fateOf;
+}

@@ -1,0 +1,71 @@
+/**
+ * The rules of helm-controller 1.6. Sources: `ReleaseTargetChanged` in its internal/action/verify.go, the HelmChart
+ * reference of Flux, and https://helm.sh/docs/topics/charts_hooks/.
+ */
+import type { Manifest } from '#core/model/manifest.ts';
+import { keyText } from '#core/object/key.ts';
+import { fieldOf, type Inventory } from './inventory.ts';
+import { type Condition, type Controller, mark, markOf, setting } from './rule.ts';
+
+const HOOK = 'helm.sh/hook';
+
+/** A hook that does not run in this operation. */
+const idleHook: Condition = (owner, object, sides) => {
+  const operation = sides.base.get(owner) ? 'upgrade' : 'install';
+  return markOf(object, HOOK).includes(operation) ? undefined : mark(HOOK, /.+/)(owner, object, sides);
+};
+
+/** Flux keeps the packaged chart until its version changes. */
+function staleChart(hasNewValues: boolean): Condition {
+  return (owner, _, { base, head }) => {
+    const [old, fresh] = [base, head].map((side) => side.childrenOf(owner)[0]?.output.packaged);
+    if (!old || !fresh || old.version !== fresh.version || old.files === fresh.files) return undefined;
+    if (hasNewValues !== (old.values !== fresh.values)) return undefined;
+    return `the version in ${fresh.file} changes, or ${keyText(owner.key)} has reconcileStrategy: Revision`;
+  };
+}
+
+function namespaceOf(release: Manifest): string {
+  return String(fieldOf(release, 'spec.targetNamespace') || release.key.namespace);
+}
+
+/** What identifies an installed release. The name of a chart in an OCI repository is not known. */
+function identityOf(release: Manifest, side: Inventory): Readonly<Record<string, unknown>> {
+  const spec = (path: string): unknown => fieldOf(release, `spec.${path}`);
+  const isListed = spec('chart.spec.sourceRef.kind') === 'HelmRepository';
+  return {
+    'target namespace': namespaceOf(release),
+    'release name':
+      spec('releaseName') || [spec('targetNamespace'), release.key.name].filter(Boolean).join('-'),
+    'storage namespace': spec('storageNamespace') || release.key.namespace,
+    'chart name': isListed
+      ? String(spec('chart.spec.chart')).split('/').at(-1)
+      : side.childrenOf(release)[0]?.output.chart,
+  };
+}
+
+export const HELM_RELEASE: Controller = {
+  exceptions: [
+    [['sync'], 'suspended', setting('suspend', true)],
+    [['sync'], 'chart-version', staleChart(false)],
+    [['sync'], 'partly-deployed', staleChart(true)],
+    [['create', 'update'], 'skipped', idleHook],
+    [['delete'], 'not-pruned', setting('suspend', true)],
+    [['prune', 'delete'], 'not-pruned', mark('helm.sh/resource-policy', /^keep$/)],
+    [['prune', 'delete'], 'not-pruned', mark(HOOK, /.+/)],
+  ],
+  racesWithOwnSpec: false,
+  replaces: [mark(HOOK, /\w+-upgrade/)],
+  reinstalls: (before, after, { base, head }) => {
+    const [old, fresh] = [identityOf(before, base), identityOf(after, head)];
+    const isInPlace = fieldOf(after, 'spec.upgrade.chartNameChangeStrategy') === 'InPlaceUpdate';
+    return Object.keys(old).find(
+      (name) =>
+        old[name] && fresh[name] && old[name] !== fresh[name] && !(isInPlace && name === 'chart name'),
+    );
+  },
+  restores: (release) => fieldOf(release, 'spec.driftDetection.mode') === 'enabled',
+  createsNamespace: (release) =>
+    fieldOf(release, 'spec.install.createNamespace') === true ? namespaceOf(release) : undefined,
+  protection: () => 'make the chart annotate it with helm.sh/resource-policy: keep',
+};

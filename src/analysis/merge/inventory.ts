@@ -1,0 +1,105 @@
+import type { Manifest } from '#core/model/manifest.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import { keyId } from '#core/object/key.ts';
+import type { Json } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
+
+export type ManifestRef = Pick<Manifest, 'key' | 'cluster'>;
+
+/** The objects of one side of a change. */
+export interface Inventory<T extends Manifest = Manifest> {
+  readonly all: readonly T[];
+  readonly get: (ref: ManifestRef) => T | undefined;
+  /** One copy of the object for each owner that deploys it. */
+  readonly copies: (ref: ManifestRef) => readonly T[];
+  /** An object that deploys itself has no owner. */
+  readonly ownerOf: (object: Manifest) => T | undefined;
+  readonly childrenOf: (owner: ManifestRef) => readonly T[];
+  /** The Namespace and the CustomResourceDefinition without which the object cannot exist. */
+  readonly containersOf: (object: Manifest) => readonly T[];
+  readonly definitionOf: (ref: ManifestRef) => T | undefined;
+}
+
+export interface Sides {
+  readonly base: Inventory;
+  readonly head: Inventory;
+}
+
+export function manifestId({ cluster, key }: ManifestRef): string {
+  // Applications often leave their namespace to the command that applies them.
+  const isArgo = key.group === 'argoproj.io' && key.kind.startsWith('Application');
+  return `${cluster} ${keyId(isArgo ? { ...key, namespace: '' } : key)}`;
+}
+
+export function isSameObject(a: ManifestRef | undefined, b: ManifestRef | undefined): boolean {
+  return a !== undefined && b !== undefined && manifestId(a) === manifestId(b);
+}
+
+export function hasSameContent(a: Manifest, b: Manifest): boolean {
+  return (
+    (a.text === b.text && sameValue(a.output.metadata, b.output.metadata)) || sameValue(a.value, b.value)
+  );
+}
+
+export function fieldOf({ value }: Pick<Manifest, 'value'>, path: string): Json | undefined {
+  return valueAt(value, path.split('.')) ?? undefined;
+}
+
+export function itemsOf(object: Pick<Manifest, 'value'>, path: string): readonly Json[] {
+  const items = fieldOf(object, path);
+  return Array.isArray(items) ? items : [];
+}
+
+export function namespaceRef(cluster: string, name: string): ManifestRef {
+  return { cluster, key: { group: '', kind: 'Namespace', namespace: '', name } };
+}
+
+/** Caches a result for each object. A result that depends on itself uses `initial`. */
+export function perObject<R>(initial: R, compute: (object: Manifest) => R): (object: Manifest) => R {
+  const known = new Map<Manifest, R>();
+  return (object) => {
+    if (!known.has(object)) known.set(object, initial).set(object, compute(object));
+    return known.get(object) as R;
+  };
+}
+
+/** An entry point renders the objects of the bootstrapped Kustomization too, so a copy with an owner wins. */
+function distinctCopies<T extends Manifest>(copies: readonly T[]): readonly T[] {
+  if (copies.length === 1) return copies;
+  const owned = new Map(
+    copies.flatMap((one) => (one.parent ? [[manifestId(one.parent), one] as const] : [])),
+  );
+  return owned.size > 0 ? [...owned.values()] : copies.slice(-1);
+}
+
+export function indexManifests<T extends Manifest>(manifests: readonly T[]): Inventory<T> {
+  const byId = new Map([...Map.groupBy(manifests, manifestId)].map(([id, all]) => [id, distinctCopies(all)]));
+  const copies = (ref: ManifestRef): readonly T[] => byId.get(manifestId(ref)) ?? [];
+  const get = (ref: ManifestRef): T | undefined => copies(ref).at(-1);
+  const children = Map.groupBy([...byId.values()].flat(), ({ parent }) => parent && manifestId(parent));
+  const definitions = Map.groupBy(
+    manifests.filter(({ key }) => key.kind === 'CustomResourceDefinition'),
+    ({ cluster, key }) => `${cluster} ${key.name.replace(/^[^.]*\./, '')}`,
+  );
+  const definitionOf = ({ cluster, key }: ManifestRef): T | undefined => {
+    const found = definitions
+      .get(`${cluster} ${key.group}`)
+      ?.find((one) => one.text.includes(key.kind) && fieldOf(one, 'spec.names.kind') === key.kind);
+    return found && get(found);
+  };
+  return {
+    all: [...byId.values()].flatMap((all) => all.slice(-1)),
+    get,
+    copies,
+    ownerOf: (object) =>
+      object.parent && !isSameObject(object, object.parent) ? get(object.parent) : undefined,
+    childrenOf: (owner) => children.get(manifestId(owner)) ?? [],
+    containersOf: (object) => {
+      const definition = definitionOf(object);
+      const isNamespaced = definition === undefined || fieldOf(definition, 'spec.scope') !== 'Cluster';
+      const namespace = isNamespaced ? get(namespaceRef(object.cluster, object.key.namespace)) : undefined;
+      return [namespace, definition].flatMap((one) => one ?? []);
+    },
+    definitionOf,
+  };
+}

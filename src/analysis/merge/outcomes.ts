@@ -1,0 +1,172 @@
+import type { Manifest } from '#core/model/manifest.ts';
+import { isPostponed, type Undeployed } from '#core/model/undeployed.ts';
+import { keyText } from '#core/object/key.ts';
+import { listed } from '#core/text/plural.ts';
+import { controllerOf } from './controllers.ts';
+import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
+import { findHolds, type Holds } from './holds.ts';
+import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
+import { buildProblem, type Problem } from './problem.ts';
+import { rejectionFinder, type ServerChecks } from './rejections.ts';
+import { type RequirementInput, unmetRequirements } from './requirements.ts';
+
+export const OUTCOMES = ['unchanged', 'applied', 'held', 'kept', 'deleted', 'recreated'] as const;
+export type Outcome = (typeof OUTCOMES)[number];
+
+/** What the merge does to one object. */
+export interface ObjectOutcome extends ManifestRef {
+  readonly before: Manifest | undefined;
+  readonly after: Manifest | undefined;
+  /** The result once nothing holds the change back. A race has several, with the most destructive one first. */
+  readonly results: readonly [Outcome, ...Outcome[]];
+  /** Why it is kept, or why the result does not follow on merge. */
+  readonly undeployed?: Undeployed | undefined;
+  readonly deletion?: Deletion | undefined;
+}
+
+export interface MergeInput
+  extends Sides,
+    Pick<DeletionInput, 'isHidden'>,
+    Pick<RequirementInput, 'mayHide'> {
+  readonly checks: ServerChecks;
+  /** Whether the base could not render the place that an object of the head comes from. */
+  readonly wasHidden: (fresh: Manifest) => boolean;
+  /** The Flux and Argo CD objects of the head whose build newly fails. */
+  readonly failing: readonly Manifest[];
+  /** More objects of the head that the API server rejects. */
+  readonly rejected?: readonly Manifest[];
+}
+
+export interface Merge {
+  /** The objects that are not simply unchanged. */
+  readonly outcomes: readonly ObjectOutcome[];
+  /** The errors and warnings that the change causes. */
+  readonly problems: readonly Problem[];
+  /** The Flux and Argo CD objects that the change keeps from becoming ready. */
+  readonly blocked: readonly Manifest[];
+}
+
+/** Whether the merge itself leaves the object as it is. */
+export function isHeld({ undeployed }: Pick<ObjectOutcome, 'undeployed'>): boolean {
+  return isPostponed(undeployed) || undeployed?.reason === 'awaits-sync';
+}
+
+/** Reports the Namespaces and CRDs that take objects with them which the head still declares. */
+function cascadeProblems(outcomes: readonly ObjectOutcome[], { head }: Sides): readonly Problem[] {
+  const lost = outcomes.filter(({ after, results }) => after && results[0] === 'deleted');
+  return [...Map.groupBy(lost, ({ deletion }) => deletion?.container)].flatMap(([container, inside]) => {
+    if (container === undefined || head.get(container)) return [];
+    const names = listed(
+      inside.map(({ key }) => keyText(key)),
+      3,
+    );
+    const what = `the ${keyText(container.key)} is pruned, which deletes ${names}`;
+    return buildProblem(container, what, `keep the ${container.key.kind} in Git, or remove its objects too`);
+  });
+}
+
+function withoutDeletion(before: Manifest, after: Manifest | undefined): Outcome {
+  if (after === undefined) return 'kept';
+  return hasSameContent(before, after) ? 'unchanged' : 'applied';
+}
+
+function outcomeFinder(
+  { base, head }: Sides,
+  fateOf: ReturnType<typeof fateFinder>,
+  holds: Holds,
+): (old: Manifest) => ObjectOutcome {
+  /** The results for a deleted object that the head may still declare. */
+  const afterDeletion = perObject<ObjectOutcome['results']>(['recreated'], (old) => {
+    const { deletion } = fateOf(old);
+    const fresh = head.get(old);
+    if (fresh === undefined) return ['deleted'];
+    const owner = head.ownerOf(fresh);
+    const isGone = (needed: Manifest | undefined): boolean =>
+      !!needed && !!fateOf(needed).deletion && afterDeletion(needed)[0] === 'deleted';
+    const oldOwner = owner && base.get(owner);
+    const isWaiting = deletion?.by && isHeld({ undeployed: holds.ofBuild(deletion.by) });
+    if (isGone(deletion?.container) || isGone(oldOwner)) return ['deleted'];
+    if (!isWaiting && isHeld({ undeployed: holds.ofObject(fresh) })) return ['deleted'];
+    const isWoken = oldOwner && (fateOf(oldOwner).deletion || deletion?.by === owner);
+    return !owner || isWoken || controllerOf(owner)?.restores(owner)
+      ? ['recreated']
+      : ['recreated', 'deleted'];
+  });
+
+  return (before) => {
+    const after = head.get(before);
+    const { deletion, kept } = fateOf(before);
+    const calm = withoutDeletion(before, after);
+    const { key, cluster } = before;
+    if (deletion === undefined) {
+      const undeployed = after && calm === 'applied' ? holds.ofObject(after) : undefined;
+      return { key, cluster, before, after, results: [calm], undeployed: after ? undeployed : kept };
+    }
+    const results: ObjectOutcome['results'] = [
+      ...afterDeletion(before),
+      ...(deletion.isCertain ? [] : [calm]),
+    ];
+    return {
+      key,
+      cluster,
+      before,
+      after,
+      results,
+      deletion,
+      undeployed: deletion.by && holds.ofBuild(deletion.by),
+    };
+  };
+}
+
+/** Works out what merging the head into the base does to every object. */
+export function predictMerge(input: MergeInput): Merge {
+  const { base, head, checks, isHidden, wasHidden } = input;
+  const fateOf = fateFinder({
+    ...input,
+    changesImmutableField: (old, fresh) => checks.immutableFields(old, fresh).length > 0,
+  });
+  const rejectionsOf = rejectionFinder(input, checks);
+  const added = head.all.filter((fresh) => !base.get(fresh) && !wasHidden(fresh));
+  const problems = [
+    ...added.flatMap((fresh) => rejectionsOf(fresh, undefined)),
+    ...base.all.flatMap((old) => {
+      const fresh = head.get(old);
+      if (fresh === undefined || (hasSameContent(old, fresh) && old.lacksNamespace === fresh.lacksNamespace))
+        return [];
+      return rejectionsOf(fresh, fateOf(old).deletion ? undefined : old);
+    }),
+    ...unmetRequirements({ ...input, fateOf }),
+  ];
+  const blocking = (what: Problem['blocks']): readonly Manifest[] =>
+    problems
+      .filter(({ severity, blocks }) => severity === 'error' && blocks === what)
+      .map(({ object }) => object);
+  const holds = findHolds({
+    base,
+    head,
+    rejected: new Set([...blocking('parent'), ...(input.rejected ?? [])]),
+    failing: new Set([...blocking('itself'), ...input.failing]),
+  });
+  const outcomes = [
+    ...base.all
+      .filter((old) => head.get(old) || !isHidden(old) || fateOf(old).deletion)
+      .map(outcomeFinder(input, fateOf, holds))
+      .filter(({ results }) => results[0] !== 'unchanged'),
+    ...added.map((after): ObjectOutcome => {
+      const { key, cluster } = after;
+      return {
+        key,
+        cluster,
+        before: undefined,
+        after,
+        results: ['applied'],
+        undeployed: holds.ofObject(after),
+      };
+    }),
+  ];
+  return {
+    outcomes,
+    problems: [...problems, ...cascadeProblems(outcomes, input)],
+    blocked: head.all.filter((one) => controllerOf(one) && holds.ofBuild(one)?.reason === 'blocked'),
+  };
+}

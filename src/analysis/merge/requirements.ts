@@ -1,0 +1,148 @@
+/** Finds the objects of the head that need another object which is missing. */
+import type { Manifest } from '#core/model/manifest.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { keyText } from '#core/object/key.ts';
+import type { Json } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
+import { controllerOf, referencesAt, waitsFor } from './controllers.ts';
+import type { Fate } from './deletions.ts';
+import {
+  fieldOf,
+  type Inventory,
+  isSameObject,
+  itemsOf,
+  type ManifestRef,
+  manifestId,
+  namespaceRef,
+  type Sides,
+} from './inventory.ts';
+import { buildProblem, type Problem } from './problem.ts';
+
+export interface RequirementInput extends Sides {
+  readonly fateOf: (old: Manifest) => Fate;
+  /** Whether the head has a part that was not rendered and may declare an object of this kind. */
+  readonly mayHide: (kind: string, waiting: Manifest) => boolean;
+}
+
+const BUILT_IN_NAMESPACE = /^(?:|default|flux-system|argocd|kube-.*)$/;
+const SOURCE_PATHS = ['spec.sourceRef', 'spec.chartRef', 'spec.chart.spec.sourceRef'];
+
+/** The objects without which Flux does not build a Kustomization or HelmRelease. Secrets are often not in Git. */
+function referencesOf(owner: Manifest): readonly ManifestRef[] {
+  const { cluster, key } = owner;
+  if (!controllerOf(owner) || !key.group.endsWith('.fluxcd.io')) return [];
+  const refer = (group: string, value: Json | undefined): ManifestRef => {
+    const [kind = '', namespace, name = ''] = ['kind', 'namespace', 'name'].map((field) =>
+      String(memberAt(value, field) ?? ''),
+    );
+    return { cluster, key: { group, kind, namespace: namespace || key.namespace, name } };
+  };
+  const sources = SOURCE_PATHS.map((path) => refer('source.toolkit.fluxcd.io', fieldOf(owner, path)));
+  const data = [...itemsOf(owner, 'spec.postBuild.substituteFrom'), ...itemsOf(owner, 'spec.valuesFrom')]
+    .filter((one) => memberAt(one, 'optional') !== true)
+    .map((one) => refer('', one));
+  return [
+    ...referencesAt(owner, 'spec.dependsOn'),
+    // The bootstrap creates flux-system, so it need not be in Git.
+    ...sources.filter((one) => one.key.kind.endsWith('Repository') && one.key.name !== 'flux-system'),
+    ...data.filter((one) => one.key.kind === 'ConfigMap'),
+  ];
+}
+
+type Unmet = readonly [state: string, fix: string, isCertain?: boolean];
+
+/** The head declares the object, but it has to wait for the one that needs it. */
+function deadlock(
+  waiting: Manifest,
+  needed: Manifest,
+  isNew: boolean,
+  { base, head }: Sides,
+): Unmet | undefined {
+  const owner = head.ownerOf(needed);
+  if (isNew && (isSameObject(owner, waiting) || waitsFor(owner, waiting, head)))
+    return [
+      'cannot be created before it',
+      'add that object in an earlier commit, or in another Kustomization',
+    ];
+  if (needed.key.kind !== waiting.key.kind || !waitsFor(needed, waiting, head)) return undefined;
+  const isOld = waitsFor(needed, waiting, base) && waitsFor(waiting, needed, base);
+  return isOld ? undefined : ['depends on it', 'break the cycle in dependsOn'];
+}
+
+function notFound(
+  waiting: Manifest,
+  { key: { kind, name } }: ManifestRef,
+  { head, mayHide }: RequirementInput,
+): Unmet {
+  const nearest = nearestName(
+    name,
+    head.all.flatMap(({ key }) => (key.kind === kind ? key.name : [])),
+    5,
+  );
+  const fix =
+    nearest && nearest !== name
+      ? `did you mean ${nearest}?`
+      : 'correct its name or namespace, or add that object';
+  return ['was not found in the repository', fix, nearest !== undefined || !mayHide(kind, waiting)];
+}
+
+function missingReferences(input: RequirementInput): readonly Problem[] {
+  const { base, head, fateOf } = input;
+  // A name that the base uses without declaring it is created outside of the repository.
+  const wasNamed = new Set(base.all.flatMap(referencesOf).map(manifestId));
+  const unmet = (waiting: Manifest, ref: ManifestRef): Unmet | undefined => {
+    const [old, fresh] = [base.get(ref), head.get(ref)];
+    const isNew = old === undefined && !wasNamed.has(manifestId(ref));
+    if (fresh !== undefined) return deadlock(waiting, fresh, isNew, input);
+    if (old && fateOf(old).deletion) return ['is removed', 'keep it, or remove the reference'];
+    return isNew && !ref.key.name.includes(PLACEHOLDER_PREFIX) ? notFound(waiting, ref, input) : undefined;
+  };
+  return head.all.flatMap((waiting) =>
+    referencesOf(waiting).flatMap((ref) => {
+      const [state, fix = '', isCertain = true] = unmet(waiting, ref) ?? [];
+      if (state === undefined) return [];
+      const what = `Flux does not apply ${keyText(waiting.key)} without ${keyText(ref.key)}, which ${state}`;
+      return buildProblem(
+        waiting,
+        what,
+        fix,
+        isCertain ? { blocks: 'itself' } : { code: 'Unresolved', severity: 'warning' },
+      );
+    }),
+  );
+}
+
+/** The objects whose Namespace nothing declares or creates. */
+function homeless(side: Inventory): readonly Manifest[] {
+  const created = new Set(side.all.map((one) => controllerOf(one)?.createsNamespace?.(one)));
+  return side.all.filter(
+    ({ cluster, key: { namespace }, parent, lacksNamespace }) =>
+      parent !== undefined &&
+      !lacksNamespace &&
+      !BUILT_IN_NAMESPACE.test(namespace) &&
+      !namespace.includes(PLACEHOLDER_PREFIX) &&
+      !created.has(namespace) &&
+      !side.get(namespaceRef(cluster, namespace)),
+  );
+}
+
+/** A new namespace is missing only in a repository that declares all the others that it uses. */
+function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly Problem[] {
+  const used = new Set(base.all.map(({ key }) => (key.kind === 'Namespace' ? key.name : key.namespace)));
+  const declaresSome = base.all.some(
+    ({ key }) => key.kind === 'Namespace' && !BUILT_IN_NAMESPACE.test(key.name),
+  );
+  if (!declaresSome || head.all.every(({ key }) => used.has(key.namespace)) || homeless(base).length > 0)
+    return [];
+  return homeless(head)
+    .filter((one) => !used.has(one.key.namespace) && !mayHide('Namespace', one))
+    .map((one) => {
+      const what = `${keyText(one.key)} cannot be created, because nothing declares the Namespace ${one.key.namespace}`;
+      return buildProblem(one, what, 'add the Namespace, or correct its name', { blocks: 'parent' });
+    });
+}
+
+export function unmetRequirements(input: RequirementInput): readonly Problem[] {
+  return [...missingReferences(input), ...missingNamespaces(input)];
+}

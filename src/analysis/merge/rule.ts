@@ -1,0 +1,87 @@
+import type { Manifest } from '#core/model/manifest.ts';
+import type { UndeployedReason } from '#core/model/undeployed.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import { keyText } from '#core/object/key.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { fieldOf, type Sides } from './inventory.ts';
+
+/**
+ * What a controller is about to do with an object.
+ * - `sync`: apply any part of the owner's build.
+ * - `create`, `update`: apply the object.
+ * - `prune`: delete it, because it left the build.
+ * - `delete`: delete it, because its owner is deleted.
+ */
+export type Step = 'sync' | 'create' | 'update' | 'prune' | 'delete';
+
+/** Returns the setting that makes a rule apply, as a clause for a message. */
+export type Condition = (owner: Manifest, object: Manifest, sides: Sides) => string | undefined;
+
+/** The controller leaves out these steps if the condition holds. */
+export type Exception = readonly [steps: readonly Step[], reason: UndeployedReason, condition: Condition];
+
+/** The behaviour of one kind of Flux or Argo CD object. */
+export interface Controller {
+  /** The first one that matches counts. */
+  readonly exceptions: readonly Exception[];
+  /** It may act on a new revision before its own parent has updated it. */
+  readonly racesWithOwnSpec: boolean;
+  /** It deletes and creates an object instead of failing on an immutable field. */
+  readonly forces?: readonly Condition[];
+  /** It deletes and creates an object whenever it applies a change to the build. */
+  readonly replaces?: readonly Condition[];
+  /** Returns the edit that makes it delete all of its objects before it creates them again. */
+  readonly reinstalls?: (before: Manifest, after: Manifest, sides: Sides) => string | undefined;
+  /** Whether it applies this object although the API server rejects another one of the build. */
+  readonly isAppliedDespiteRejection?: (object: Manifest) => boolean;
+  /** Whether it creates an object again that something else has deleted. */
+  readonly restores: (owner: Manifest) => boolean;
+  /** The namespace that it creates if that is missing. */
+  readonly createsNamespace?: (owner: Manifest) => string | undefined;
+  /** How an earlier commit can keep an object that moves to another owner. */
+  readonly protection: (owner: Manifest) => string;
+}
+
+/** A field of the owner's spec has this value. */
+export function setting(path: string, value: string | boolean): Condition {
+  return (owner) =>
+    fieldOf(owner, `spec.${path}`) === value ? `${keyText(owner.key)} has ${path}: ${value}` : undefined;
+}
+
+export function markOf(object: Manifest, name: string): string {
+  const [annotation, label] = ['annotations', 'labels'].map((field) =>
+    memberAt(fieldOf(object, `metadata.${field}`), name),
+  );
+  return String(annotation ?? label ?? '');
+}
+
+/** An annotation or label of the object matches. */
+export function mark(name: string, pattern: RegExp): Condition {
+  return (_, object) => {
+    const isMentioned = object.text.includes(name) || object.output.metadata !== undefined;
+    const [found] = (isMentioned && pattern.exec(markOf(object, name))) || [];
+    return found && `${keyText(object.key)} has ${name}: ${found}`;
+  };
+}
+
+export function when(test: (...args: Parameters<Condition>) => boolean, clause: string): Condition {
+  return (owner, object, sides) =>
+    test(owner, object, sides) ? `${keyText(owner.key)} ${clause}` : undefined;
+}
+
+/** The owner ignores the fields at some JSON pointers, and one of those changes. */
+export function ignoredField(
+  pointersOf: (owner: Manifest, object: Manifest) => readonly string[],
+): Condition {
+  return (owner, object, { base }) => {
+    const found = pointersOf(owner, object).find((pointer) => {
+      const keys = pointer
+        .split('/')
+        .slice(1)
+        .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+      const [before, after] = [base.get(object), object].map((one) => keys.reduce(memberAt, one?.value));
+      return !sameValue(before, after);
+    });
+    return found && `${keyText(owner.key)} ignores ${found}`;
+  };
+}

@@ -1,0 +1,59 @@
+import { checkCustomResource } from '#admission/custom-resource.ts';
+import { indexManifests } from '#analysis/merge/inventory.ts';
+import type { Problem } from '#analysis/merge/problem.ts';
+import { manifestProblems, type ServerChecks } from '#analysis/merge/rejections.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { keyId } from '#core/object/key.ts';
+import type { RenderedObject } from '#source/repository/rendered-object.ts';
+import type { Target } from '#source/repository/targets.ts';
+
+/** Loads the schemas, which most commands do not need. */
+export async function serverChecks(fieldValidation: 'strict' | 'warn' | undefined): Promise<ServerChecks> {
+  const { checkManifest, hasSchema } = await import('#api/manifests/check-manifest.ts');
+  const { changedImmutableFields } = await import('#api/manifests/immutable-fields.ts');
+  return {
+    check: (object, definition) => {
+      const isKnown = hasSchema(object.apiVersion, object.key.kind);
+      const found = isKnown
+        ? checkManifest(object.value)
+        : definition && checkCustomResource(object.value, definition.value);
+      return (found ?? []).map((one) =>
+        one.code === 'UnknownField' && fieldValidation === 'warn' ? { ...one, severity: 'warning' } : one,
+      );
+    },
+    immutableFields: (old, fresh) =>
+      changedImmutableFields(`${old.key.group}/${old.key.kind}`, old.value, fresh.value),
+  };
+}
+
+/**
+ * Locates the problems of rendered objects. It leaves out those that are reported elsewhere: schedules and their
+ * referents are validated in more depth, and a failed rendering is unresolved.
+ */
+export function problemDiagnostics(problems: readonly Problem[], target: Target): readonly Diagnostic[] {
+  if (problems.length === 0) return [];
+  const reported = new Set([
+    ...target.objects.flatMap(({ isSchedule, rendered: { key } }) =>
+      isSchedule || key.kind === 'Job' ? keyId(key) : [],
+    ),
+    ...target.unresolved.flatMap(({ id, reason }) => (reason === 'build-failed' ? id : [])),
+  ]);
+  return problems.flatMap(({ object, isOwn, blocks: _blocks, path, ...finding }): Diagnostic | [] => {
+    const isCovered =
+      isOwn &&
+      reported.has(keyId(object.key)) &&
+      (finding.code !== 'UnsetVariable' || finding.severity !== 'error');
+    const place = target.locate(object as RenderedObject, path);
+    return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
+  });
+}
+
+/** Checks the objects of every kind, because one that is rejected stops the schedules next to it. */
+export function renderedFindings(target: Target, checks: ServerChecks): readonly Diagnostic[] {
+  const side = indexManifests(target.manifests);
+  const deployed = side.all.filter(({ parent }) => parent !== undefined);
+  return problemDiagnostics(
+    deployed.flatMap((one) => manifestProblems(one, side, checks)),
+    target,
+  );
+}

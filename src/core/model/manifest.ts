@@ -1,0 +1,33 @@
+import type { JsonObject, ObjectKey } from '#core/object/object.ts';
+
+/** A rendered object of any kind. */
+export interface Manifest {
+  readonly key: ObjectKey;
+  readonly apiVersion: string;
+  readonly cluster: string;
+  /** The Flux or Argo CD object that deploys it. */
+  readonly parent: Manifest | undefined;
+  /** It is parsed on first use, so read it only for the few objects that a change concerns. */
+  readonly value: JsonObject;
+  readonly text: string;
+  /** Neither the manifest nor its owner sets a namespace, so `key` has a default one. */
+  readonly lacksNamespace: boolean;
+  /** The Flux variables that it uses and that nothing sets. */
+  readonly unset: readonly string[];
+  /** What it shares with the other objects of its build. */
+  readonly output: {
+    readonly metadata?: JsonObject;
+    readonly chart?: string | undefined;
+    readonly packaged?: PackagedChart | undefined;
+  };
+}
+
+/** A chart in this repository that Flux packages again only when its version changes. */
+export interface PackagedChart {
+  /** Its Chart.yaml. */
+  readonly file: string;
+  readonly version: string;
+  /** Digests of the chart's files and of the release's values. */
+  readonly files: string;
+  readonly values: string;
+}

@@ -1,0 +1,69 @@
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { keyText } from '#core/object/key.ts';
+import { diffIn } from '#test/source/repository/support.ts';
+import { inDirectory } from '#test/support/repository-files.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+
+const read = (file: string) => parse(readFileSync(file, 'utf8'));
+const present = (files: object) =>
+  Object.fromEntries(Object.entries(files).filter(([, text]) => text !== null));
+const nameOf = ({ kind, namespace = '', name }) =>
+  keyText({ group: '', kind, namespace: namespace ?? '', name });
+
+const merges = globSync('test/fixtures/observed/*/[!_]*.yaml')
+  .sort()
+  .map((file) => ({ ...read(file), file, name: `${basename(dirname(file))}/${basename(file, '.yaml')}` }));
+
+/** The words of the recordings for an outcome of the diff. */
+function observedAs(outcome: string, afterwards: string | undefined) {
+  if (outcome === 'applied') return ['created', 'updated'];
+  if (outcome !== 'held') return [outcome];
+  return afterwards === 'applied' ? ['held'] : ['held', 'kept', 'unchanged'];
+}
+
+test.concurrent.for(merges)(
+  '$name: diff predicts what the real controllers did',
+  async ({ file, base, head, observed }) => {
+    const before = { ...read(join(dirname(file), '_common.yaml')).base, ...base };
+    const cwd = await temporaryFolder({
+      ...inDirectory('old', present(before)),
+      ...inDirectory('new', present({ ...before, ...head })),
+    });
+    const {
+      objects = [],
+      blocked = [],
+      unresolved,
+      guards,
+    } = await diffIn(cwd, '--repo', 'new', '--base', 'old');
+
+    const predicted = new Map(
+      objects.map((one) => [
+        nameOf(one),
+        [one.outcome, ...one.otherwise].flatMap((word) => observedAs(word, one.afterwards)),
+      ]),
+    );
+    // The objects of a build that fails are not known, and Flux leaves them as they are.
+    const unlisted = unresolved.length > 0 ? ['unchanged', 'held', 'kept'] : ['unchanged'];
+    const wrong = [...new Set([...predicted.keys(), ...Object.keys(observed.objects ?? {})])]
+      .map((name) => ({
+        name,
+        real: observed.objects?.[name] ?? ['unchanged'],
+        diff: predicted.get(name) ?? unlisted,
+      }))
+      .filter(({ real, diff }) => !real.every((word) => diff.includes(word)))
+      .map(({ name, real, diff }) => `${name} was ${real}, not ${diff}`);
+    const failed = observed.failed ?? [];
+    if (guards.includes('invalid') !== failed.length > 0)
+      wrong.push(`failed: [${failed}], guards: [${guards}]`);
+    wrong.push(
+      ...blocked
+        .map(nameOf)
+        .filter((name) => !failed.includes(name))
+        .map((name) => `${name} did not fail`),
+    );
+    expect(wrong).toEqual([]);
+  },
+);
