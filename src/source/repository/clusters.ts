@@ -37,13 +37,27 @@ function byEnvironment(deliveries: readonly Delivery[]): readonly (readonly Deli
   return groups.size - Number(groups.has('')) > 1 ? [...groups.values()] : [deliveries];
 }
 
-/** Splits entry points by directory, from the top, until no two in a group define the same object. */
-function withoutAlternatives(deliveries: readonly Delivery[], depth = 0): readonly (readonly Delivery[])[] {
-  const ids = deliveries.flatMap(({ exclusive }) => [...new Set(exclusive)]);
-  if (new Set(ids).size === ids.length) return [deliveries];
-  return [...Map.groupBy(deliveries, ({ path }) => path.split('/')[depth]).values()].flatMap((group) =>
-    withoutAlternatives(group, depth + 1),
+function repeatedIds(groups: readonly (readonly Delivery[])[]): ReadonlySet<string> {
+  const ids = groups.flatMap((group) => [...new Set(group.flatMap(({ exclusive }) => exclusive))]);
+  return new Set([...Map.groupBy(ids, (id) => id)].filter(([, { length }]) => length > 1).map(([id]) => id));
+}
+
+/**
+ * Sibling directories that define the same object are alternatives. If half of the siblings are, so are the rest.
+ * Returns the entry points outside of any alternative first, which may be none, and then each alternative.
+ */
+function splitAlternatives(deliveries: readonly Delivery[], depth = 0): readonly (readonly Delivery[])[] {
+  if (deliveries.length < 2) return [deliveries];
+  const siblings = [...Map.groupBy(deliveries, ({ path }) => path.split('/')[depth]).values()];
+  const repeated = repeatedIds(siblings);
+  const rivals = siblings.filter((group) =>
+    group.some(({ exclusive }) => exclusive.some((id) => repeated.has(id))),
   );
+  const parts = siblings.map((group) => [
+    ...(rivals.includes(group) || 2 * rivals.length >= siblings.length ? [[]] : []),
+    ...splitAlternatives(group, depth + 1),
+  ]);
+  return [parts.flatMap(([common = []]) => common), ...parts.flatMap((part) => part.slice(1))];
 }
 
 /** The path segments that all entry points have: `apps/prod` and `infra/prod` give `prod`. */
@@ -65,7 +79,8 @@ export function nameClusters(
   const used = new Set(taken);
   const clusters = [...Map.groupBy(sorted, ({ destination }) => destination).values()]
     .flatMap(byEnvironment)
-    .flatMap((group) => withoutAlternatives(group));
+    .flatMap((group) => splitAlternatives(group))
+    .filter(({ length }) => length > 0);
   const names = new Map<string, string>();
   for (const cluster of clusters) {
     const members = cluster.map(targetName);

@@ -68,6 +68,16 @@ it.each<readonly [string, Files, readonly string[]]>([
     ['argo/x', 'argo/y'],
   ],
   [
+    'two directories, next to two variants of a third',
+    {
+      'argo/apps/a.yaml': app('a', 'a'),
+      'argo/infra/b.yaml': app('b', 'b'),
+      'argo/infra/c/x/c.yaml': app('c', 'c'),
+      'argo/infra/c/y/c.yaml': app('c', 'c'),
+    },
+    ['argo', 'argo'],
+  ],
+  [
     'two directories below clusters/',
     { 'clusters/x/a.yaml': app('a', 'a'), 'clusters/y/b.yaml': app('b', 'b') },
     ['clusters/x', 'clusters/y'],
