@@ -1,6 +1,8 @@
 import { isTimingLeaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
-import type { Json } from '#core/object/object.ts';
+import { guessIntendedType } from '#core/object/intended-type.ts';
+import type { Json, ObjectKey } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import { parseDocuments } from './parse-data.ts';
 
 /** Parses the YAML that patches and Helm values embed as strings, so that changes are found field by field. */
@@ -23,12 +25,15 @@ export function parseIfYaml(text: string): Json {
 
 /** Describes a custom resource that has a cron expression in its spec and is of a kind that is not forecast. */
 export function describeUnsupportedSchedule(
-  group: string,
+  { group, kind }: Pick<ObjectKey, 'group' | 'kind'>,
   spec: Json | undefined,
+  types: readonly ResourceType[],
 ): Pick<UnresolvedInput, 'reason' | 'message' | 'content'> | undefined {
   if (!group.includes('.') || group.endsWith('.k8s.io')) return undefined;
   const timing = leavesOf({ spec: spec ?? null }).filter(isTimingLeaf);
   if (!timing.some(({ value }) => looksLikeCron(value))) return undefined;
+  // A known kind is evaluated, and a misspelled one is reported as invalid.
+  if (guessIntendedType(kind, group, types) !== undefined) return undefined;
   return {
     reason: 'unsupported-kind',
     message: `it has a cron expression, but its kind (API group ${group}) is not forecast; add the kind to the forecastKinds setting`,

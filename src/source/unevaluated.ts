@@ -45,8 +45,7 @@ function describeObject(
   if (group === 'argoproj.io' && kind.startsWith('Application')) return notRendered('an Argo CD object');
   if (group === '' && ['ConfigMap', 'Secret'].includes(kind) && context.mentioned.has(name))
     return notRendered('a source of variables or values');
-  if (context.types.some((type) => type.group === group && type.kind === kind)) return undefined;
-  return describeUnsupportedSchedule(group, spec);
+  return describeUnsupportedSchedule({ group, kind }, spec, context.types);
 }
 
 function describeData(

@@ -98,7 +98,7 @@ export async function diff(
     objects: targets.flatMap(({ merge, target }) => objectResults(merge?.outcomes.values() ?? [], target)),
     blocked: targets.flatMap(({ merge }) => merge?.blocked ?? []),
   };
-  const { comparison, tripped, acknowledgements, warnings } = await applyGuards(
+  const { comparison, acknowledgements, warnings, ...guarded } = await applyGuards(
     found,
     baseSource,
     headSource,
@@ -107,6 +107,8 @@ export async function diff(
   const problems = targets.map((one) => readProblems(comparison, one.inputs, one.ticks, one.policyErrors));
   const diagnostics = distinctDiagnostics(problems.flatMap((one) => one.diagnostics));
   const failedReads = problems.some((one) => one.failedReads);
+  // No acknowledgement makes up for a failed read.
+  const tripped = guarded.tripped.map((one) => (failedReads ? { ...one, trailers: [] } : one));
   return {
     status: failedReads || tripped.length > 0 ? 'partial' : 'complete',
     diagnostics: [...read.configWarnings, ...diagnostics, ...warnings],

@@ -1,11 +1,12 @@
 import type { Ports } from '#app/ports.ts';
 import { obsoleteVersionDiagnostic } from '#app/validate/obsolete-version.ts';
-import { guessIntendedType, misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
+import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
+import { guessIntendedType } from '#core/object/intended-type.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { groupOf, isOfType, type ResourceType } from '#core/object/resource.ts';

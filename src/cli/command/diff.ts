@@ -142,14 +142,14 @@ function codeOf({ comparison, status }: DiffResult, flags: Flags): ExitCode {
 
 /** Repeats the failure on standard error, unless the user already sees it in the report. */
 function printGuards({ tripped, base }: DiffResult, { output = 'text' }: Flags, io: Io): void {
-  if (tripped.length === 0) return;
+  const trailers = trailerLines(tripped);
   const isOnScreen = output === 'text' && io.stdout.isTerminal && io.stderr.isTerminal;
   const lines = [
     ...(isOnScreen ? [] : tripped.map((one) => `guard ${guardText(one)}`)),
-    ...(output === 'text' ? [] : [ACKNOWLEDGE_HINT, ...trailerLines(tripped)]),
+    ...(output === 'text' || trailers.length === 0 ? [] : [ACKNOWLEDGE_HINT, ...trailers]),
   ];
   for (const line of lines) io.stderr.write(`${line}\n`);
-  if (revisionOf(base.source) === undefined)
+  if (trailers.length > 0 && revisionOf(base.source) === undefined)
     printNotice(
       io,
       notice("commit trailers need a git: base; pass the trailer's value to --acknowledge instead"),

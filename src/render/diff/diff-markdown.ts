@@ -192,7 +192,7 @@ export function diffMarkdown(
     ...(target === undefined ? [] : [`Target: ${codeSpan(target)}`]),
     ...changeTable(changes, comparison.until - comparison.now),
     ...(findings.length > 0 ? [findings.join('\n')] : []),
-    ...(tripped.length > 0
+    ...(trailerLines(tripped).length > 0
       ? [ACKNOWLEDGE_HINT, codeBlock(trailerLines(tripped).join('\n'), 'text').trimEnd()]
       : []),
   ].join('\n\n');

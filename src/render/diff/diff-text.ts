@@ -67,13 +67,12 @@ function guardLines(
     (one) => `${palette.good('acknowledged')}  ${guardText(one)} (commit ${one.commit})`,
   );
   if (tripped.length === 0) return accepted;
+  const trailers = trailerLines(tripped);
   return [
     ...accepted,
     palette.strong(hanging('', `${failureText(comparison, tripped)}.`, width)),
     ...tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`),
-    '',
-    ACKNOWLEDGE_HINT,
-    ...trailerLines(tripped),
+    ...(trailers.length === 0 ? [] : ['', ACKNOWLEDGE_HINT, ...trailers]),
   ];
 }
 

@@ -228,7 +228,7 @@ function clockLines({ clockChanges }: ScheduleDiff): readonly EffectLine[] {
 
 function problemText({ code, what, fix }: Diagnostic): string {
   const way = fix === undefined ? '' : `; ${maskedText(fix)}`;
-  return `${code}: ${maskedText(what)}${way}`;
+  return `${code === 'Unresolved' ? '' : `${code}: `}${maskedText(what)}${way}`;
 }
 
 /** For a problem that is not listed under its object. */

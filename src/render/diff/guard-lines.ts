@@ -1,5 +1,6 @@
 import { isLoss } from '#analysis/coverage/changes.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#analysis/diff/diff.ts';
+import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { objectText } from '#render/text/object-text.ts';
@@ -40,9 +41,19 @@ function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): read
   );
 }
 
+/** A failed build or an unset variable trips an `unresolved` guard too, but needs no second mention. */
+function isRepeat({ guard }: Tripped, { unresolved }: Diff, tripped: readonly Tripped[]): boolean {
+  if (guard.name !== 'unresolved' && guard.name !== 'unresolved-schedule') return false;
+  return (
+    tripped.some((one) => one.guard.name === 'invalid' || one.guard.name === 'likely-mistake') &&
+    unresolved.every((one) => isRepositoryError(one) || (guard.name !== 'unresolved' && !one.touchesSchedule))
+  );
+}
+
 /** States what the tripped guards found. */
 export function failureText(diff: Diff, tripped: readonly Tripped[]): string {
-  return `Check failed: ${tripped.flatMap((one) => findingTexts(one, diff)).join('; ')}`;
+  const distinct = tripped.filter((one) => !isRepeat(one, diff, tripped));
+  return `Check failed: ${distinct.flatMap((one) => findingTexts(one, diff)).join('; ')}`;
 }
 
 export function guardText({ guard, schedules }: Tripped | Accepted, nameOf = objectText): string {

@@ -54,8 +54,14 @@ function lineOf(one: UnresolvedChange): UnresolvedLine {
   return { place, text: maskedText(unresolvedSentence(one)), values };
 }
 
+/** Whether the report already lists the entry as an error or a warning. */
+function isListedAsProblem({ message, values }: UnresolvedChange, { broken }: Diff): boolean {
+  return values.length === 0 && broken.some(({ what }) => what.endsWith(message));
+}
+
 /** One line per entry, up to a limit. Version bumps with no sign of a schedule share one line. */
-export function unresolvedLines({ unresolved }: Diff, limit: number): readonly UnresolvedLine[] {
+export function unresolvedLines(diff: Diff, limit: number): readonly UnresolvedLine[] {
+  const unresolved = diff.unresolved.filter((one) => !isListedAsProblem(one, diff));
   const { bumps = [], edits = [] } = Object.groupBy(unresolved, (one) =>
     one.versionOnly && !one.touchesSchedule ? 'bumps' : 'edits',
   );

@@ -178,7 +178,9 @@ function classify(owner: RenderedObject, source: ObjectSource, walk: Walk): read
   if (planner !== undefined) return enqueue(owner, planner, walk);
   if (group === 'helm.cattle.io')
     return report({ reason: 'not-rendered', message: 'charts of the K3s Helm controller are not rendered' });
-  const unsupported = isKnown ? undefined : describeUnsupportedSchedule(group, content.spec);
+  const unsupported = isKnown
+    ? undefined
+    : describeUnsupportedSchedule(owner.key, content.spec, walk.workspace.types);
   if (unsupported !== undefined) return report(unsupported);
   if (isKnown && owner.lacksNamespace && source.parent?.key.kind === 'Kustomization')
     return report({ reason: 'build-failed', message: NO_NAMESPACE });

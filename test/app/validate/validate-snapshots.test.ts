@@ -162,7 +162,7 @@ describe('validate of a SnapshotSchedule', () => {
     [
       'a field that only the operator uses',
       schedule(`${REF}${CRON}  deletion: {onScheduleDelete: Delete}\n`),
-      '7:13 warning spec.deletion has no effect',
+      '7:13 warning spec.deletion has no effect on the Snapshots that Minutehand creates',
     ],
     [
       'more than one firing an hour',

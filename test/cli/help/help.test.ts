@@ -104,6 +104,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--base SIDE',
     '--head SIDE',
     '--statuses FROM',
+    '--trailers-from REVISION',
     '--window DURATION',
     '--policies PATH',
     '--validate strict|warn',

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { cronJob } from '#test/support/manifests.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+
+const APPS = `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: { name: apps, namespace: flux-system }
+spec:
+  interval: 10m
+  path: ./apps
+  prune: true
+  sourceRef: { kind: GitRepository, name: flux-system }
+  postBuild: { substitute: { REGION: eu } }
+`;
+const JOB = JSON.stringify(cronJob('report'));
+
+/** Returns the comment for a Flux repository whose only application file gets this text. */
+async function comment(text: string): Promise<string> {
+  const cwd = await temporaryFolder({
+    'base/cluster/apps.yaml': APPS,
+    'base/apps/all.yaml': JOB,
+    'head/cluster/apps.yaml': APPS,
+    'head/apps/all.yaml': text,
+  });
+  const argv = ['diff', '--repo', 'head', '--base', 'base', '--fail-on', 'recommended', '-o', 'markdown'];
+  return (await runMinutehand(argv, { cwd })).stdout;
+}
+
+test('a new variable that nothing sets is one likely mistake', async () => {
+  const text = await comment(JOB.replace('"image"', '"args":["echo $\u007bHOME}"],"image"'));
+  expect(text).toContain('## Check failed: 1 manifest has a likely mistake\n');
+  expect(text.match(/nothing sets/g)).toHaveLength(1);
+});
+
+test('a misspelled forecast-only kind is invalid, and the comment suggests the right one', async () => {
+  const typo = `apiVersion: velero.io/v1\nkind: schedule\nmetadata: { name: a, namespace: velero }\nspec: { schedule: "0 2 * * *" }`;
+  expect(await comment(`${JOB}\n---\n${typo}\n`)).toMatch(
+    /## Check failed: 1 manifest is invalid\n.*use kind: Schedule/s,
+  );
+});
+
+test('a failed build is reported once, without a trailer that cannot make the check pass', async () => {
+  const text = await comment('a: [');
+  expect(text).toContain('## Check failed: 1 manifest is invalid\n');
+  expect(text.match(/kustomize failed/g)).toHaveLength(1);
+  expect(text).not.toContain('Minutehand-Acknowledge');
+});
