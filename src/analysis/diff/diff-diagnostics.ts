@@ -14,7 +14,7 @@ import type { Diff, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './dif
 import type { FiresNow } from './fires-now.ts';
 import { firingSentence } from './firing-sentence.ts';
 import { isAcknowledged, stopsFiring } from './guard.ts';
-import { addsUnsetVariable, isLikelyMistake } from './likely-mistakes.ts';
+import { isLikelyMistake } from './likely-mistakes.ts';
 import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
@@ -124,12 +124,12 @@ export function diffDiagnostics(
     const severity = effect === 'loses-data' ? severityOf(subject, found) : 'note';
     return { ...toDiagnostic(subject, found, severity), ...(fix && { fix }) };
   });
-  const broken = [...comparison.schedules, ...comparison.referents].flatMap(({ key, broken: problems }) =>
-    problems.map(
+  const broken = [...comparison.schedules, ...comparison.referents, comparison]
+    .flatMap((one) => one.broken)
+    .map(
       (one): Diagnostic =>
-        isLikelyMistake(one) && trips('likely-mistake', key) ? { ...one, severity: 'error' } : one,
-    ),
-  );
+        isLikelyMistake(one) && trips('likely-mistake', one.object) ? { ...one, severity: 'error' } : one,
+    );
   const peak = tripped.flatMap(({ guard }): readonly Diagnostic[] => {
     const after = comparison.peaks[0]?.after;
     if (guard.name !== 'peak' || after === undefined) return [];
@@ -146,9 +146,7 @@ export function diffDiagnostics(
   const unresolved = comparison.unresolved.map((one): Diagnostic => {
     const { object, file, line, values, touchesSchedule } = one;
     const isTripped =
-      trips('unresolved', object) ||
-      (touchesSchedule && trips('unresolved-schedule', object)) ||
-      (addsUnsetVariable(one) && trips('likely-mistake', object));
+      trips('unresolved', object) || (touchesSchedule && trips('unresolved-schedule', object));
     return {
       code: 'Unresolved',
       severity: isTripped ? 'error' : 'warning',
@@ -157,16 +155,9 @@ export function diffDiagnostics(
       ...(object === undefined ? {} : { object }),
     };
   });
-  return [
-    ...broken,
-    ...comparison.broken,
-    ...unresolved,
-    ...effects,
-    ...pruned,
-    ...deleted,
-    ...data,
-    ...peak,
-  ].sort(compareDiagnostics);
+  return [...broken, ...unresolved, ...effects, ...pruned, ...deleted, ...data, ...peak].sort(
+    compareDiagnostics,
+  );
 }
 
 /** An informational note for a schedule whose firings change but continue. */

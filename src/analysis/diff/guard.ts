@@ -16,7 +16,7 @@ import {
   type ScheduleDiff,
   type Tripped,
 } from './diff.ts';
-import { addsUnsetVariable, isLikelyMistake } from './likely-mistakes.ts';
+import { isLikelyMistake } from './likely-mistakes.ts';
 import type { TrailerAcknowledgement } from './trailers.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 
@@ -46,20 +46,16 @@ function problemMatches(
   test: (one: Diagnostic) => boolean,
 ): readonly Match[] {
   const objects: readonly (ScheduleDiff | ReferentDiff)[] = [...schedules, ...referents];
-  return [
-    ...objects.filter((one) => one.broken.some(test)),
-    ...broken.filter(test).map(({ object }) => ({ key: object })),
-  ];
+  const loose = broken
+    .filter(test)
+    .map(
+      ({ object }) => objects.find(({ key }) => object && keyId(key) === keyId(object)) ?? { key: object },
+    );
+  return [...new Set([...objects.filter((one) => one.broken.some(test)), ...loose])];
 }
 
 function unresolvedMatches({ unresolved }: Diff, test: (one: UnresolvedChange) => boolean): readonly Match[] {
   return unresolved.filter(test).map(({ object }) => ({ key: object }));
-}
-
-function unsetVariableMatches(diff: Diff): readonly Match[] {
-  return unresolvedMatches(diff, addsUnsetVariable).map(
-    (match) => diff.schedules.find(({ key }) => match.key && keyId(key) === keyId(match.key)) ?? match,
-  );
 }
 
 const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => readonly Match[]>> = {
@@ -71,9 +67,7 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
     ...referents.filter(({ prunes }) => prunes.length > 0),
   ],
   invalid: (diff) => problemMatches(diff, isError),
-  'likely-mistake': (diff) => [
-    ...new Set([...problemMatches(diff, isLikelyMistake), ...unsetVariableMatches(diff)]),
-  ],
+  'likely-mistake': (diff) => problemMatches(diff, isLikelyMistake),
   'never-fires': ({ schedules }) => schedules.filter(({ neverFires }) => neverFires),
   stops: ({ schedules }) => schedules.filter(stopsFiring),
   unresolved: (diff) => unresolvedMatches(diff, () => true),

@@ -1,5 +1,4 @@
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
-import type { UnresolvedChange } from './unresolved-changes.ts';
 
 /**
  * Warnings that are almost always mistakes, with any further condition. A code belongs here only if the manifest
@@ -22,9 +21,4 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
 export function isLikelyMistake(diagnostic: Diagnostic): boolean {
   const rule = diagnostic.severity === 'warning' ? MISTAKES[diagnostic.code] : undefined;
   return rule === true || rule?.(diagnostic) === true;
-}
-
-/** Whether the change adds a variable that nothing sets to a schedule. */
-export function addsUnsetVariable({ reason, change }: UnresolvedChange): boolean {
-  return reason === 'unset-variable' && change === 'added';
 }

@@ -110,6 +110,7 @@ export function mergeTarget(
       problemDiagnostics(
         problems.filter(({ object }) => isOwn(object) && (head.get(object) ? 1 : 0) === index),
         target,
+        { keepsUnset: true },
       ),
     );
   const rejecting: TargetMerge['rejecting'] = (ids) => {

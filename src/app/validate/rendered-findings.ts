@@ -28,9 +28,14 @@ export async function serverChecks(fieldValidation: 'strict' | 'warn' | undefine
 
 /**
  * Locates the problems of rendered objects. It leaves out those that are reported elsewhere: schedules and their
- * referents are validated in more depth, and a failed rendering is unresolved.
+ * referents are validated in more depth, and a failed rendering is unresolved. `keepsUnset` keeps the
+ * warnings about unset variables in schedules, which a guard matches by their code.
  */
-export function problemDiagnostics(problems: readonly Problem[], target: Target): readonly Diagnostic[] {
+export function problemDiagnostics(
+  problems: readonly Problem[],
+  target: Target,
+  { keepsUnset = false } = {},
+): readonly Diagnostic[] {
   if (problems.length === 0) return [];
   const reported = new Set([
     ...target.objects.flatMap(({ isSchedule, rendered: { key } }) =>
@@ -42,7 +47,7 @@ export function problemDiagnostics(problems: readonly Problem[], target: Target)
     const isCovered =
       isOwn &&
       reported.has(keyId(object.key)) &&
-      (finding.code !== 'UnsetVariable' || finding.severity !== 'error');
+      (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
     const place = target.locate(object as RenderedObject, path);
     return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
   });

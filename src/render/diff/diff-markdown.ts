@@ -25,7 +25,14 @@ import {
 } from './change-groups.ts';
 import { changeTable } from './change-table.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
-import { type EffectLine, looseProblemText, pathText, sentenceOf, shownFields } from './effect-lines.ts';
+import {
+  type EffectLine,
+  looseProblems,
+  looseProblemText,
+  pathText,
+  sentenceOf,
+  shownFields,
+} from './effect-lines.ts';
 import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
@@ -143,7 +150,7 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
       ({ label, name, place, text }) =>
         `- **${label}**${name ? ` ${codeSpan(name)}` : ''}${place ? ` (${codeSpan(place)})` : ''}: ${escapeMarkdown(text)}`,
     ),
-    ...comparison.broken
+    ...looseProblems(comparison)
       .slice(0, MAX_LISTED)
       .map(
         (one) =>

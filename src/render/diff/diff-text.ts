@@ -10,6 +10,7 @@ import {
   type EffectLine,
   effectLines,
   fieldTexts,
+  looseProblems,
   looseProblemText,
   referentEffectLines,
   sentenceOf,
@@ -93,7 +94,7 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
     ...comparison.schedules.map((one) => block(one, effectLines(one), options)),
     ...comparison.referents.map((one) => block(one, referentEffectLines(one), options)),
   ];
-  const loose = comparison.broken.map((one) => looseText(one, options));
+  const loose = looseProblems(comparison).map((one) => looseText(one, options));
   const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values }) =>
     [
       `${palette.warning('unresolved')}${place === undefined ? '' : `  ${place}`}`,

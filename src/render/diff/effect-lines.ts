@@ -1,4 +1,4 @@
-import type { GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
+import type { Diff, GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { FiresNow, FiresNowCause } from '#analysis/diff/fires-now.ts';
 import type { DayCount, MovedFiring } from '#analysis/diff/firing-changes.ts';
 import type { Firing } from '#analysis/diff/firings.ts';
@@ -235,6 +235,17 @@ function problemText({ code, what, fix }: Diagnostic): string {
 export function looseProblemText(problem: Diagnostic): string {
   const { object, what } = problem;
   return problemText(object === undefined ? problem : { ...problem, what: `${keyText(object)}: ${what}` });
+}
+
+/** Returns the problems that belong to no listed object, without the warnings that repeat another problem. */
+export function looseProblems({ schedules, referents, broken }: Diff): readonly Diagnostic[] {
+  const specific = [...schedules, ...referents]
+    .flatMap((one) => one.broken)
+    .concat(broken)
+    .filter(({ code }) => code !== 'Unresolved');
+  return broken.filter(
+    ({ code, what }) => code !== 'Unresolved' || !specific.some((one) => what.includes(one.what)),
+  );
 }
 
 function problemLine(problem: Diagnostic): EffectLine {

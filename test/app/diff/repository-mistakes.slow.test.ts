@@ -16,10 +16,12 @@ spec:
 const JOB = JSON.stringify(cronJob('report'));
 
 /** Returns the comment for a Flux repository whose only application file gets this text. */
-async function comment(text: string): Promise<string> {
+async function comment(text: string, flux = ''): Promise<string> {
   const cwd = await temporaryFolder({
     'base/cluster/apps.yaml': APPS,
     'base/apps/all.yaml': JOB,
+    'base/apps/flux.yaml': flux,
+    'head/apps/flux.yaml': flux,
     'head/cluster/apps.yaml': APPS,
     'head/apps/all.yaml': text,
   });
@@ -27,10 +29,17 @@ async function comment(text: string): Promise<string> {
   return (await runMinutehand(argv, { cwd })).stdout;
 }
 
-test('a new variable that nothing sets is one likely mistake', async () => {
-  const text = await comment(JOB.replace('"image"', '"args":["echo $\u007bHOME}"],"image"'));
-  expect(text).toContain('## Check failed: 1 manifest has a likely mistake\n');
-  expect(text.match(/nothing sets/g)).toHaveLength(1);
+test.each([
+  ['2.7.0', '1 manifest has a likely mistake'],
+  ['2.9.0', '1 manifest is invalid'],
+])('a new variable that nothing sets is reported once under Flux %s: %s', async (version, finding) => {
+  const flux = `apiVersion: fluxcd.controlplane.io/v1
+kind: FluxInstance
+metadata: { name: flux, namespace: flux-system }
+spec: { distribution: { version: ${version}, registry: ghcr.io/fluxcd } }`;
+  const text = await comment(JOB.replace('"image"', `"args":["echo \${HOME}"],"image"`), flux);
+  expect(text).toContain(`## Check failed: ${finding}\n`);
+  expect(text.replace(/<details>.*/s, '').match(/nothing sets/g)).toHaveLength(1);
 });
 
 test('a misspelled forecast-only kind is invalid, and the comment suggests the right one', async () => {
