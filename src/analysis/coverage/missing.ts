@@ -9,7 +9,6 @@ import {
   type Inventory,
   missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
-import { typeId } from '#core/model/observed.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -51,8 +50,8 @@ function slotOf(reference: BackupReference): string {
   return [scheduleId(reference), reference.role, reference.via.length, ...reference.path].join(' ');
 }
 
-function peerGroupOf({ via: [schedule], role, key, absence }: BackupReference): string {
-  return [schedule && typeId(schedule), role, key?.kind, absence === 'removal'].join(' ');
+function peerGroupOf({ role, key, absence }: BackupReference): string {
+  return [role, key?.kind, absence === 'removal'].join(' ');
 }
 
 /** Whether a pod, a claim or a chart refers to the object too. */
@@ -66,6 +65,18 @@ function isUsed(key: ObjectKey, { inventory, hidden }: Context): boolean {
         isVisible(metadata.namespace) && leavesOf(spec ?? null).some(isReferenceTo(key)),
     )
   );
+}
+
+/** Whether the manifests suggest that a chart, a distribution or a person creates the object. */
+function isCreatedElsewhere({ role, others }: BackupReference, key: ObjectKey, context: Context): boolean {
+  if ((key.kind === 'StorageClass' && PROVIDED_CLASS.test(key.name)) || isUsed(key, context)) return true;
+  const creators = role === 'source' ? [] : context.hidden.filter((one) => likelyCreates(one, key));
+  // A storage chart has default classes, but a team that names one class of a driver usually names them all.
+  const words = key.name.split('-').filter((word) => word !== 'csi');
+  const namesClasses =
+    key.kind.endsWith('Class') &&
+    others.some(({ name }) => name.split('-').some((word) => words.includes(word)));
+  return creators.some(({ leaves }) => !namesClasses || leaves.some(({ value }) => value === key.name));
 }
 
 /** Returns a function that adds a caveat to each reference that is missing. */
@@ -89,13 +100,22 @@ export function referenceJudge(
       .filter((other) => byId({ ...reference, id: keyId(other) }).length === 0)
       .filter((other) => !COMMON_KINDS.includes(key.kind) || !isUsed(other, context))
       .map(({ name }) => name);
+    const contains = (whole: string, part: string): boolean => `-${whole}-`.includes(`-${part}-`);
     const isRelated = (name: string): boolean =>
-      key.kind === 'Secret' && (BACKUP_WORD.test(name) || key.name.includes(name) || name.includes(key.name));
-    return nearestName(key.name, unused) ?? unused.find(isRelated);
+      (key.kind === 'Secret' && BACKUP_WORD.test(name)) ||
+      contains(key.name, name) ||
+      contains(name, key.name);
+    // Classes often have similar names, and Services that differ by a suffix come from one operator.
+    const needsTypo = /Class$|^Service$/.test(key.kind);
+    return (
+      nearestName(key.name, unused, needsTypo ? 5 : 3) ?? (needsTypo ? undefined : unused.find(isRelated))
+    );
   };
 
   const belongsInGit = (reference: BackupReference, { kind, name }: ObjectKey): boolean => {
-    const peers = peersOf(reference).filter(({ id }) => id !== reference.id);
+    const others = peersOf(reference).filter(({ id }) => id !== reference.id);
+    const closest = others.filter(({ via }) => via[0]?.group === reference.via[0]?.group);
+    const peers = closest.length > 0 ? closest : others;
     const [found = 0, absent = 0] = ['found', 'absent'].map(
       (wanted) => new Set(peers.flatMap(({ id, state }) => (state === wanted ? id : []))).size,
     );
@@ -114,11 +134,7 @@ export function referenceJudge(
     const text = `${what} is not in the manifests`;
     const caveat = base ? { obstacle: text, isNew: true } : { doubt: text };
     if (key === undefined) return lacksAgent(reference) ? caveat : undefined;
-    const isExternal =
-      (key.kind === 'StorageClass' && PROVIDED_CLASS.test(key.name)) ||
-      (reference.role !== 'source' && hidden.some((one) => likelyCreates(one, key))) ||
-      isUsed(key, context);
-    if (isExternal) return undefined;
+    if (isCreatedElsewhere(reference, key, context)) return undefined;
     const suggestion = intended(reference, key);
     const isSuspect =
       suggestion !== undefined || formerBySlot(reference).some(wasFound) || belongsInGit(reference, key);

@@ -164,7 +164,9 @@ export function likelyCreates(hidden: UnrenderedInput, key: ObjectKey): boolean 
   if (hidden.chartNames === undefined) return hidden.destination === key.namespace || sharesWord(hidden, key);
   if (hidden.objectNames.includes(key.name)) return true;
   if (key.kind === 'Secret') return hidden.chartNames.includes(key.name);
-  return /Class$|^Service$/.test(key.kind) && sharesWord(hidden, key);
+  return (
+    /Class$|^Service$/.test(key.kind) && sharesWord(hidden, { ...key, name: key.name.replace(/\bcsi\b/, '') })
+  );
 }
 
 export function mayCreate(hidden: UnrenderedInput, key: ObjectKey): boolean {

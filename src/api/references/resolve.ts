@@ -30,6 +30,8 @@ export type ReferenceRule = BackupSettings['references'][number] &
     readonly or?: readonly Target[];
     /** The path of a label selector for the targets. */
     readonly selector?: string;
+    /** Limits a path that walks a map to the keys with this prefix. */
+    readonly keyPrefix?: string;
     /** The target is a block of settings at one of these paths. */
     readonly fields?: readonly string[];
     /** The target must be in the schedule's namespace, whatever the reference says. */
@@ -69,7 +71,9 @@ function wantedBy(rule: ReferenceRule, { holder, schedule, inventory }: Context)
   if (rule.path === undefined) return [{ path: [] }];
   return fieldsAt(holder, rule.path).flatMap(({ path, value }) => {
     const name = typeof value === 'string' ? value : textMember(value, 'name');
-    if (!name || memberAt(value, 'optional') === true) return [];
+    const isSkipped =
+      memberAt(value, 'optional') === true || !String(path.at(-1)).startsWith(rule.keyPrefix ?? '');
+    if (!name || isSkipped) return [];
     // By convention, the kind ClusterRepository is the cluster-scoped form of Repository.
     if (textMember(value, 'kind') === `Cluster${kind}`)
       return { key: keyIn({ group, kind: `Cluster${kind}` }, '', name), path };

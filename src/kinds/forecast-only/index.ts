@@ -6,7 +6,7 @@ import { LONGHORN_BACKUP } from './backups/longhorn.ts';
 import { VELERO_BACKUP } from './backups/velero.ts';
 import { VOLSYNC_BACKUP } from './backups/volsync.ts';
 import { KOPIUR_RECORDS } from './kopiur.ts';
-import { checkLonghornVolumes } from './longhorn.ts';
+import { checkLonghornParameters, checkLonghornVolumes } from './longhorn.ts';
 import {
   checkKopiaMaintenance,
   checkVolSyncPattern,
@@ -173,7 +173,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     required: true,
     usesCronJob: true,
     runs: [...LONGHORN_RUNS],
-    refine: checkLonghornVolumes,
+    refine: (schedule) => checkLonghornVolumes(checkLonghornParameters(schedule)),
     backups: LONGHORN_BACKUP,
   },
   ...KOPIUR_RECORDS,

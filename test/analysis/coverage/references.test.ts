@@ -86,6 +86,16 @@ const REFERENCES: Record<
   readonly (readonly [string, (name: string) => object[], (name: string) => object])[]
 > = {
   VolSync: [
+    [
+      "ExternalSecret's store",
+      (name) => [
+        ...restic({}),
+        manifest('external-secrets.io/v1', 'ExternalSecret', 'r', {
+          secretStoreRef: { kind: 'ClusterSecretStore', name },
+        }),
+      ],
+      (name) => clusterScoped('external-secrets.io/v1', 'ClusterSecretStore', name, {}),
+    ],
     ['claim', (sourcePVC) => [volsync({ sourcePVC })], named],
     ['Secret', (repository) => restic({ repository }), secret],
     ['snapshot class', (volumeSnapshotClassName) => restic({ volumeSnapshotClassName }), snapshots],
@@ -152,6 +162,20 @@ const REFERENCES: Record<
     ['endpoint', (name) => withBackend({ s3: { endpoint: url(name) } }), service],
   ],
   Velero: [
+    [
+      'snapshot class',
+      (name) => [
+        ...FILES,
+        {
+          ...velero(),
+          metadata: {
+            ...velero().metadata,
+            annotations: { 'velero.io/csi-volumesnapshot-class_csi.example': name },
+          },
+        },
+      ],
+      snapshots,
+    ],
     [
       'storage location',
       (storageLocation) => copying({ storageLocation }),
@@ -261,7 +285,7 @@ test.each<[string, object, number]>([
 });
 
 const inChart = (name: string, values = {}) => release(values, { name, namespace: 'storage' });
-const ROOK = inChart('rook', { snapshotClass: { name: 'blocks' } });
+const ROOK = inChart('rook', { snapshotClass: { name: 'rook-blocks' } });
 const BARMAN = withBarman({ endpointURL: url('objects') });
 const OBJECTS = service('objects', { selector: { app: 'objects' } });
 const SERVER = {
@@ -306,14 +330,14 @@ test.each<[string, object[], object[], cause: string]>([
   [
     'a new backup names a class in the values of a chart',
     [ROOK],
-    [ROOK, ...second({ volumeSnapshotClassName: 'blocks' })],
+    [ROOK, ...second({ volumeSnapshotClassName: 'rook-blocks' })],
     '',
   ],
   [
     'a new backup misses the class of a chart',
     [ROOK],
-    [ROOK, ...second({ volumeSnapshotClassName: 'files' })],
-    'VolumeSnapshotClass files',
+    [ROOK, ...second({ volumeSnapshotClassName: 'csi-rook-blocks' })],
+    'VolumeSnapshotClass csi-rook-blocks',
   ],
   [
     'a new backup names a default class of a chart',
@@ -338,6 +362,24 @@ test.each<[string, object[], object[], cause: string]>([
     [...BARMAN, inChart('objects')],
     BARMAN,
     'Service storage/objects is removed',
+  ],
+  [
+    'a new backup misspells a class that a chart could have created',
+    [],
+    [snapshots('nfs-csi'), inChart('nfs'), ...second({ volumeSnapshotClassName: 'nfs-ci' })],
+    'nfs-ci',
+  ],
+  [
+    'a new backup omits the suffix of its claim',
+    [volsync()],
+    [volsync(), named('wiki-config'), ...second().slice(1)],
+    'PersistentVolumeClaim wiki',
+  ],
+  [
+    'the first backup of another kind lacks its Secret',
+    FIRST,
+    [...FIRST, ...withBarman({ s3Credentials: { region: { name: 'keys' } } })],
+    'Secret keys',
   ],
   ['the endpoint moves into a chart', [...BARMAN, OBJECTS, SERVER], [...BARMAN, inChart('objects')], ''],
   [
@@ -433,6 +475,16 @@ test('coverage and validate report the same misspelled Secret', async () => {
     0,
     [{ code: 'ReferentUnusable', severity: 'warning', what, fix: 'did you mean wiki-restik?' }],
   ]);
+});
+
+test.each([
+  [7, ['InvalidField']],
+  ['7', []],
+])('validate reports %j as a Longhorn parameter with the codes %j', async (value, codes) => {
+  const job = longhorn({ parameters: { 'full-backup-interval': value } });
+  expect((await runOnObjects(['validate'], [job], { now })).json.diagnostics).toMatchObject(
+    codes.map((code) => ({ code })),
+  );
 });
 
 test('validate accepts a backup whose Secret may be outside Git', async () => {

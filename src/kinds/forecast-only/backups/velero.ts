@@ -143,6 +143,12 @@ export const VELERO_BACKUP: BackupDeclaration = {
     },
     { ...STORAGE_LOCATION, path: 'spec.template.storageLocation' },
     { ...STORAGE_LOCATION, unless: [{ path: 'spec.template.storageLocation' }] },
+    {
+      role: 'snapshotClass',
+      path: 'metadata.annotations[]',
+      keyPrefix: 'velero.io/csi-volumesnapshot-class_',
+      unless: [{ path: 'spec.template.snapshotVolumes', is: false }],
+    },
     { role: 'secret', in: ['BackupStorageLocation'], path: 'spec.credential' },
     { role: 'endpoint', in: ['BackupStorageLocation'], path: 'spec.config.s3Url' },
     {
