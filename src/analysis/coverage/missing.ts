@@ -42,12 +42,17 @@ function groupedBy(
   return (reference) => groups.get(idOf(reference)) ?? [];
 }
 
+/** Whether one name is the other with more words, as `wiki-config` is `wiki`. */
+function differsByWords(a: string, b: string): boolean {
+  return a !== b && (`-${a}-`.includes(`-${b}-`) || `-${b}-`.includes(`-${a}-`));
+}
+
 function scheduleId({ via: [schedule] }: BackupReference): string {
   return schedule ? keyId(schedule) : '';
 }
 
 function slotOf(reference: BackupReference): string {
-  return [scheduleId(reference), reference.role, reference.via.length, ...reference.path].join(' ');
+  return [scheduleId(reference), reference.role, reference.key?.kind, reference.absence].join(' ');
 }
 
 function peerGroupOf({ role, key, absence }: BackupReference): string {
@@ -100,17 +105,22 @@ export function referenceJudge(
       .filter((other) => byId({ ...reference, id: keyId(other) }).length === 0)
       .filter((other) => !COMMON_KINDS.includes(key.kind) || !isUsed(other, context))
       .map(({ name }) => name);
-    const contains = (whole: string, part: string): boolean => `-${whole}-`.includes(`-${part}-`);
     const isRelated = (name: string): boolean =>
-      (key.kind === 'Secret' && BACKUP_WORD.test(name)) ||
-      contains(key.name, name) ||
-      contains(name, key.name);
+      (key.kind === 'Secret' && BACKUP_WORD.test(name)) || differsByWords(key.name, name);
     // Classes often have similar names, and Services that differ by a suffix come from one operator.
     const needsTypo = /Class$|^Service$/.test(key.kind);
     return (
       nearestName(key.name, unused, needsTypo ? 5 : 3) ?? (needsTypo ? undefined : unused.find(isRelated))
     );
   };
+
+  /** Finds a similar snapshot class that the base's backups use. It may be the default of a chart. */
+  const knownClass = (reference: BackupReference, { name }: ObjectKey): readonly ObjectKey[] =>
+    base && reference.role === 'snapshotClass'
+      ? peersOf(reference).flatMap(({ key }) =>
+          key && (differsByWords(name, key.name) || nearestName(name, [key.name], 5)) ? key : [],
+        )
+      : [];
 
   const belongsInGit = (reference: BackupReference, { kind, name }: ObjectKey): boolean => {
     const others = peersOf(reference).filter(({ id }) => id !== reference.id);
@@ -134,8 +144,10 @@ export function referenceJudge(
     const text = `${what} is not in the manifests`;
     const caveat = base ? { obstacle: text, isNew: true } : { doubt: text };
     if (key === undefined) return lacksAgent(reference) ? caveat : undefined;
-    if (isCreatedElsewhere(reference, key, context)) return undefined;
-    const suggestion = intended(reference, key);
+    const known = knownClass(reference, key);
+    if (isCreatedElsewhere({ ...reference, others: [...reference.others, ...known] }, key, context))
+      return undefined;
+    const suggestion = intended(reference, key) ?? known[0]?.name;
     const isSuspect =
       suggestion !== undefined || formerBySlot(reference).some(wasFound) || belongsInGit(reference, key);
     return isSuspect ? { ...caveat, isSuspect, suggestion } : undefined;

@@ -381,6 +381,26 @@ test.each<[string, object[], object[], cause: string]>([
     [...FIRST, ...withBarman({ s3Credentials: { region: { name: 'keys' } } })],
     'Secret keys',
   ],
+  ...(['csi-rook-block', 'rook-files'] as const).map((name, index): [string, object[], object[], string] => {
+    const base = [...restic({ volumeSnapshotClassName: 'rook-block' }), inChart('rook')];
+    const head = [...base, ...second({ volumeSnapshotClassName: name })];
+    return [
+      `a new backup names ${name} next to the default class rook-block`,
+      base,
+      head,
+      index === 0 ? name : '',
+    ];
+  }),
+  [
+    'a change of the mover renames the class',
+    [...restic({ volumeSnapshotClassName: 'rook-blocks' }), ROOK],
+    [
+      claim(),
+      ROOK,
+      volsync({ restic: undefined, kopia: { copyMethod: 'Snapshot', volumeSnapshotClassName: 'pool' } }),
+    ],
+    'VolumeSnapshotClass pool',
+  ],
   ['the endpoint moves into a chart', [...BARMAN, OBJECTS, SERVER], [...BARMAN, inChart('objects')], ''],
   [
     'the workload of the endpoint is removed',
