@@ -128,7 +128,7 @@ export function deletedObjects({
   const schedules = [...outcomes.values()].flatMap((one): DeletedObject | [] => {
     const { key, after, deletion } = one;
     if (!after || !deletion || !isSchedule(key)) return [];
-    const message = `${deletionSentence(one, 'it', deletion.isCertain)}; it loses its status, and the runs that it owns`;
+    const message = `${deletionSentence(one, 'it', deletion.isCertain)}; its status and the runs that it owns are lost`;
     return {
       key,
       target,

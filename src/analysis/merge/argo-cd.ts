@@ -2,10 +2,14 @@
  * The rules of Argo CD 3.4 and later. Sources: `autoSync` and `shouldBeDeleted` in its controller/appcontroller.go,
  * controller/sync.go, and applicationset/utils/policy.go.
  */
+
 import type { Manifest } from '#core/model/manifest.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { builtInResource } from '#core/object/built-in-resources.ts';
 import { keyText } from '#core/object/key.ts';
+import type { Json } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { fieldOf, itemsOf } from './inventory.ts';
+import { changedChildren, fieldOf, hasSameContent, itemsOf } from './inventory.ts';
 import { type Condition, type Controller, ignoredField, mark, markOf, setting, when } from './rule.ts';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
@@ -61,8 +65,44 @@ function ignoredPointers(application: Manifest, { key }: Manifest): readonly str
   });
 }
 
-const forcedReplace: Condition = (...args) =>
-  option('Force=true')(...args) && option('Replace=true')(...args);
+/** Only the object's own annotation can force a replacement. */
+const forced = mark(SYNC_OPTIONS, /\bForce=true\b/);
+
+const forcedReplace: Condition = (owner, object, sides) => {
+  const old = sides.base.get(object);
+  const isLeft = optionsOf(owner).includes('ApplyOutOfSyncOnly=true') && old && hasSameContent(old, object);
+  return !isLeft && forced(owner, object, sides) ? option('Replace=true')(owner, object, sides) : undefined;
+};
+
+/** Hooks are not compared, so they run only in a sync that another object starts. */
+const idleHook: Condition = (owner, object, sides) => {
+  const isHook = (one: Manifest): boolean => HOOKS.some((hook) => hook(owner, one, sides));
+  if (!isHook(object) || !sides.base.get(owner) || !changedChildren(owner, sides).every(isHook))
+    return undefined;
+  return `${keyText(object.key)} is a hook, and no other change starts a sync`;
+};
+
+function permits(patterns: readonly Json[], wanted: Readonly<Record<string, string>>): boolean {
+  const fits = (pattern: string, text: string): boolean =>
+    /^!|[?[{]|\*./.test(pattern) ||
+    (pattern.endsWith('*') ? text.startsWith(pattern.slice(0, -1)) : pattern === text);
+  return patterns.some((one) =>
+    Object.entries(wanted).every(([field, text]) => fits(String(memberAt(one, field) ?? ''), text)),
+  );
+}
+
+/** Checks the namespaces and the cluster-scoped kinds that a project allows. Complex patterns allow everything. */
+const outsideProject: Condition = (owner, { key, lacksNamespace }, { head }) => {
+  const name = String(fieldOf(owner, 'spec.project'));
+  const project = head.get({ cluster: owner.cluster, key: { ...owner.key, kind: 'AppProject', name } });
+  if (project === undefined || project.text.includes(PLACEHOLDER_PREFIX)) return undefined;
+  const { group, kind, namespace } = key;
+  const scope = builtInResource(group, kind);
+  const isPermitted = scope?.namespaced
+    ? lacksNamespace || permits(itemsOf(project, 'spec.destinations'), { namespace })
+    : !scope || permits(itemsOf(project, 'spec.clusterResourceWhitelist'), { group, kind });
+  return isPermitted ? undefined : `${keyText(project.key)} does not permit ${keyText(key)}`;
+};
 
 export const APPLICATION: Controller = {
   exceptions: [
@@ -72,6 +112,7 @@ export const APPLICATION: Controller = {
       (owner, _, sides) => mark('argocd.argoproj.io/skip-reconcile', /^true$/)(owner, owner, sides),
     ],
     [['create', 'update'], 'skipped', mark('argocd.argoproj.io/hook', /^Skip$/)],
+    [['create', 'update'], 'skipped', idleHook],
     [['update'], 'skipped', ignoredField(ignoredPointers)],
     [
       ['create', 'update'],
@@ -101,7 +142,9 @@ export const APPLICATION: Controller = {
     [['delete'], 'awaits-prune', option('Delete=confirm')],
   ],
   racesWithOwnSpec: true,
-  forces: [option('Force=true')],
+  forces: [forced],
+  continuesAfterRejection: () => true,
+  forbids: outsideProject,
   replaces: [forcedReplace, ...HOOKS],
   restores: (application) => automates(application, 'selfHeal'),
   createsNamespace: (application) =>
@@ -121,6 +164,7 @@ export const APPLICATION_SET: Controller = {
     [['prune'], 'not-pruned', setting(POLICY, 'create-update')],
   ],
   racesWithOwnSpec: false,
+  continuesAfterRejection: () => true,
   restores: () => true,
   protection: (owner) => `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(owner.key)}`,
 };

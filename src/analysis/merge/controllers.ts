@@ -32,19 +32,22 @@ export function exceptionTo(
   return undefined;
 }
 
-/** An exception that only one side of the change has is uncertain, because the controller may see either side. */
-export interface LikelyException {
+/** A reason why a step is not taken. It is uncertain if the controller may act before that reason arises. */
+export interface Hold {
   readonly exception: Undeployed;
   readonly isCertain: boolean;
 }
 
-/** @param owner the owner in the head */
+/**
+ * An exception is certain only if both sides of the change have it, because the controller may see either side.
+ * @param owner the owner in the head
+ */
 export function exceptionOnMerge(
   step: Step,
   owner: Manifest,
   object: Manifest,
   sides: Sides,
-): LikelyException | undefined {
+): Hold | undefined {
   const old = (controllerOf(owner)?.racesWithOwnSpec && sides.base.get(owner)) || owner;
   const after = exceptionTo(step, owner, object, sides);
   // The controller acts again when its spec changes, so a setting that is lifted protects nothing.

@@ -2,7 +2,10 @@ import type { Manifest } from '#core/model/manifest.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
 import { controllerOf, exceptionOnMerge, exceptionTo, waitsFor } from './controllers.ts';
-import { hasSameContent, isSameObject, perObject, type Sides } from './inventory.ts';
+import type { InterimFinder } from './interim.ts';
+import { changedChildren, hasSameContent, isSameObject, perObject, type Sides } from './inventory.ts';
+import type { Controller } from './rule.ts';
+import { isContents } from './unrendered.ts';
 
 /** An object is deleted once its controllers have applied the change. It may be created again afterwards. */
 export interface Deletion {
@@ -12,8 +15,12 @@ export interface Deletion {
   readonly why: string;
   /** The owner that stays and starts the deletion. There is none for an object that nothing deploys. */
   readonly by: Manifest | undefined;
+  /** The object that `by` prunes, if that is how the deletion starts. */
+  readonly subject?: Manifest;
   /** The Namespace or CustomResourceDefinition that takes the object with it. */
   readonly container?: Manifest | undefined;
+  /** An error in the build of `by` does not prevent it. */
+  readonly isUnstoppable?: boolean;
   /** The step that an earlier commit can take to keep the object. */
   readonly protection?: string | undefined;
 }
@@ -27,7 +34,9 @@ export interface Fate {
 export interface DeletionInput extends Sides {
   /** Whether the head could not render the place that the object came from. */
   readonly isHidden: (object: Manifest) => boolean;
-  readonly changesImmutableField: (old: Manifest, fresh: Manifest) => boolean;
+  /** Whether the API server rejects this update. */
+  readonly isRejected: (old: Manifest, fresh: Manifest) => boolean;
+  readonly interimOf: InterimFinder;
 }
 
 function worst(fates: readonly Fate[]): Fate {
@@ -41,23 +50,35 @@ function worst(fates: readonly Fate[]): Fate {
 
 /** Finds the objects of the base that the change deletes. */
 export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
-  const { base, head, isHidden } = input;
+  const { base, head, isHidden, interimOf } = input;
 
-  const isBuildChanged = perObject(false, (owner) => {
-    const children = head.childrenOf(owner);
-    const differs = (one: Manifest): boolean => !base.copies(one).some((old) => hasSameContent(old, one));
-    return children.length !== base.childrenOf(owner).length || children.some(differs);
-  });
+  const isBuildChanged = perObject(false, (owner) => changedChildren(owner, input).length > 0);
+  const isRejected = (fresh: Manifest): boolean => {
+    const old = base.get(fresh);
+    return old !== undefined && !hasSameContent(old, fresh) && input.isRejected(old, fresh);
+  };
+  const reinstallOf = perObject<ReturnType<NonNullable<Controller['reinstalls']>>>(undefined, (next) =>
+    controllerOf(next)?.reinstalls?.(base.get(next) ?? next, next, input, () =>
+      head.childrenOf(next).some(isRejected),
+    ),
+  );
+
+  /** The owner builds the new files with its old spec, and they lack the object. */
+  function underOldSpec(old: Manifest, owner: Manifest): Fate {
+    const interim = interimOf(owner);
+    if (!interim || interim.get(old) || isContents(old.key) || exceptionTo('prune', owner, old, input))
+      return {};
+    const why = `${keyText(owner.key)} may build the new files before it is updated itself, and that build lacks ${keyText(old.key)}`;
+    const protection = controllerOf(owner)?.protection(owner);
+    return { deletion: { isCertain: false, why, by: owner, isUnstoppable: true, protection } };
+  }
 
   /** The owner stays, and its controller acts on the new build. */
   function underOwner(old: Manifest, owner: Manifest, next: Manifest): Fate {
     const controller = controllerOf(owner);
     const fresh = head.copies(old).find(({ parent }) => isSameObject(parent, owner));
-    const edit = controller?.reinstalls?.(owner, next, input);
-    if (edit !== undefined) {
-      const why = `the ${edit} of ${keyText(owner.key)} changes, so Flux uninstalls the release`;
-      return withOwner(old, owner, { isCertain: true, why, by: next });
-    }
+    const reinstall = reinstallOf(next);
+    if (reinstall !== undefined) return withOwner(old, owner, { ...reinstall, by: next });
     if (fresh !== undefined) return { deletion: replacement(old, fresh, next) };
     if (isHidden(old)) return {};
     const { exception, isCertain } = exceptionOnMerge('prune', next, old, input) ?? {};
@@ -65,8 +86,13 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     const moved = head.get(old)?.parent;
     const why = `${keyText(old.key)} ${moved ? `moves to ${keyText(moved.key)} from` : 'leaves'} ${keyText(owner.key)}${exception ? ', which may prune before it gets its new settings' : ''}`;
     // A setting that the change lifts is still in force if the controller is faster than its parent.
-    const isSure = !exception && !(controller?.racesWithOwnSpec && exceptionTo('prune', owner, old, input));
-    return { deletion: { isCertain: isSure, why, by: next, protection: controller?.protection(owner) } };
+    const isSure =
+      !exception &&
+      !(controller?.racesWithOwnSpec && exceptionTo('prune', owner, old, input)) &&
+      !mayBeProtected('prune', old, owner);
+    return {
+      deletion: { isCertain: isSure, why, by: next, subject: old, protection: controller?.protection(owner) },
+    };
   }
 
   function replacement(old: Manifest, fresh: Manifest, owner: Manifest): Deletion | undefined {
@@ -74,10 +100,16 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     if (replaces.length === 0 ? hasSameContent(old, fresh) : !isBuildChanged(owner)) return undefined;
     const first = (conditions: typeof forces): string | undefined =>
       conditions.map((condition) => condition(owner, fresh, input)).find(Boolean);
-    const forced = !hasSameContent(old, fresh) && input.changesImmutableField(old, fresh) && first(forces);
-    const why = forced ? `an immutable field changes, and ${forced}` : first(replaces);
+    const forced = isRejected(fresh) && first(forces);
+    const why = forced ? `the API server rejects its update, and ${forced}` : first(replaces);
     if (!why || exceptionTo('update', owner, fresh, input)?.reason === 'skipped') return undefined;
-    return { isCertain: true, why, by: owner };
+    return { isCertain: true, why, by: owner, isUnstoppable: !!forced };
+  }
+
+  /** The change adds a protective annotation, which the owner may apply with its old spec. */
+  function mayBeProtected(step: 'prune' | 'delete', old: Manifest, owner: Manifest): boolean {
+    const interim = interimOf(owner)?.get(old);
+    return interim !== undefined && exceptionTo(step, owner, interim, input) !== undefined;
   }
 
   /** The owner is deleted, or deletes all of its objects. */
@@ -88,7 +120,8 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     if (kept) return { kept };
     const isRoot = deletion.protection === undefined || !head.get(owner);
     const protection = isRoot ? controllerOf(owner)?.protection(owner) : deletion.protection;
-    return { deletion: { ...deletion, container: undefined, protection } };
+    const isCertain = deletion.isCertain && !mayBeProtected('delete', old, owner);
+    return { deletion: { ...deletion, isCertain, container: undefined, protection } };
   }
 
   const isSuspended = (owner: Manifest | undefined): boolean =>
@@ -129,6 +162,7 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     const fate = worst([
       inherited ? withOwner(old, owner, inherited) : {},
       next ? underOwner(old, owner, next) : { kept },
+      underOldSpec(old, owner),
     ]);
     return fate.deletion ? { deletion: afterTakeover(old, owner, fate.deletion) } : fate;
   }

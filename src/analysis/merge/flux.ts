@@ -47,8 +47,8 @@ export const KUSTOMIZATION: Controller = {
   racesWithOwnSpec: true,
   forces: [setting('force', true), mark(`${PREFIX}/force`, /^enabled$/i)],
   // These form the first stage of an apply.
-  isAppliedDespiteRejection: ({ key }) =>
-    ['CustomResourceDefinition', 'Namespace', 'ClusterRole'].includes(key.kind),
+  continuesAfterRejection: ({ key }, step) =>
+    step !== 'prune' && ['CustomResourceDefinition', 'Namespace', 'ClusterRole'].includes(key.kind),
   restores: () => true,
   protection: (owner) =>
     `set prune: false${fieldOf(owner, 'spec.deletionPolicy') ? ' and deletionPolicy: Orphan' : ''} on ${keyText(owner.key)}`,

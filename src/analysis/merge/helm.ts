@@ -56,14 +56,29 @@ export const HELM_RELEASE: Controller = {
   ],
   racesWithOwnSpec: false,
   replaces: [mark(HOOK, /\w+-upgrade/)],
-  reinstalls: (before, after, { base, head }) => {
+  reinstalls: (before, after, { base, head }, fails) => {
     const [old, fresh] = [identityOf(before, base), identityOf(after, head)];
     const isInPlace = fieldOf(after, 'spec.upgrade.chartNameChangeStrategy') === 'InPlaceUpdate';
-    return Object.keys(old).find(
+    const edits = Object.keys(old).filter(
       (name) =>
         old[name] && fresh[name] && old[name] !== fresh[name] && !(isInPlace && name === 'chart name'),
     );
+    const name = keyText(after.key);
+    // Helm 4 leaves the objects of a release whose target namespace has changed, and Helm 3 deletes them.
+    if (edits.length > 0)
+      return {
+        why: `the ${edits[0]} of ${name} changes, so Flux uninstalls the release`,
+        isCertain: edits[0] !== 'target namespace',
+      };
+    const remediation = (field: string): unknown => fieldOf(after, `spec.upgrade.remediation.${field}`);
+    const uninstalls =
+      remediation('strategy') === 'uninstall' &&
+      (remediation('retries') || remediation('remediateLastFailure'));
+    return uninstalls && fails()
+      ? { why: `the upgrade of ${name} fails, and its remediation is to uninstall`, isCertain: true }
+      : undefined;
   },
+  continuesAfterRejection: () => 'maybe',
   restores: (release) => fieldOf(release, 'spec.driftDetection.mode') === 'enabled',
   createsNamespace: (release) =>
     fieldOf(release, 'spec.install.createNamespace') === true ? namespaceOf(release) : undefined,

@@ -1,83 +1,106 @@
 import type { Manifest } from '#core/model/manifest.ts';
-import { isPostponed, type Undeployed, undeployed } from '#core/model/undeployed.ts';
-import { sameValue } from '#core/object/canonical.ts';
+import { isPostponed, undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
-import { controllerOf, exceptionOnMerge, exceptionTo, referencesAt } from './controllers.ts';
-import { fieldOf, perObject, type Sides } from './inventory.ts';
+import { controllerOf, exceptionOnMerge, exceptionTo, type Hold, referencesAt } from './controllers.ts';
+import type { InterimFinder } from './interim.ts';
+import { fieldOf, hasSameContent, perObject, type Sides } from './inventory.ts';
+import type { Step } from './rule.ts';
 
 export interface HoldInput extends Sides {
   /** The objects that cannot be applied, which fails the build that contains them. */
   readonly rejected: ReadonlySet<Manifest>;
-  /** The Flux and Argo CD objects that cannot build. */
-  readonly failing: ReadonlySet<Manifest>;
+  /** The Flux and Argo CD objects that fail before they apply anything, and whether they do so at once. */
+  readonly failing: ReadonlyMap<Manifest, boolean>;
+  readonly interimOf: InterimFinder;
 }
 
 export interface Holds {
-  /** Why an owner in the head applies and prunes nothing on merge. */
-  readonly ofBuild: (owner: Manifest) => Undeployed | undefined;
+  /** Why an owner in the head does not finish applying the new revision. */
+  readonly ofBuild: (owner: Manifest) => Hold | undefined;
+  /** Why an owner in the head does not take a step for one object on merge. */
+  readonly ofStep: (step: Step, owner: Manifest, object: Manifest) => Hold | undefined;
   /** Why the head's version of an object is not applied on merge. */
-  readonly ofObject: (fresh: Manifest) => Undeployed | undefined;
+  readonly ofObject: (fresh: Manifest) => Hold | undefined;
 }
 
-/** The fields of a Flux or Argo CD object that do not change what it renders. */
-const INERT =
-  /^(?:interval|retryInterval|timeout|wait|dependsOn|healthCheck.*|prune|deletionPolicy|suspend|syncPolicy)$/;
-
-function rendersAlike(old: Manifest | undefined, fresh: Manifest): boolean {
-  const [before, after] = [old, fresh].map(
-    (one) => one && Object.entries(fieldOf(one, 'spec') ?? {}).filter(([field]) => !INERT.test(field)),
-  );
-  return before !== undefined && sameValue(Object.fromEntries(before), Object.fromEntries(after ?? []));
+function strongest(holds: readonly (Hold | undefined)[]): Hold | undefined {
+  return holds.find((one) => one?.isCertain) ?? holds.find(Boolean);
 }
 
 export function findHolds(input: HoldInput): Holds {
-  const { base, head, rejected, failing } = input;
+  const { base, head, rejected, failing, interimOf } = input;
 
-  const ownFailure = perObject<Undeployed | undefined>(undefined, (owner) => {
-    if (failing.has(owner)) return undeployed('blocked', `${keyText(owner.key)} cannot be built`);
+  function failureOf(owner: Manifest): Hold | undefined {
+    const isCertain = failing.get(owner);
+    return isCertain === undefined
+      ? undefined
+      : { exception: undeployed('blocked', `${keyText(owner.key)} cannot be applied`), isCertain };
+  }
+
+  const rejectionIn = perObject<Hold | undefined>(undefined, (owner) => {
     const child = head.childrenOf(owner).find((one) => rejected.has(one));
-    return child && undeployed('blocked', `${keyText(owner.key)} fails on ${keyText(child.key)}`);
+    const why = child && `${keyText(owner.key)} fails on ${keyText(child.key)}`;
+    return why ? { exception: undeployed('blocked', why), isCertain: true } : undefined;
   });
 
   /** Flux waits until a dependency is ready, and has applied the same revision if it has the same source. */
-  function dependencyHold(owner: Manifest, dependency: Manifest): Undeployed | undefined {
+  function dependencyHold(owner: Manifest, dependency: Manifest): Hold | undefined {
     const children = fieldOf(dependency, 'spec.wait') === true ? head.childrenOf(dependency) : [];
-    const hold = ofBuild(dependency) ?? children.map(ownFailure).find(Boolean);
+    const hold = strongest([
+      ofBuild(dependency),
+      ...children.flatMap((one) => [failureOf(one), rejectionIn(one)]),
+    ]);
+    if (hold === undefined) return undefined;
+    const { exception, isCertain } = hold;
     const needsRevision =
       owner.key.kind === 'Kustomization' &&
       fieldOf(owner, 'spec.sourceRef.name') === fieldOf(dependency, 'spec.sourceRef.name');
     const isWaiting =
-      hold?.reason === 'blocked' || (isPostponed(hold) && (needsRevision || !base.get(dependency)));
-    if (!hold || !isWaiting) return undefined;
-    return { ...hold, message: `${hold.message}, and ${keyText(owner.key)} depends on it` };
+      exception.reason === 'blocked' || (isPostponed(exception) && (needsRevision || !base.get(dependency)));
+    const message = `${exception.message}, and ${keyText(owner.key)} depends on it`;
+    return isWaiting ? { exception: { ...exception, message }, isCertain } : undefined;
   }
 
-  const ofBuild: Holds['ofBuild'] = perObject<Undeployed | undefined>(undefined, (owner) => {
-    const own = exceptionOnMerge('sync', owner, owner, input);
-    return (
-      // A parent that is held back only delays the edits of this owner, which goes on with its old spec.
-      (rendersAlike(base.get(owner), owner) ? undefined : ofObject(owner)) ??
-      (own?.isCertain ? own.exception : undefined) ??
-      ownFailure(owner) ??
-      referencesAt(owner, 'spec.dependsOn')
+  /** Why the owner does not even start to apply. */
+  const beforeApply = perObject<Hold | undefined>(undefined, (owner) =>
+    strongest([
+      base.get(owner) ? undefined : ofObject(owner),
+      exceptionOnMerge('sync', owner, owner, input),
+      failureOf(owner),
+      ...referencesAt(owner, 'spec.dependsOn')
         .flatMap((ref) => head.get(ref) ?? [])
-        .map((dependency) => dependencyHold(owner, dependency))
-        .find(Boolean)
-    );
-  });
+        .map((dependency) => dependencyHold(owner, dependency)),
+    ]),
+  );
 
-  const ofObject: Holds['ofObject'] = (fresh) => {
-    const owner = head.ownerOf(fresh);
-    if (owner === undefined) return undefined;
-    const step = base.get(fresh) ? 'update' : 'create';
-    const hold = ofBuild(owner);
-    const isApplied =
-      hold === ownFailure(owner) &&
-      !failing.has(owner) &&
-      !rejected.has(fresh) &&
-      controllerOf(owner)?.isAppliedDespiteRejection?.(fresh);
-    return (isApplied ? undefined : hold) ?? exceptionTo(step, owner, fresh, input);
+  const ofBuild: Holds['ofBuild'] = (owner) => strongest([beforeApply(owner), rejectionIn(owner)]);
+
+  /** An owner whose own edit is held back goes on with its old spec, which may or may not lead to the same step. */
+  function oldSpecHold(step: Step, owner: Manifest, object: Manifest): Hold | undefined {
+    const old = base.get(owner);
+    if (old === undefined || hasSameContent(old, owner)) return undefined;
+    const interim = interimOf(old);
+    const built = interim?.get(object);
+    const isSame = step === 'prune' ? interim && !built : built && hasSameContent(built, object);
+    return isSame ? undefined : ofObject(owner);
+  }
+
+  const ofStep: Holds['ofStep'] = (step, owner, object) => {
+    const continues = !rejected.has(object) && controllerOf(owner)?.continuesAfterRejection(object, step);
+    const rejection = continues === true ? undefined : rejectionIn(owner);
+    const exception = step === 'prune' ? undefined : exceptionTo(step, owner, object, input);
+    return strongest([
+      oldSpecHold(step, owner, object),
+      beforeApply(owner),
+      rejection && { ...rejection, isCertain: !continues },
+      exception && { exception, isCertain: true },
+    ]);
   };
 
-  return { ofBuild, ofObject };
+  const ofObject: Holds['ofObject'] = perObject<Hold | undefined>(undefined, (fresh) => {
+    const owner = head.ownerOf(fresh);
+    return owner && ofStep(base.get(fresh) ? 'update' : 'create', owner, fresh);
+  });
+
+  return { ofBuild, ofStep, ofObject };
 }

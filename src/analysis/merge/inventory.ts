@@ -27,7 +27,7 @@ export interface Sides {
 
 export function manifestId({ cluster, key }: ManifestRef): string {
   // Applications often leave their namespace to the command that applies them.
-  const isArgo = key.group === 'argoproj.io' && key.kind.startsWith('Application');
+  const isArgo = key.group === 'argoproj.io' && key.kind.startsWith('App');
   return `${cluster} ${keyId(isArgo ? { ...key, namespace: '' } : key)}`;
 }
 
@@ -39,6 +39,16 @@ export function hasSameContent(a: Manifest, b: Manifest): boolean {
   return (
     (a.text === b.text && sameValue(a.output.metadata, b.output.metadata)) || sameValue(a.value, b.value)
   );
+}
+
+/** The objects that an owner's build gains, changes or loses. */
+export function changedChildren(owner: ManifestRef, { base, head }: Sides): readonly Manifest[] {
+  const isIn = (side: Inventory, one: Manifest): boolean =>
+    side.copies(one).some((other) => isSameObject(other.parent, owner) && hasSameContent(one, other));
+  return [
+    ...head.childrenOf(owner).filter((one) => !isIn(base, one)),
+    ...base.childrenOf(owner).filter((one) => !isIn(head, one)),
+  ];
 }
 
 export function fieldOf({ value }: Pick<Manifest, 'value'>, path: string): Json | undefined {

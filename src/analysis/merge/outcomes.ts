@@ -2,12 +2,13 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, type Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
-import { controllerOf } from './controllers.ts';
+import { controllerOf, type Hold } from './controllers.ts';
 import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
 import { findHolds, type Holds } from './holds.ts';
+import { type InterimInput, interimFinder } from './interim.ts';
 import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
 import { buildProblem, type Problem } from './problem.ts';
-import { rejectionFinder, type ServerChecks } from './rejections.ts';
+import { manifestProblems, rejectionFinder, type ServerChecks } from './rejections.ts';
 import { type RequirementInput, unmetRequirements } from './requirements.ts';
 
 export const OUTCOMES = ['unchanged', 'applied', 'held', 'kept', 'deleted', 'recreated'] as const;
@@ -25,7 +26,7 @@ export interface ObjectOutcome extends ManifestRef {
 }
 
 export interface MergeInput
-  extends Sides,
+  extends InterimInput,
     Pick<DeletionInput, 'isHidden'>,
     Pick<RequirementInput, 'mayHide'> {
   readonly checks: ServerChecks;
@@ -34,7 +35,7 @@ export interface MergeInput
   /** The Flux and Argo CD objects of the head whose build newly fails. */
   readonly failing: readonly Manifest[];
   /** More objects of the head that the API server rejects. */
-  readonly rejected?: readonly Manifest[];
+  readonly rejected: readonly Manifest[];
 }
 
 export interface Merge {
@@ -70,11 +71,34 @@ function withoutDeletion(before: Manifest, after: Manifest | undefined): Outcome
   return hasSameContent(before, after) ? 'unchanged' : 'applied';
 }
 
+/** A certain hold postpones the results. An uncertain one is one more result of a race. */
+function withHold(
+  results: ObjectOutcome['results'],
+  hold: Hold | undefined,
+): Pick<ObjectOutcome, 'results' | 'undeployed'> {
+  return hold && !hold.isCertain
+    ? { results: [...results, 'held'] }
+    : { results, undeployed: hold?.exception };
+}
+
+function isBlocked(hold: Hold | undefined): boolean {
+  return hold?.exception.reason === 'blocked';
+}
+
+function isCertainlyHeld(hold: Hold | undefined): boolean {
+  return hold?.isCertain === true && isHeld({ undeployed: hold.exception });
+}
+
 function outcomeFinder(
   { base, head }: Sides,
   fateOf: ReturnType<typeof fateFinder>,
   holds: Holds,
 ): (old: Manifest) => ObjectOutcome {
+  const holdOfDeletion = (old: Manifest): Hold | undefined => {
+    const { by, isUnstoppable, subject = old } = fateOf(old).deletion ?? {};
+    return by && !isUnstoppable ? holds.ofStep('prune', by, subject) : undefined;
+  };
+
   /** The results for a deleted object that the head may still declare. */
   const afterDeletion = perObject<ObjectOutcome['results']>(['recreated'], (old) => {
     const { deletion } = fateOf(old);
@@ -84,9 +108,9 @@ function outcomeFinder(
     const isGone = (needed: Manifest | undefined): boolean =>
       !!needed && !!fateOf(needed).deletion && afterDeletion(needed)[0] === 'deleted';
     const oldOwner = owner && base.get(owner);
-    const isWaiting = deletion?.by && isHeld({ undeployed: holds.ofBuild(deletion.by) });
+    const isWaiting = isCertainlyHeld(holdOfDeletion(old));
     if (isGone(deletion?.container) || isGone(oldOwner)) return ['deleted'];
-    if (!isWaiting && isHeld({ undeployed: holds.ofObject(fresh) })) return ['deleted'];
+    if (!isWaiting && isCertainlyHeld(holds.ofObject(fresh))) return ['deleted'];
     const isWoken = oldOwner && (fateOf(oldOwner).deletion || deletion?.by === owner);
     return !owner || isWoken || controllerOf(owner)?.restores(owner)
       ? ['recreated']
@@ -99,31 +123,30 @@ function outcomeFinder(
     const calm = withoutDeletion(before, after);
     const { key, cluster } = before;
     if (deletion === undefined) {
-      const undeployed = after && calm === 'applied' ? holds.ofObject(after) : undefined;
-      return { key, cluster, before, after, results: [calm], undeployed: after ? undeployed : kept };
+      const hold = after && calm === 'applied' ? holds.ofObject(after) : undefined;
+      return { key, cluster, before, after, ...withHold([calm], hold), ...(!after && { undeployed: kept }) };
     }
     const results: ObjectOutcome['results'] = [
       ...afterDeletion(before),
       ...(deletion.isCertain ? [] : [calm]),
     ];
-    return {
-      key,
-      cluster,
-      before,
-      after,
-      results,
-      deletion,
-      undeployed: deletion.by && holds.ofBuild(deletion.by),
-    };
+    return { key, cluster, before, after, deletion, ...withHold(results, holdOfDeletion(before)) };
   };
 }
 
 /** Works out what merging the head into the base does to every object. */
 export function predictMerge(input: MergeInput): Merge {
   const { base, head, checks, isHidden, wasHidden } = input;
+  const hasError = (object: Manifest): boolean =>
+    manifestProblems(object, head, checks).some(
+      ({ severity, code }) => severity === 'error' || code === 'UnsetVariable',
+    );
+  const interimOf = interimFinder(input, hasError);
   const fateOf = fateFinder({
     ...input,
-    changesImmutableField: (old, fresh) => checks.immutableFields(old, fresh).length > 0,
+    interimOf,
+    isRejected: (old, fresh) =>
+      input.rejected.includes(fresh) || checks.immutableFields(old, fresh).length > 0,
   });
   const rejectionsOf = rejectionFinder(input, checks);
   const added = head.all.filter((fresh) => !base.get(fresh) && !wasHidden(fresh));
@@ -137,15 +160,28 @@ export function predictMerge(input: MergeInput): Merge {
     }),
     ...unmetRequirements({ ...input, fateOf }),
   ];
-  const blocking = (what: Problem['blocks']): readonly Manifest[] =>
-    problems
-      .filter(({ severity, blocks }) => severity === 'error' && blocks === what)
-      .map(({ object }) => object);
+  const {
+    parent = [],
+    itself = [],
+    later = [],
+  } = Object.groupBy(problems, ({ severity, blocks }) => (severity === 'error' && blocks) || 'nothing');
+  // An owner fails once a Namespace or CRD that its objects need is gone.
+  const homeless = base.all.flatMap((old) => {
+    const { container } = fateOf(old).deletion ?? {};
+    const fresh = container && !head.get(container) && head.get(old);
+    return (fresh && head.ownerOf(fresh)) || [];
+  });
+  const failingOwners = (owners: readonly Manifest[], isCertain: boolean) =>
+    owners.map((one) => [one, isCertain] as const);
   const holds = findHolds({
     base,
     head,
-    rejected: new Set([...blocking('parent'), ...(input.rejected ?? [])]),
-    failing: new Set([...blocking('itself'), ...input.failing]),
+    interimOf,
+    rejected: new Set([...parent.map(({ object }) => object), ...input.rejected]),
+    failing: new Map([
+      ...failingOwners([...homeless, ...later.map(({ object }) => object)], false),
+      ...failingOwners([...input.failing, ...itself.map(({ object }) => object)], true),
+    ]),
   });
   const outcomes = [
     ...base.all
@@ -154,19 +190,12 @@ export function predictMerge(input: MergeInput): Merge {
       .filter(({ results }) => results[0] !== 'unchanged'),
     ...added.map((after): ObjectOutcome => {
       const { key, cluster } = after;
-      return {
-        key,
-        cluster,
-        before: undefined,
-        after,
-        results: ['applied'],
-        undeployed: holds.ofObject(after),
-      };
+      return { key, cluster, before: undefined, after, ...withHold(['applied'], holds.ofObject(after)) };
     }),
   ];
   return {
     outcomes,
     problems: [...problems, ...cascadeProblems(outcomes, input)],
-    blocked: head.all.filter((one) => controllerOf(one) && holds.ofBuild(one)?.reason === 'blocked'),
+    blocked: head.all.filter((one) => controllerOf(one) && isBlocked(holds.ofBuild(one))),
   };
 }

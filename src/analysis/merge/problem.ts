@@ -5,10 +5,10 @@ import type { Manifest } from '#core/model/manifest.ts';
 export interface Problem extends Finding {
   readonly object: Manifest;
   /**
-   * What an error holds back: the build that contains the object, or the object's own build. An error with neither
-   * only shows once the change has been applied.
+   * What an error holds back: the build that contains the object, or the object's own build. With `later`, that build
+   * may be applied once more before the error arises.
    */
-  readonly blocks?: 'parent' | 'itself';
+  readonly blocks?: 'parent' | 'itself' | 'later';
   /** The manifest alone shows it, so the validation of a schedule finds it too. */
   readonly isOwn?: boolean;
 }

@@ -26,6 +26,7 @@ export interface RequirementInput extends Sides {
 }
 
 const BUILT_IN_NAMESPACE = /^(?:|default|flux-system|argocd|kube-.*)$/;
+const INSTALLED_GROUP = /^[^.]*$|(?:\.k8s|\.fluxcd|^argoproj)\.io$/;
 const SOURCE_PATHS = ['spec.sourceRef', 'spec.chartRef', 'spec.chart.spec.sourceRef'];
 
 /** The objects without which Flux does not build a Kustomization or HelmRelease. Secrets are often not in Git. */
@@ -107,7 +108,9 @@ function missingReferences(input: RequirementInput): readonly Problem[] {
         waiting,
         what,
         fix,
-        isCertain ? { blocks: 'itself' } : { code: 'Unresolved', severity: 'warning' },
+        isCertain
+          ? { blocks: base.get(waiting) ? 'later' : 'itself' }
+          : { code: 'Unresolved', severity: 'warning' },
       );
     }),
   );
@@ -143,6 +146,41 @@ function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly 
     });
 }
 
+/** Warns about the first object of an API group that the base does not use and no CRD declares. */
+function missingDefinitions({ base, head, mayHide }: RequirementInput): readonly Problem[] {
+  const known = new Set(base.all.map(({ key }) => key.group));
+  return head.all
+    .filter(({ key: { group }, parent }) => parent && !known.has(group) && !INSTALLED_GROUP.test(group))
+    .filter((one) => !head.definitionOf(one) && !mayHide('CustomResourceDefinition', one))
+    .map((one) => {
+      const what = `no CRD in the repository declares the new API group ${one.key.group}`;
+      return buildProblem(one, what, 'install its CRD first, or its build fails', {
+        code: 'Unresolved',
+        severity: 'warning',
+        isOwn: true,
+      });
+    });
+}
+
+/** The owners that refuse their whole build because of an object that the base does not have, or permits. */
+function forbiddenObjects(sides: Sides): readonly Problem[] {
+  const { base, head } = sides;
+  return head.all.flatMap((object) => {
+    const owner = head.ownerOf(object);
+    const forbids = owner && controllerOf(owner)?.forbids;
+    const why = forbids?.(owner as Manifest, object, sides);
+    if (!owner || !why) return [];
+    const [old, oldOwner] = [base.get(object), base.get(owner)];
+    if (old && oldOwner && forbids?.(oldOwner, old, { base, head: base })) return [];
+    return buildProblem(owner, why, 'permit it in the project, or deploy it with another Application', {
+      blocks: 'itself',
+      isOwn: true,
+    });
+  });
+}
+
 export function unmetRequirements(input: RequirementInput): readonly Problem[] {
-  return [...missingReferences(input), ...missingNamespaces(input)];
+  return [missingReferences, missingNamespaces, missingDefinitions, forbiddenObjects].flatMap((find) =>
+    find(input),
+  );
 }

@@ -26,14 +26,24 @@ export interface Controller {
   readonly exceptions: readonly Exception[];
   /** It may act on a new revision before its own parent has updated it. */
   readonly racesWithOwnSpec: boolean;
-  /** It deletes and creates an object instead of failing on an immutable field. */
+  /** It deletes an object that the API server rejects, and creates it again if it can. */
   readonly forces?: readonly Condition[];
   /** It deletes and creates an object whenever it applies a change to the build. */
   readonly replaces?: readonly Condition[];
-  /** Returns the edit that makes it delete all of its objects before it creates them again. */
-  readonly reinstalls?: (before: Manifest, after: Manifest, sides: Sides) => string | undefined;
-  /** Whether it applies this object although the API server rejects another one of the build. */
-  readonly isAppliedDespiteRejection?: (object: Manifest) => boolean;
+  /**
+   * Why it deletes all of its objects before it creates them again.
+   * @param fails the API server rejects an object of the new build
+   */
+  readonly reinstalls?: (
+    before: Manifest,
+    after: Manifest,
+    sides: Sides,
+    fails: () => boolean,
+  ) => { readonly why: string; readonly isCertain: boolean } | undefined;
+  /** Whether it applies or prunes an object although the API server rejects another one of the build. */
+  readonly continuesAfterRejection: (object: Manifest, step: Step) => boolean | 'maybe';
+  /** A reason for which it refuses the whole build because of this object. */
+  readonly forbids?: Condition;
   /** Whether it creates an object again that something else has deleted. */
   readonly restores: (owner: Manifest) => boolean;
   /** The namespace that it creates if that is missing. */

@@ -1,7 +1,6 @@
 import { type Inventory, indexManifests } from '#analysis/merge/inventory.ts';
-import { type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
+import { type MergeInput, type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
 import type { Problem } from '#analysis/merge/problem.ts';
-import type { ServerChecks } from '#analysis/merge/rejections.ts';
 import { contentsKey, contentsOf, isContents } from '#analysis/merge/unrendered.ts';
 import { problemDiagnostics } from '#app/validate/rendered-findings.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -92,7 +91,7 @@ function afterMerge([base, head]: TargetPair, outcomes: TargetMerge['outcomes'])
 export function mergeTarget(
   pair: TargetPair,
   [bases, heads]: readonly [Cluster, Cluster],
-  checks: ServerChecks,
+  given: Pick<MergeInput, 'checks' | 'interim'>,
 ): TargetMerge {
   const [opened, unresolved] = [onlyUnresolvedIn(heads, bases), unresolvedIn(heads)];
   const idsOf = (inputs: Target['unresolved'], reasons: readonly UnresolvedReason[]): ReadonlySet<string> =>
@@ -117,12 +116,13 @@ export function mergeTarget(
     const merge = predictMerge({
       base,
       head,
-      checks,
+      ...given,
       isHidden: comesFrom(opened),
       wasHidden: comesFrom(onlyUnresolvedIn(bases, heads)),
       // ConfigMaps are often created by the installer of the cluster.
       mayHide: (kind, { key }) =>
         kind === 'ConfigMap' ||
+        (kind === 'CustomResourceDefinition' && unresolved.length > 0) ||
         unresolved.some(
           ({ id, reason }) =>
             id !== keyId(key) &&

@@ -161,7 +161,7 @@ export async function repositorySides(
     sides: whole.flatMap(([a, b], index): TargetSides | [] => {
       const [old, fresh] = pairs[index] ?? [a, b];
       const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
-      const merge = mergeTarget([old, fresh], clusters, checks);
+      const merge = mergeTarget([old, fresh], clusters, { checks, interim: before.interim ?? new Map() });
       if (index > 0 && !matters(old) && !matters(merge.head)) return [];
       const sources = { base: sourceOf(old, base), head: sourceOf(merge.head, head) };
       return { ...sources, merge, targets: [old, merge.head], ...label(b) };

@@ -14,6 +14,7 @@ import {
 } from './entry-points.ts';
 import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
+import { type InterimBuilds, renderInterimBuilds } from './interim.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
 import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
 import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
@@ -30,6 +31,8 @@ export interface RepositoryRequest extends WorkspaceOptions, Identity {
 
 export interface Repository {
   readonly targets: readonly Target[];
+  /** Set in a diff. */
+  readonly interim?: InterimBuilds | undefined;
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
   readonly unreached: readonly UnrenderedFile[];
   /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
@@ -136,8 +139,11 @@ export async function readRepositories(
     const rendered: RenderedSide[] = [];
     for (const side of opened) rendered.push(await readSide(side, identity, request, workspace));
     const targets = groupIntoTargets(rendered);
+    const [before, after] = rendered;
+    const interim = before && after && (await renderInterimBuilds(before, after));
     return rendered.map(({ unreached, isOpenEnded, isRendered }, index) => ({
       targets: targets[index] ?? [],
+      interim,
       unreached,
       isOpenEnded,
       isRendered,

@@ -284,8 +284,7 @@ function nextWave(walk: Walk): readonly (readonly [RenderStep, RenderedObject])[
   return wave.flatMap(([object, { renders }]) => renders.map((render) => [render, object] as const));
 }
 
-/** Renders an entry point, and then recursively every Flux and Argo CD object in the output. */
-export async function renderRecursively(entry: RenderStep, context: WalkContext): Promise<WalkResult> {
+function startWalk(context: WalkContext): readonly [Walk, WalkResult] {
   const walked: WalkResult = {
     objects: [],
     collected: [],
@@ -295,14 +294,41 @@ export async function renderRecursively(entry: RenderStep, context: WalkContext)
     used: new Set(),
     deployed: new Set(),
   };
-  const walk: Walk = {
-    ...context,
-    ...walked,
-    index: new Map(),
-    doubts: new Map(),
-    followed: new Set(),
-    pending: [],
+  return [
+    { ...context, ...walked, index: new Map(), doubts: new Map(), followed: new Set(), pending: [] },
+    walked,
+  ];
+}
+
+/** Renders single Flux or Argo CD objects. The result is undefined unless all of the owner's objects are known. */
+export function ownerRenderer(
+  referents: readonly RenderedObject[],
+  context: WalkContext,
+): (owner: RenderedObject) => Promise<readonly RenderedObject[] | undefined> {
+  const [walk] = startWalk(context);
+  addToIndex(walk.index, referents);
+  const render = async (owner: RenderedObject): Promise<readonly RenderedObject[] | undefined> => {
+    const plan = PLANNERS.get(`${owner.key.group}/${owner.key.kind}`)?.(owner);
+    const objects: RenderedObject[] = [];
+    for (const step of plan?.renders ?? []) {
+      const source = await run(step, owner, walk);
+      if (!('output' in source) || source.output.gaps.length > 0) return undefined;
+      objects.push(
+        ...source.output.documents.map((one) => toRenderedObject(one, source, walk, { isLazy: true })),
+      );
+    }
+    return plan && objects;
   };
+  return (owner) =>
+    catchUnresolvable(
+      () => render(owner),
+      () => undefined,
+    );
+}
+
+/** Renders an entry point, and then recursively every Flux and Argo CD object in the output. */
+export async function renderRecursively(entry: RenderStep, context: WalkContext): Promise<WalkResult> {
+  const [walk, walked] = startWalk(context);
   const limit = context.workspace.once('renders', () => pLimit(CONCURRENT_RENDERS));
   let wave: readonly (readonly [RenderStep, RenderedObject?])[] = [[entry]];
   while (wave.length + walk.pending.length > 0) {
