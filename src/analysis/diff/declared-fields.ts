@@ -19,6 +19,9 @@ const KEPT_BY_TOOLS = [
   'argocd.argoproj.io/instance',
 ];
 
+/** Helm and Argo CD add these labels to a stored object, but users declare them too. */
+const ADDED_LABELS = ['app.kubernetes.io/instance', 'app.kubernetes.io/managed-by'];
+
 export type ValueEquivalence = (keys: readonly string[], before: Json, after: Json) => boolean;
 
 export interface FieldDiffRules {
@@ -28,9 +31,8 @@ export interface FieldDiffRules {
   readonly defaults: Readonly<Record<string, Json>>;
 }
 
-function withoutKept(annotations: Readonly<Record<string, string>> | undefined): JsonObject {
-  const declared = Object.entries(annotations ?? {}).filter(([name]) => !KEPT_BY_TOOLS.includes(name));
-  return Object.fromEntries(declared);
+function without(marks: Readonly<Record<string, string>> | undefined, names: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(marks ?? {}).filter(([name]) => !names.includes(name)));
 }
 
 function isEmpty(value: Json): boolean {
@@ -38,11 +40,14 @@ function isEmpty(value: Json): boolean {
 }
 
 /** Drops the status and all metadata except labels, annotations and owners. */
-function declaredPart({ metadata, status: _status, kind: _kind, ...rest }: KubeObject): JsonObject {
+function declaredPart(
+  { metadata, status: _status, kind: _kind, ...rest }: KubeObject,
+  added: readonly string[],
+): JsonObject {
   const { labels, annotations, ownerReferences } = metadata;
   const declared: Record<string, Json> = {
-    labels: withoutKept(labels),
-    annotations: withoutKept(annotations),
+    labels: without(labels, [...KEPT_BY_TOOLS, ...added]),
+    annotations: without(annotations, KEPT_BY_TOOLS),
     ownerReferences: (ownerReferences ?? []) as unknown as Json,
   };
   for (const [name, value] of Object.entries(declared))
@@ -74,7 +79,12 @@ export function declaredDiffs(
   rules: FieldDiffRules,
 ): readonly FieldDiff[] {
   if (before === undefined || after === undefined) return [];
-  const [old, fresh] = [declaredPart(before), declaredPart(after)];
+  const { uid, labels, annotations } = before.metadata;
+  const isStored =
+    uid !== undefined ||
+    Object.keys({ ...labels, ...annotations }).some((name) => KEPT_BY_TOOLS.includes(name));
+  const added = isStored ? ADDED_LABELS.filter((name) => after.metadata.labels?.[name] === undefined) : [];
+  const [old, fresh] = [declaredPart(before, added), declaredPart(after, [])];
   if (sameValue(old, fresh)) return [];
   return fieldDiffs(old, fresh, rules.mask).filter((diff) => isReal(diff, rules));
 }

@@ -70,7 +70,7 @@ function takesData({ before, deletion }: ObjectOutcome): boolean {
 }
 
 function deletionSentence(
-  { deletion, results, undeployed }: ObjectOutcome,
+  { key, deletion, results, undeployed }: ObjectOutcome,
   subject: string,
   isCertain: boolean,
 ): string {
@@ -78,7 +78,7 @@ function deletionSentence(
   const again = results[0] === 'recreated' ? ' and created again' : '';
   const race = deletion?.isCertain ? '' : '; the result depends on which controller is faster';
   const delay = isHeld({ undeployed }) ? `; ${undeployed?.message}` : '';
-  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}, because ${deletion?.why}${race}${delay}`;
+  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}, because ${deletion?.why.replace(`${keyText(key)} `, 'it ')}${race}${delay}`;
 }
 
 function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
@@ -101,30 +101,31 @@ export interface DeletionSources {
   readonly target: string | undefined;
 }
 
-export function deletedObjects({
-  outcomes,
-  rows,
-  isSchedule,
-  placeOf,
-  target,
-}: DeletionSources): readonly DeletedObject[] {
-  const data = [...Map.groupBy(rows, ({ key }) => keyId(key)).values()].flatMap(
-    ([row]): DeletedObject | [] => {
-      if (row === undefined || row.state === 'exempt') return [];
-      const { key, place, backups } = row;
-      const isChart = row.mentionedBy !== undefined;
-      const outcome = outcomes.get(keyId(isChart ? contentsKey(key) : key));
-      if (outcome === undefined || !takesData(outcome)) return [];
-      const isCertain = !isChart && outcome.deletion?.isCertain === true;
-      const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
-      const backup =
-        backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
-      const common = { key, target, place, isCertain, message: `${sentence}; ${backup}` };
-      return outcome.after
-        ? { ...common, effect: 'loses-data', fix: safeOrder(outcome) }
-        : { ...common, effect: 'deletes-data' };
-    },
-  );
+function deletedData(row: CoverageRow, { outcomes, placeOf, target }: DeletionSources): DeletedObject | [] {
+  const { key, backups } = row;
+  const isChart = row.mentionedBy !== undefined;
+  const outcome = outcomes.get(keyId(isChart ? contentsKey(key) : key));
+  if (row.state === 'exempt' || outcome === undefined || !takesData(outcome)) return [];
+  const isCertain = !isChart && outcome.deletion?.isCertain === true;
+  const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
+  const backup =
+    backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
+  const common = { key, target, place: row.place, isCertain, message: `${sentence}; ${backup}` };
+  const { after } = outcome;
+  if (after === undefined) return { ...common, effect: 'deletes-data' };
+  return {
+    ...common,
+    place: placeOf((isChart && after.parent) || after),
+    effect: 'loses-data',
+    fix: safeOrder(outcome),
+  };
+}
+
+export function deletedObjects(sources: DeletionSources): readonly DeletedObject[] {
+  const { outcomes, rows, isSchedule, placeOf, target } = sources;
+  // A StatefulSet or a chart has one row for each of its volumes.
+  const found = rows.flatMap((row) => deletedData(row, sources));
+  const data = new Map(found.map((one) => [keyId(one.key), one])).values();
   const schedules = [...outcomes.values()].flatMap((one): DeletedObject | [] => {
     const { key, after, deletion } = one;
     if (!after || !deletion || !isSchedule(key)) return [];

@@ -37,6 +37,10 @@ function option(wanted: string): Condition {
   };
 }
 
+function waveOf(object: Manifest): number {
+  return Number(markOf(object, 'argocd.argoproj.io/sync-wave')) || 0;
+}
+
 function isAutomated(application: Manifest): boolean {
   const automated = fieldOf(application, 'spec.syncPolicy.automated');
   return automated !== undefined && memberAt(automated, 'enabled') !== false;
@@ -143,7 +147,10 @@ export const APPLICATION: Controller = {
   ],
   racesWithOwnSpec: true,
   forces: [forced],
-  continuesAfterRejection: () => true,
+  // A sync finishes the wave in which an object fails.
+  continuesAfterRejection: (object, step, rejected, owner) =>
+    waveOf(object) <= waveOf(rejected) &&
+    !(step === 'prune' && `${optionsOf(owner)} ${markOf(object, SYNC_OPTIONS)}`.includes('PruneLast=true')),
   forbids: outsideProject,
   replaces: [forcedReplace, ...HOOKS],
   restores: (application) => automates(application, 'selfHeal'),

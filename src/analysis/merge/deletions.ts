@@ -84,7 +84,10 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     const { exception, isCertain } = exceptionOnMerge('prune', next, old, input) ?? {};
     if (isCertain) return { kept: exception };
     const moved = head.get(old)?.parent;
-    const why = `${keyText(old.key)} ${moved ? `moves to ${keyText(moved.key)} from` : 'leaves'} ${keyText(owner.key)}${exception ? ', which may prune before it gets its new settings' : ''}`;
+    const edit = moved
+      ? `moves from ${keyText(owner.key)} to ${keyText(moved.key)}`
+      : 'is renamed or removed';
+    const why = `${keyText(old.key)} ${edit}${exception ? `, and ${keyText(owner.key)} may prune before it gets its new settings` : ''}`;
     // A setting that the change lifts is still in force if the controller is faster than its parent.
     const isSure =
       !exception &&

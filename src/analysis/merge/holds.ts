@@ -37,11 +37,15 @@ export function findHolds(input: HoldInput): Holds {
       : { exception: undeployed('blocked', `${keyText(owner.key)} cannot be applied`), isCertain };
   }
 
-  const rejectionIn = perObject<Hold | undefined>(undefined, (owner) => {
-    const child = head.childrenOf(owner).find((one) => rejected.has(one));
+  const rejectedChild = perObject<Manifest | undefined>(undefined, (owner) =>
+    head.childrenOf(owner).find((one) => rejected.has(one)),
+  );
+
+  function rejectionIn(owner: Manifest): Hold | undefined {
+    const child = rejectedChild(owner);
     const why = child && `${keyText(owner.key)} fails on ${keyText(child.key)}`;
     return why ? { exception: undeployed('blocked', why), isCertain: true } : undefined;
-  });
+  }
 
   /** Flux waits until a dependency is ready, and has applied the same revision if it has the same source. */
   function dependencyHold(owner: Manifest, dependency: Manifest): Hold | undefined {
@@ -86,7 +90,11 @@ export function findHolds(input: HoldInput): Holds {
   }
 
   const ofStep: Holds['ofStep'] = (step, owner, object) => {
-    const continues = !rejected.has(object) && controllerOf(owner)?.continuesAfterRejection(object, step);
+    const child = rejectedChild(owner);
+    const continues =
+      child &&
+      !rejected.has(object) &&
+      controllerOf(owner)?.continuesAfterRejection(object, step, child, owner);
     const rejection = continues === true ? undefined : rejectionIn(owner);
     const exception = step === 'prune' ? undefined : exceptionTo(step, owner, object, input);
     return strongest([

@@ -62,7 +62,9 @@ function cascadeProblems(outcomes: readonly ObjectOutcome[], { head }: Sides): r
       3,
     );
     const what = `the ${keyText(container.key)} is pruned, which deletes ${names}`;
-    return buildProblem(container, what, `keep the ${container.key.kind} in Git, or remove its objects too`);
+    return buildProblem(container, what, `keep the ${container.key.kind} in Git, or remove its objects too`, {
+      isFatal: container.key.kind === 'Namespace',
+    });
   });
 }
 

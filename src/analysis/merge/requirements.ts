@@ -104,14 +104,11 @@ function missingReferences(input: RequirementInput): readonly Problem[] {
       const [state, fix = '', isCertain = true] = unmet(waiting, ref) ?? [];
       if (state === undefined) return [];
       const what = `Flux does not apply ${keyText(waiting.key)} without ${keyText(ref.key)}, which ${state}`;
-      return buildProblem(
-        waiting,
-        what,
-        fix,
-        isCertain
-          ? { blocks: base.get(waiting) ? 'later' : 'itself' }
-          : { code: 'Unresolved', severity: 'warning' },
-      );
+      const isFatal = !head.get(ref) && [waiting.key.kind, 'GitRepository'].includes(ref.key.kind);
+      const effect = isCertain
+        ? ({ blocks: base.get(waiting) ? 'later' : 'itself' } as const)
+        : ({ code: 'Unresolved', severity: 'warning' } as const);
+      return buildProblem(waiting, what, fix, { ...effect, isFatal });
     }),
   );
 }
@@ -141,7 +138,7 @@ function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly 
   return homeless(head)
     .filter((one) => !used.has(one.key.namespace) && !mayHide('Namespace', one))
     .map((one) => {
-      const what = `${keyText(one.key)} cannot be created, because nothing declares the Namespace ${one.key.namespace}`;
+      const what = `it cannot be created, because nothing declares the Namespace ${one.key.namespace}`;
       return buildProblem(one, what, 'add the Namespace, or correct its name', { blocks: 'parent' });
     });
 }
@@ -174,7 +171,6 @@ function forbiddenObjects(sides: Sides): readonly Problem[] {
     if (old && oldOwner && forbids?.(oldOwner, old, { base, head: base })) return [];
     return buildProblem(owner, why, 'permit it in the project, or deploy it with another Application', {
       blocks: 'itself',
-      isOwn: true,
     });
   });
 }

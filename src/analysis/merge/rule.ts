@@ -41,7 +41,12 @@ export interface Controller {
     fails: () => boolean,
   ) => { readonly why: string; readonly isCertain: boolean } | undefined;
   /** Whether it applies or prunes an object although the API server rejects another one of the build. */
-  readonly continuesAfterRejection: (object: Manifest, step: Step) => boolean | 'maybe';
+  readonly continuesAfterRejection: (
+    object: Manifest,
+    step: Step,
+    rejected: Manifest,
+    owner: Manifest,
+  ) => boolean | 'maybe';
   /** A reason for which it refuses the whole build because of this object. */
   readonly forbids?: Condition;
   /** Whether it creates an object again that something else has deleted. */

@@ -132,13 +132,11 @@ export function mergeTarget(
       rejected: named(ids),
     });
     const outcomes = new Map(merge.outcomes.filter(isOwn).map((one) => [keyId(one.key), one]));
-    const { own = [], structural = [] } = Object.groupBy(merge.problems, (one) =>
-      one.isOwn ? 'own' : 'structural',
-    );
-    const unattributed = located(structural).map(({ object: _object, ...diagnostic }) => diagnostic);
+    const fatal = merge.problems.filter(({ isFatal }) => isFatal);
+    const unattributed = located(fatal).map(({ object: _object, ...diagnostic }) => diagnostic);
     return {
       outcomes,
-      rejections: located(own),
+      rejections: located(merge.problems.filter(({ isFatal }) => !isFatal)),
       blocked: merge.blocked.filter(isOwn).map(({ key }) => key),
       head: { ...afterMerge(pair, outcomes), diagnostics: [...pair[1].diagnostics, ...unattributed] },
       rejecting,

@@ -12,10 +12,10 @@ import { serverChecks } from '#app/validate/rendered-findings.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
+import { changedReferents } from './changed-referents.ts';
 import { mergeTarget, type TargetMerge, type TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
 import { type SideSource, sideName } from './side.ts';
-import { changedReferents } from './side-effects.ts';
 
 export interface TargetSides {
   readonly base: SideSource;

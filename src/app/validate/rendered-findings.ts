@@ -43,14 +43,16 @@ export function problemDiagnostics(
     ),
     ...target.unresolved.flatMap(({ id, reason }) => (reason === 'build-failed' ? id : [])),
   ]);
-  return problems.flatMap(({ object, isOwn, blocks: _blocks, path, ...finding }): Diagnostic | [] => {
-    const isCovered =
-      isOwn &&
-      reported.has(keyId(object.key)) &&
-      (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
-    const place = target.locate(object as RenderedObject, path);
-    return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
-  });
+  return problems.flatMap(
+    ({ object, isOwn, blocks: _blocks, isFatal: _isFatal, path, ...finding }): Diagnostic | [] => {
+      const isCovered =
+        isOwn &&
+        reported.has(keyId(object.key)) &&
+        (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
+      const place = target.locate(object as RenderedObject, path);
+      return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
+    },
+  );
 }
 
 /** Checks the objects of every kind, because one that is rejected stops the schedules next to it. */

@@ -234,7 +234,11 @@ function problemText({ code, what, fix }: Diagnostic): string {
 /** For a problem that is not listed under its object. */
 export function looseProblemText(problem: Diagnostic): string {
   const { object, what } = problem;
-  return problemText(object === undefined ? problem : { ...problem, what: `${keyText(object)}: ${what}` });
+  return problemText(
+    object === undefined || what.includes(keyText(object))
+      ? problem
+      : { ...problem, what: `${keyText(object)}: ${what}` },
+  );
 }
 
 /** Returns the problems that belong to no listed object, without the warnings that repeat another problem. */

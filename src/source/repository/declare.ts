@@ -53,7 +53,7 @@ export function ifSet<T extends z.ZodMiniType>(schema: T) {
 const results = new WeakMap<JsonObject, Map<z.ZodMiniType, unknown>>();
 
 /** Parses an object only once, because both sides of a diff share the unchanged ones. */
-export function safeParseCached<T extends z.ZodMiniType>(
+function safeParseCached<T extends z.ZodMiniType>(
   schema: T,
   value: Json | undefined,
 ): z.util.SafeParseResult<z.output<T>> {

@@ -397,6 +397,19 @@ export async function discoverEntryPoints(context: WalkContext): Promise<readonl
   ];
 }
 
+/** Drops the entry points that exist only because the change removes the owner that deployed their files. */
+export function withoutOrphans(
+  head: readonly RenderedEntryPoint[],
+  base: readonly RenderedEntryPoint[],
+): readonly RenderedEntryPoint[] {
+  const [before, after] = [base, head].map((roots) => new Set(roots.map(({ file }) => file)));
+  const staying = base.filter(({ file }) => after?.has(file));
+  return head.filter(
+    ({ file }) =>
+      before?.has(file) || !staying.some(({ used, deployed }) => deployed.size > 0 && used.has(file)),
+  );
+}
+
 /** Walks the entry points that the user named. One side of a diff may lack some. */
 export function namedRoots(
   paths: readonly string[],

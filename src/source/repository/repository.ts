@@ -11,6 +11,8 @@ import {
   manifestFiles,
   mayDeployUnrenderedFiles,
   namedRoots,
+  type RenderedEntryPoint,
+  withoutOrphans,
 } from './entry-points.ts';
 import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
@@ -88,6 +90,7 @@ async function readSide(
   known: Identity,
   request: RepositoryRequest,
   workspace: Workspace,
+  before: readonly RenderedEntryPoint[] = [],
 ): Promise<RenderedSide> {
   const { checkout } = side;
   const { entries, renderer } = request;
@@ -99,7 +102,10 @@ async function readSide(
     identity: inferRepositoryIdentity(known, manifestFiles(base), checkout),
     follows: true,
   };
-  const roots = await (entries.length > 0 ? namedRoots(entries, context) : discoverEntryPoints(context));
+  const roots =
+    entries.length > 0
+      ? await namedRoots(entries, context)
+      : withoutOrphans(await discoverEntryPoints(context), before);
   return {
     roots,
     context,
@@ -137,7 +143,8 @@ export async function readRepositories(
       ],
     };
     const rendered: RenderedSide[] = [];
-    for (const side of opened) rendered.push(await readSide(side, identity, request, workspace));
+    for (const side of opened)
+      rendered.push(await readSide(side, identity, request, workspace, rendered[0]?.roots));
     const targets = groupIntoTargets(rendered);
     const [before, after] = rendered;
     const interim = before && after && (await renderInterimBuilds(before, after));

@@ -78,7 +78,7 @@ test.concurrent.for(merges)(
       .filter(({ real, diff }) => !real.every((word) => diff.includes(word)))
       .map(({ name, real, diff }) => `${name} was ${real}, not ${diff}`);
     const failed = observed.failed ?? [];
-    if (guards.includes('invalid') !== failed.length > 0)
+    if ((guards.includes('invalid') || blocked.length > 0) !== failed.length > 0)
       wrong.push(`failed: [${failed}], guards: [${guards}]`);
     wrong.push(
       ...blocked

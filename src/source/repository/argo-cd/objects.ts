@@ -84,9 +84,3 @@ export const Selector = fields({
   matchLabels: mapField,
   matchExpressions: list(fields({ key: text, operator: text, values: texts })),
 });
-
-export const Metadata = fields({
-  labels: mapField,
-  annotations: mapField,
-  finalizers: texts,
-});

@@ -1,7 +1,18 @@
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import {
+  argo,
+  CHART,
+  diff,
+  type Files,
+  flux,
+  manifest,
+  next,
+  REPO_URL,
+  release,
+  SOURCE,
+} from '#test/source/repository/support.ts';
 import { cronJob } from '#test/support/repository-files.ts';
-import { argo, CHART, diff, type Files, flux, manifest, next, release, SOURCE } from './support.ts';
 
 const JOB = cronJob('job', '0 1 * * *');
 const annotated = (annotations: object): string =>
@@ -28,6 +39,29 @@ const viaChart = (chart: object, spec: object = {}): Files => ({
     ...spec,
   }),
 });
+
+const viaSet = (names: readonly string[]): Files => ({
+  'cluster/root.yaml': argo('index', { path: 'index' }, PRUNING),
+  'index/set.yaml': manifest('argoproj.io/v1alpha1', 'ApplicationSet', 'set', {
+    spec: {
+      syncPolicy: { applicationsSync: 'create-update' },
+      generators: [{ list: { elements: ['empty', ...names].map((name) => ({ name })) } }],
+      template: {
+        metadata: { name: '{{name}}' },
+        spec: { source: { repoURL: REPO_URL, path: '{{name}}' }, destination: { namespace: 'apps' } },
+      },
+    },
+  }),
+  'app/job.yaml': JOB,
+  'empty/nothing.yaml': '',
+});
+const skipping = (name: string, value: string): readonly [Files, Files] => {
+  const text = annotated({ [`kustomize.toolkit.fluxcd.io/${name}`]: value });
+  return [
+    { ...viaFlux({}), 'app/job.yaml': text },
+    { 'app/job.yaml': text.replace('0 1 * * *', '0 0 * * *') },
+  ];
+};
 
 const NO_JOB = { 'app/job.yaml': '' };
 const NO_APP = { 'index/app.yaml': '' };
@@ -97,6 +131,39 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firingsAfter
     7,
     '',
   ],
+  [
+    'pruning is turned off in the same change',
+    viaFlux({}),
+    { ...viaFlux({ prune: false }), ...NO_JOB },
+    undefined,
+    0,
+    'stops',
+  ],
+  [
+    'it is a hook of a Helm chart',
+    { ...viaChart({}), 'chart/templates/job.yaml': annotated({ 'helm.sh/hook': 'post-install' }) },
+    { 'index/r.yaml': '' },
+    'not-pruned',
+    7,
+    '',
+  ],
+  [
+    'the Application has the sync option Prune=false',
+    viaArgo({ syncPolicy: { ...PRUNING.syncPolicy, syncOptions: ['Prune=false'] } }),
+    NO_JOB,
+    'not-pruned',
+    7,
+    '',
+  ],
+  [
+    'its Application is deleted and it has the Helm resource policy keep',
+    { ...viaArgo({}, PRUNING, FINALIZER), 'app/job.yaml': annotated({ 'helm.sh/resource-policy': 'keep' }) },
+    NO_APP,
+    'not-pruned',
+    7,
+    '',
+  ],
+  ['its ApplicationSet only creates and updates', viaSet(['app']), viaSet([]), 'not-pruned', 7, ''],
   ['Argo CD prunes', viaArgo(PRUNING), NO_JOB, undefined, 0, 'stops'],
   [
     'Argo CD syncs without pruning',
@@ -164,6 +231,36 @@ it.each<readonly [string, Files, Files, reason: string | undefined, firesNow: nu
     'suspended',
     0,
   ],
+  [
+    'its Kustomization is suspended in the same change',
+    viaFlux({}),
+    { ...viaFlux({ suspend: true }), ...MOVED },
+    undefined,
+    1,
+  ],
+  [
+    'a dependency is suspended',
+    {
+      ...viaFlux({ dependsOn: [{ name: 'store' }] }),
+      'index/store.yaml': flux('store', { suspend: true }),
+      'store/empty.yaml': '',
+    },
+    MOVED,
+    'suspended',
+    0,
+  ],
+  ['it has reconcile: disabled', ...skipping('reconcile', 'disabled'), 'skipped', 0],
+  ['it has ssa: IfNotPresent', ...skipping('ssa', 'IfNotPresent'), 'skipped', 0],
+  ['it has ssa: Ignore', ...skipping('ssa', 'Ignore'), 'skipped', 0],
+  ['it has ssa: Merge', ...skipping('ssa', 'Merge'), undefined, 1],
+  [
+    'its Kustomization ignores the field',
+    viaFlux({ ignore: [{ paths: ['/spec/schedule'] }] }),
+    MOVED,
+    'skipped',
+    0,
+  ],
+  ['its Application is synced by hand', viaArgo({}), MOVED, 'awaits-sync', 1],
   ['the chart version stays', viaChart({}), CHART_EDIT, 'chart-version', 0],
   [
     'the chart version changes',
