@@ -1,7 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
-import { controllerOf, exceptionOnMerge, exceptionTo, type Hold, referencesAt } from './controllers.ts';
+import { controllerOf, exceptionOnMerge, type Hold, referencesAt } from './controllers.ts';
 import type { InterimFinder } from './interim.ts';
 import { fieldOf, hasSameContent, perObject, type Sides } from './inventory.ts';
 import type { Step } from './rule.ts';
@@ -96,12 +96,11 @@ export function findHolds(input: HoldInput): Holds {
       !rejected.has(object) &&
       controllerOf(owner)?.continuesAfterRejection(object, step, child, owner);
     const rejection = continues === true ? undefined : rejectionIn(owner);
-    const exception = step === 'prune' ? undefined : exceptionTo(step, owner, object, input);
     return strongest([
       oldSpecHold(step, owner, object),
       beforeApply(owner),
       rejection && { ...rejection, isCertain: !continues },
-      exception && { exception, isCertain: true },
+      step === 'prune' ? undefined : exceptionOnMerge(step, owner, object, input),
     ]);
   };
 

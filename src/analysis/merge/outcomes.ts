@@ -91,6 +91,13 @@ function isCertainlyHeld(hold: Hold | undefined): boolean {
   return hold?.isCertain === true && isHeld({ undeployed: hold.exception });
 }
 
+function isCreatedAgain({ key }: Manifest, head: Sides['head']): boolean {
+  return (
+    key.kind === 'Namespace' &&
+    head.all.some((one) => controllerOf(one)?.createsNamespace?.(one) === key.name)
+  );
+}
+
 function outcomeFinder(
   { base, head }: Sides,
   fateOf: ReturnType<typeof fateFinder>,
@@ -105,13 +112,14 @@ function outcomeFinder(
   const afterDeletion = perObject<ObjectOutcome['results']>(['recreated'], (old) => {
     const { deletion } = fateOf(old);
     const fresh = head.get(old);
-    if (fresh === undefined) return ['deleted'];
+    if (fresh === undefined) return isCreatedAgain(old, head) ? ['deleted', 'recreated'] : ['deleted'];
     const owner = head.ownerOf(fresh);
-    const isGone = (needed: Manifest | undefined): boolean =>
-      !!needed && !!fateOf(needed).deletion && afterDeletion(needed)[0] === 'deleted';
     const oldOwner = owner && base.get(owner);
+    const missing = [deletion?.container, oldOwner]
+      .flatMap((needed) => (needed && fateOf(needed).deletion ? [afterDeletion(needed)] : []))
+      .find(([first]) => first === 'deleted');
+    if (missing) return missing;
     const isWaiting = isCertainlyHeld(holdOfDeletion(old));
-    if (isGone(deletion?.container) || isGone(oldOwner)) return ['deleted'];
     if (!isWaiting && isCertainlyHeld(holds.ofObject(fresh))) return ['deleted'];
     const isWoken = oldOwner && (fateOf(oldOwner).deletion || deletion?.by === owner);
     return !owner || isWoken || controllerOf(owner)?.restores(owner)

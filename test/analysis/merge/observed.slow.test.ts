@@ -46,7 +46,7 @@ function observedAs(outcome: string, afterwards: string | undefined) {
   return afterwards === 'applied' ? ['held'] : ['held', 'kept', 'unchanged'];
 }
 
-test.concurrent.for(merges)(
+test.for(merges)(
   '$name: diff predicts what the real controllers did',
   async ({ name, file, base, head, observed }) => {
     const before = { ...read(join(dirname(file), '_common.yaml')).base, ...base };
