@@ -123,10 +123,10 @@ describeOnServer('diff on a cluster', () => {
       expect((await diff({ 'a.yaml': text }, '-f', 'a.yaml')).stdout).toMatch(/^No change/);
     });
 
-    test('reports "fires now" for a new slot after the last run, but not for one before it', async () => {
+    test('reports an extra run for a new slot after the last run, but not for one before it', async () => {
       const text = [cronJob('applied', LATER), policy('defrag', EARLIER)].join('---\n');
       const { code, stdout } = await diff({ 'a.yaml': text }, '-f', 'a.yaml', '--fail-on', 'fires-now');
-      expect(stdout).toMatch(/changed {2}CronJob diff\/applied.*\n {4}fires now slot .* 1 h 30 min late/);
+      expect(stdout).toMatch(/changed {2}CronJob diff\/applied.*\n {4}extra run slot .*:30 UTC starts by /);
       expect(stdout).toContain('guard  fires-now: CronJob diff/applied\n');
       expect(stdout).not.toMatch(/EtcdDefragPolicy diff\/defrag.*\n {4}fires now/);
       expect(code).toBe(3);
