@@ -23,6 +23,12 @@ interface Context {
   readonly base: Coverage | undefined;
 }
 
+/** What the manifests say about one absent target. `isMissing` is undefined if they say nothing. */
+interface Evidence {
+  readonly isMissing?: boolean;
+  readonly suggestion?: string | undefined;
+}
+
 type Judgement = Omit<JudgedReference, keyof BackupReference> & BackupCaveat;
 
 /** Most objects of these kinds have nothing to do with backups. */
@@ -139,18 +145,25 @@ export function referenceJudge(
     base !== undefined &&
     all.some((one) => one.role === 'operator' && wasFound(one) && scheduleId(one) === scheduleId(reference));
 
+  const evidenceFor = (reference: BackupReference, key: ObjectKey): Evidence => {
+    const known = knownClass(reference, key);
+    if (isCreatedElsewhere({ ...reference, others: [...reference.others, ...known] }, key, context))
+      return { isMissing: false };
+    const suggestion = intended(reference, key) ?? known[0]?.name;
+    return suggestion !== undefined || belongsInGit(reference, key) ? { isMissing: true, suggestion } : {};
+  };
+  // Many schedules name the same class, and the search reads every pod and chart.
+  const evidence = new Map<string, Evidence>();
+
   const suspect = (reference: BackupReference): Judgement | undefined => {
     const { key, what } = reference;
     const text = `${what} is not in the manifests`;
     const caveat = base ? { obstacle: text, isNew: true } : { doubt: text };
     if (key === undefined) return lacksAgent(reference) ? caveat : undefined;
-    const known = knownClass(reference, key);
-    if (isCreatedElsewhere({ ...reference, others: [...reference.others, ...known] }, key, context))
-      return undefined;
-    const suggestion = intended(reference, key) ?? known[0]?.name;
-    const isSuspect =
-      suggestion !== undefined || formerBySlot(reference).some(wasFound) || belongsInGit(reference, key);
-    return isSuspect ? { ...caveat, isSuspect, suggestion } : undefined;
+    const found = evidence.get(reference.id) ?? evidenceFor(reference, key);
+    evidence.set(reference.id, found);
+    const isSuspect = found.isMissing ?? formerBySlot(reference).some(wasFound);
+    return isSuspect ? { ...caveat, isSuspect, suggestion: found.suggestion } : undefined;
   };
 
   const isMoved = ({ key }: BackupReference): boolean =>

@@ -119,8 +119,11 @@ function usability(rule: ReferenceRule, { source }: Provider, context: Context):
   return allowed === undefined ? {} : admission(allowed, what, context);
 }
 
+function fits(pattern: string, text: string): boolean {
+  return !pattern || !text || mayEqual(pattern, text);
+}
+
 function provides({ key: own }: Provider, key: ObjectKey | undefined): boolean {
-  const fits = (pattern: string, text: string): boolean => !pattern || !text || mayEqual(pattern, text);
   return key === undefined || (fits(own.name, key.name) && fits(own.namespace, key.namespace));
 }
 

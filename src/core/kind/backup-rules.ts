@@ -169,7 +169,8 @@ export function isUncertain(value: Json | undefined): boolean {
 
 /** Whether a name with unresolved variables could equal `name`. Only the text before the first variable is compared. */
 export function mayEqual(pattern: string, name: string): boolean {
-  return isUncertain(pattern) ? name.startsWith(pattern.split(UNCERTAIN_TEXT)[0] ?? '') : pattern === name;
+  const end = pattern.search(UNCERTAIN_TEXT);
+  return end < 0 ? pattern === name : name.startsWith(pattern.slice(0, end));
 }
 
 /** Describes a missing object: an obstacle in a cluster, but only a doubt in manifests, which may be incomplete. */
