@@ -10,7 +10,7 @@ import { keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { changedChildren, fieldOf, hasSameContent, itemsOf } from './inventory.ts';
-import { type Condition, type Controller, ignoredField, mark, markOf, setting, when } from './rule.ts';
+import { type Condition, type Controller, ignoredFields, mark, markOf, setting, when } from './rule.ts';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const HOOKS = [mark('argocd.argoproj.io/hook', /^(?!Skip$).+/), mark('helm.sh/hook', /^(?!crd-install$).+/)];
@@ -59,7 +59,7 @@ function cascades(application: Manifest): boolean {
     : finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io'));
 }
 
-/** Any other difference starts a sync, which applies the ignored fields too unless it respects them. */
+/** Paths that are given as jq expressions are not understood. */
 function ignoredPointers(application: Manifest, { key }: Manifest): readonly string[] {
   return itemsOf(application, 'spec.ignoreDifferences').flatMap((rule) => {
     const isTarget = (['group', 'kind', 'namespace', 'name'] as const).every((field) =>
@@ -78,13 +78,29 @@ const forcedReplace: Condition = (owner, object, sides) => {
   return !isLeft && forced(owner, object, sides) ? option('Replace=true')(owner, object, sides) : undefined;
 };
 
-/** Hooks are not compared, so they run only in a sync that another object starts. */
-const idleHook: Condition = (owner, object, sides) => {
-  const isHook = (one: Manifest): boolean => HOOKS.some((hook) => hook(owner, one, sides));
-  if (!isHook(object) || !sides.base.get(owner) || !changedChildren(owner, sides).every(isHook))
-    return undefined;
-  return `${keyText(object.key)} is a hook, and no other change starts a sync`;
-};
+const IGNORED = ignoredFields(ignoredPointers);
+const EXTRANEOUS = mark('argocd.argoproj.io/compare-options', /\bIgnoreExtraneous\b/);
+
+/** Some changes do not make an Application out of sync. They are applied only when another one starts a sync. */
+function withoutSync(condition: Condition): Condition {
+  return (owner, object, sides) => {
+    const why = sides.base.get(owner) && condition(owner, object, sides);
+    const isQuiet = (one: Manifest): boolean =>
+      [...HOOKS, sides.head.get(one) ? IGNORED : EXTRANEOUS].some((quiet) => quiet(owner, one, sides));
+    return why && changedChildren(owner, sides).every(isQuiet)
+      ? `${why}, and no other change starts a sync`
+      : undefined;
+  };
+}
+
+const respected: Condition = (...args) =>
+  option('RespectIgnoreDifferences=true')(...args) && IGNORED(...args);
+
+/** The whole sync waits for the confirmation. */
+const unconfirmed: Condition = (owner, _, sides) =>
+  (automates(owner, 'prune') ? changedChildren(owner, sides) : [])
+    .map((one) => (sides.head.get(one) ? undefined : option('Prune=confirm')(owner, one, sides)))
+    .find(Boolean);
 
 function permits(patterns: readonly Json[], wanted: Readonly<Record<string, string>>): boolean {
   const fits = (pattern: string, text: string): boolean =>
@@ -116,8 +132,10 @@ export const APPLICATION: Controller = {
       (owner, _, sides) => mark('argocd.argoproj.io/skip-reconcile', /^true$/)(owner, owner, sides),
     ],
     [['create', 'update'], 'skipped', mark('argocd.argoproj.io/hook', /^Skip$/)],
-    [['create', 'update'], 'skipped', idleHook],
-    [['update'], 'skipped', ignoredField(ignoredPointers)],
+    ...HOOKS.map((hook) => [['create', 'update'], 'skipped', withoutSync(hook)] as const),
+    [['update'], 'skipped', respected],
+    [['update'], 'skipped', withoutSync(IGNORED)],
+    [['create', 'update'], 'awaits-sync', unconfirmed],
     [
       ['create', 'update'],
       'awaits-sync',
@@ -125,22 +143,24 @@ export const APPLICATION: Controller = {
     ],
     ...HOOKS.map((hook) => [['prune'], 'not-pruned', hook] as const),
     [['prune'], 'not-pruned', option('Prune=false')],
+    [
+      ['prune', 'delete'],
+      'not-pruned',
+      when((_, { key }) => key.kind === 'CustomResourceDefinition', 'deletes no CRD'),
+    ],
     [['prune'], 'awaits-prune', option('Prune=confirm')],
+    [['prune'], 'awaits-prune', withoutSync(EXTRANEOUS)],
     [['prune'], 'awaits-prune', when((owner) => !automates(owner, 'prune'), 'does not prune automatically')],
     [
       ['prune'],
       'awaits-prune',
       when(
-        (owner, _, { head }) => head.childrenOf(owner).length === 0 && !automates(owner, 'allowEmpty'),
+        (owner, _, { head }) =>
+          !!head.get(owner) && head.childrenOf(owner).length === 0 && !automates(owner, 'allowEmpty'),
         'would be empty, and does not have allowEmpty: true',
       ),
     ],
     [['delete'], 'not-pruned', when((owner) => !cascades(owner), 'has no resources finalizer')],
-    [
-      ['delete'],
-      'not-pruned',
-      when((_, { key }) => key.kind === 'CustomResourceDefinition', 'deletes no CRD'),
-    ],
     [['delete'], 'not-pruned', option('Delete=false')],
     [['delete'], 'not-pruned', mark('helm.sh/resource-policy', /^keep$/)],
     [['delete'], 'awaits-prune', option('Delete=confirm')],

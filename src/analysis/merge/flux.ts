@@ -6,7 +6,7 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { keyText } from '#core/object/key.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { fieldOf, itemsOf } from './inventory.ts';
-import { type Condition, type Controller, ignoredField, mark, setting } from './rule.ts';
+import { type Condition, type Controller, ignoredFields, mark, setting } from './rule.ts';
 
 const PREFIX = 'kustomize.toolkit.fluxcd.io';
 
@@ -37,7 +37,7 @@ export const KUSTOMIZATION: Controller = {
     [['create', 'update'], 'skipped', mark(`${PREFIX}/reconcile`, /^disabled$/i)],
     [['create', 'update'], 'skipped', mark(`${PREFIX}/ssa`, /^Ignore$/i)],
     [['update'], 'skipped', mark(`${PREFIX}/ssa`, /^IfNotPresent$/i)],
-    [['update'], 'skipped', ignoredField(ignoredPaths)],
+    [['update'], 'skipped', ignoredFields(ignoredPaths)],
     [['prune'], 'not-pruned', setting('prune', false)],
     [['delete'], 'not-pruned', setting('suspend', true)],
     [['delete'], 'not-pruned', setting('deletionPolicy', 'Orphan')],

@@ -35,20 +35,29 @@ export function isSameObject(a: ManifestRef | undefined, b: ManifestRef | undefi
   return a !== undefined && b !== undefined && manifestId(a) === manifestId(b);
 }
 
-export function hasSameContent(a: Manifest, b: Manifest): boolean {
+export function hasSameContent(a: Manifest | undefined, b: Manifest): boolean {
+  if (a === undefined) return false;
   return (
     (a.text === b.text && sameValue(a.output.metadata, b.output.metadata)) || sameValue(a.value, b.value)
   );
 }
 
+const changesBySide = new WeakMap<Inventory, (owner: Manifest) => readonly Manifest[]>();
+
 /** The objects that an owner's build gains, changes or loses. */
-export function changedChildren(owner: ManifestRef, { base, head }: Sides): readonly Manifest[] {
-  const isIn = (side: Inventory, one: Manifest): boolean =>
-    side.copies(one).some((other) => isSameObject(other.parent, owner) && hasSameContent(one, other));
-  return [
-    ...head.childrenOf(owner).filter((one) => !isIn(base, one)),
-    ...base.childrenOf(owner).filter((one) => !isIn(head, one)),
-  ];
+export function changedChildren(owner: Manifest, { base, head }: Sides): readonly Manifest[] {
+  const find =
+    changesBySide.get(head) ??
+    perObject<readonly Manifest[]>([], (parent) => {
+      const copyIn = (side: Inventory, one: Manifest): Manifest | undefined =>
+        side.copies(one).find((other) => isSameObject(other.parent, parent));
+      return [
+        ...head.childrenOf(parent).filter((one) => !hasSameContent(copyIn(base, one), one)),
+        ...base.childrenOf(parent).filter((one) => !copyIn(head, one)),
+      ];
+    });
+  changesBySide.set(head, find);
+  return find(owner);
 }
 
 export function fieldOf({ value }: Pick<Manifest, 'value'>, path: string): Json | undefined {

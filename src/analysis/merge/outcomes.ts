@@ -14,12 +14,14 @@ import { type RequirementInput, unmetRequirements } from './requirements.ts';
 export const OUTCOMES = ['unchanged', 'applied', 'held', 'kept', 'deleted', 'recreated'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
+type Results = readonly [Outcome, ...Outcome[]];
+
 /** What the merge does to one object. */
 export interface ObjectOutcome extends ManifestRef {
   readonly before: Manifest | undefined;
   readonly after: Manifest | undefined;
   /** The result once nothing holds the change back. A race has several, with the most destructive one first. */
-  readonly results: readonly [Outcome, ...Outcome[]];
+  readonly results: Results;
   /** Why it is kept, or why the result does not follow on merge. */
   readonly undeployed?: Undeployed | undefined;
   readonly deletion?: Deletion | undefined;
@@ -74,13 +76,11 @@ function withoutDeletion(before: Manifest, after: Manifest | undefined): Outcome
 }
 
 /** A certain hold postpones the results. An uncertain one is one more result of a race. */
-function withHold(
-  results: ObjectOutcome['results'],
-  hold: Hold | undefined,
-): Pick<ObjectOutcome, 'results' | 'undeployed'> {
-  return hold && !hold.isCertain
-    ? { results: [...results, 'held'] }
-    : { results, undeployed: hold?.exception };
+function withHold(results: Results, hold: Hold | undefined): Pick<ObjectOutcome, 'results' | 'undeployed'> {
+  if (hold?.isCertain === false) return { results: [...results, 'held'] };
+  // It is not known which edits come from the new values, and which from the chart.
+  const isPartial = hold?.exception.reason === 'partly-deployed';
+  return { results: isPartial ? [...results, 'held'] : results, undeployed: hold?.exception };
 }
 
 function isBlocked(hold: Hold | undefined): boolean {
@@ -108,23 +108,26 @@ function outcomeFinder(
     return by && !isUnstoppable ? holds.ofStep('prune', by, subject) : undefined;
   };
 
-  /** The results for a deleted object that the head may still declare. */
-  const afterDeletion = perObject<ObjectOutcome['results']>(['recreated'], (old) => {
+  /** The results for a deleted object that the head declares. */
+  function whenDeclared(old: Manifest, fresh: Manifest): Results {
     const { deletion } = fateOf(old);
-    const fresh = head.get(old);
-    if (fresh === undefined) return isCreatedAgain(old, head) ? ['deleted', 'recreated'] : ['deleted'];
     const owner = head.ownerOf(fresh);
     const oldOwner = owner && base.get(owner);
     const missing = [deletion?.container, oldOwner]
       .flatMap((needed) => (needed && fateOf(needed).deletion ? [afterDeletion(needed)] : []))
       .find(([first]) => first === 'deleted');
     if (missing) return missing;
-    const isWaiting = isCertainlyHeld(holdOfDeletion(old));
-    if (!isWaiting && isCertainlyHeld(holds.ofObject(fresh))) return ['deleted'];
+    if (!isCertainlyHeld(holdOfDeletion(old)) && isCertainlyHeld(holds.ofObject(fresh))) return ['deleted'];
     const isWoken = oldOwner && (fateOf(oldOwner).deletion || deletion?.by === owner);
     return !owner || isWoken || controllerOf(owner)?.restores(owner)
       ? ['recreated']
       : ['recreated', 'deleted'];
+  }
+
+  const afterDeletion: (old: Manifest) => Results = perObject<Results>(['recreated'], (old) => {
+    const fresh = head.get(old);
+    if (fresh !== undefined) return whenDeclared(old, fresh);
+    return isCreatedAgain(old, head) ? ['deleted', 'recreated'] : ['deleted'];
   });
 
   return (before) => {
@@ -136,10 +139,7 @@ function outcomeFinder(
       const hold = after && calm === 'applied' ? holds.ofObject(after) : undefined;
       return { key, cluster, before, after, ...withHold([calm], hold), ...(!after && { undeployed: kept }) };
     }
-    const results: ObjectOutcome['results'] = [
-      ...afterDeletion(before),
-      ...(deletion.isCertain ? [] : [calm]),
-    ];
+    const results: Results = [...afterDeletion(before), ...(deletion.isCertain ? [] : [calm])];
     return { key, cluster, before, after, deletion, ...withHold(results, holdOfDeletion(before)) };
   };
 }
@@ -206,6 +206,8 @@ export function predictMerge(input: MergeInput): Merge {
   return {
     outcomes,
     problems: [...problems, ...cascadeProblems(outcomes, input)],
-    blocked: head.all.filter((one) => controllerOf(one) && isBlocked(holds.ofBuild(one))),
+    blocked: head.all.filter(
+      (one) => controllerOf(one) && isBlocked(holds.ofBuild(one)) && (base.get(one) || !holds.ofObject(one)),
+    ),
   };
 }

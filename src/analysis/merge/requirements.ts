@@ -29,10 +29,14 @@ const BUILT_IN_NAMESPACE = /^(?:|default|flux-system|argocd|kube-.*)$/;
 const INSTALLED_GROUP = /^[^.]*$|(?:\.k8s|\.fluxcd|^argoproj)\.io$/;
 const SOURCE_PATHS = ['spec.sourceRef', 'spec.chartRef', 'spec.chart.spec.sourceRef'];
 
-/** The objects without which Flux does not build a Kustomization or HelmRelease. Secrets are often not in Git. */
+/** The objects without which an owner is not built. Secrets are often not in Git. */
 function referencesOf(owner: Manifest): readonly ManifestRef[] {
   const { cluster, key } = owner;
-  if (!controllerOf(owner) || !key.group.endsWith('.fluxcd.io')) return [];
+  if (!controllerOf(owner)) return [];
+  if (key.group === 'argoproj.io') {
+    const name = String(fieldOf(owner, 'spec.project') ?? 'default');
+    return name === 'default' ? [] : [{ cluster, key: { ...key, kind: 'AppProject', name } }];
+  }
   const refer = (group: string, value: Json | undefined): ManifestRef => {
     const [kind = '', namespace, name = ''] = ['kind', 'namespace', 'name'].map((field) =>
       String(memberAt(value, field) ?? ''),
@@ -103,7 +107,7 @@ function missingReferences(input: RequirementInput): readonly Problem[] {
     referencesOf(waiting).flatMap((ref) => {
       const [state, fix = '', isCertain = true] = unmet(waiting, ref) ?? [];
       if (state === undefined) return [];
-      const what = `Flux does not apply ${keyText(waiting.key)} without ${keyText(ref.key)}, which ${state}`;
+      const what = `${waiting.key.group === 'argoproj.io' ? 'Argo CD' : 'Flux'} does not apply ${keyText(waiting.key)} without ${keyText(ref.key)}, which ${state}`;
       const isFatal = !head.get(ref) && [waiting.key.kind, 'GitRepository'].includes(ref.key.kind);
       const effect = isCertain
         ? ({ blocks: base.get(waiting) ? 'later' : 'itself' } as const)

@@ -1,5 +1,6 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import type { UndeployedReason } from '#core/model/undeployed.ts';
+import { leavesOf } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -84,19 +85,27 @@ export function when(test: (...args: Parameters<Condition>) => boolean, clause: 
     test(owner, object, sides) ? `${keyText(owner.key)} ${clause}` : undefined;
 }
 
-/** The owner ignores the fields at some JSON pointers, and one of those changes. */
-export function ignoredField(
+/** The owner ignores the fields at some JSON pointers, and only those change. */
+export function ignoredFields(
   pointersOf: (owner: Manifest, object: Manifest) => readonly string[],
 ): Condition {
   return (owner, object, { base }) => {
-    const found = pointersOf(owner, object).find((pointer) => {
-      const keys = pointer
-        .split('/')
-        .slice(1)
-        .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
-      const [before, after] = [base.get(object), object].map((one) => keys.reduce(memberAt, one?.value));
-      return !sameValue(before, after);
-    });
-    return found && `${keyText(owner.key)} ignores ${found}`;
+    const pointers = pointersOf(owner, object);
+    const old = pointers.length > 0 ? base.get(object) : undefined;
+    if (old === undefined || old === object) return undefined;
+    const [before, after] = [old, object].map(({ value }) =>
+      leavesOf(value)
+        .map(
+          ({ path, value: leaf }) =>
+            [
+              path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join(''),
+              leaf,
+            ] as const,
+        )
+        .filter(([pointer]) => !pointers.some((one) => `${pointer}/`.startsWith(`${one}/`))),
+    );
+    return sameValue(Object.fromEntries(before ?? []), Object.fromEntries(after ?? []))
+      ? `${keyText(owner.key)} ignores ${pointers.join(', ')}`
+      : undefined;
   };
 }

@@ -122,7 +122,7 @@ export function mergeTarget(
       // ConfigMaps are often created by the installer of the cluster.
       mayHide: (kind, { key }) =>
         kind === 'ConfigMap' ||
-        (kind === 'CustomResourceDefinition' && unresolved.length > 0) ||
+        (['CustomResourceDefinition', 'AppProject'].includes(kind) && unresolved.length > 0) ||
         unresolved.some(
           ({ id, reason }) =>
             id !== keyId(key) &&
