@@ -87,9 +87,16 @@ function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
 }
 
 function safeOrder({ deletion }: ObjectOutcome): string {
-  return deletion?.protection === undefined
-    ? 'revert that part of the change, or plan a restore'
-    : `use two commits: first ${deletion.protection} and wait until that is applied, then make this change`;
+  return deletion?.protections?.length
+    ? `first merge a separate change to ${deletion.protections.join(' and to ')}, and merge this one after that is applied`
+    : 'revert that part of the change, or plan a restore';
+}
+
+/** The head's new object of the same kind and name in another namespace. */
+function namesakeOf({ key }: ObjectOutcome, outcomes: DeletionSources['outcomes']): Manifest | undefined {
+  return [...outcomes.values()].find(
+    (one) => !one.before && one.key.name === key.name && one.key.kind === key.kind,
+  )?.after;
 }
 
 export interface DeletionSources {
@@ -111,14 +118,12 @@ function deletedData(row: CoverageRow, { outcomes, placeOf, target }: DeletionSo
   const backup =
     backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
   const common = { key, target, place: row.place, isCertain, message: `${sentence}; ${backup}` };
-  const { after } = outcome;
+  const after = outcome.after ?? namesakeOf(outcome, outcomes);
   if (after === undefined) return { ...common, effect: 'deletes-data' };
-  return {
-    ...common,
-    place: placeOf((isChart && after.parent) || after),
-    effect: 'loses-data',
-    fix: safeOrder(outcome),
-  };
+  const fix = outcome.after
+    ? safeOrder(outcome)
+    : `copy or restore it into the namespace ${after.key.namespace}, where it starts empty`;
+  return { ...common, place: placeOf((isChart && after.parent) || after), effect: 'loses-data', fix };
 }
 
 export function deletedObjects(sources: DeletionSources): readonly DeletedObject[] {

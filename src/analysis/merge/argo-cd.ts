@@ -124,6 +124,10 @@ const outsideProject: Condition = (owner, { key, lacksNamespace }, { head }) => 
   return isPermitted ? undefined : `${keyText(project.key)} does not permit ${keyText(key)}`;
 };
 
+function preserve({ key }: Manifest): string {
+  return `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(key)}`;
+}
+
 export const APPLICATION: Controller = {
   exceptions: [
     [
@@ -178,7 +182,14 @@ export const APPLICATION: Controller = {
     optionsOf(application).includes('CreateNamespace=true')
       ? String(fieldOf(application, 'spec.destination.namespace'))
       : undefined,
-  protection: () => `annotate it with ${SYNC_OPTIONS}: Prune=false,Delete=false`,
+  protection: (owner, object, step) => {
+    if (step === 'prune') return `annotate ${keyText(object.key)} with ${SYNC_OPTIONS}: Prune=false`;
+    const { parent } = owner;
+    return parent?.key.kind === 'ApplicationSet' &&
+      fieldOf(parent, 'spec.template.metadata.finalizers') === undefined
+      ? preserve(parent)
+      : `remove the resources finalizer from ${keyText(owner.key)}`;
+  },
 };
 
 const POLICY = 'syncPolicy.applicationsSync';
@@ -193,5 +204,5 @@ export const APPLICATION_SET: Controller = {
   racesWithOwnSpec: false,
   continuesAfterRejection: () => true,
   restores: () => true,
-  protection: (owner) => `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(owner.key)}`,
+  protection: preserve,
 };

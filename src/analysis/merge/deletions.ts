@@ -21,8 +21,8 @@ export interface Deletion {
   readonly container?: Manifest | undefined;
   /** An error in the build of `by` does not prevent it. */
   readonly isUnstoppable?: boolean;
-  /** The step that an earlier commit can take to keep the object. */
-  readonly protection?: string | undefined;
+  /** The steps that an earlier change must take to keep the object. */
+  readonly protections?: readonly string[] | undefined;
 }
 
 /** `kept` is set for an object that leaves its build and stays in the cluster. */
@@ -39,13 +39,23 @@ export interface DeletionInput extends Sides {
   readonly interimOf: InterimFinder;
 }
 
+const STAYS: Fate = {};
+
+function protectionsOf(owner: Manifest, object: Manifest, step: 'prune' | 'delete'): readonly string[] {
+  return [controllerOf(owner)?.protection(owner, object, step) ?? []].flat();
+}
+
+/** An object with several causes of deletion needs the protections of all. */
 function worst(fates: readonly Fate[]): Fate {
-  return (
-    fates.find(({ deletion }) => deletion?.isCertain) ??
-    fates.find(({ deletion }) => deletion) ??
-    fates.find(({ kept }) => kept) ??
-    {}
-  );
+  const deletions = fates.flatMap(({ deletion }) => deletion ?? []);
+  const first = deletions.find(({ isCertain }) => isCertain) ?? deletions[0];
+  if (first === undefined) return fates.find(({ kept }) => kept) ?? STAYS;
+  return {
+    deletion: {
+      ...first,
+      protections: [...new Set(deletions.flatMap(({ protections = [] }) => protections))],
+    },
+  };
 }
 
 /** Finds the objects of the base that the change deletes. */
@@ -69,8 +79,8 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     if (!interim || interim.get(old) || isContents(old.key) || exceptionTo('prune', owner, old, input))
       return {};
     const why = `${keyText(owner.key)} may build the new files before it is updated itself, and that build lacks ${keyText(old.key)}`;
-    const protection = controllerOf(owner)?.protection(owner);
-    return { deletion: { isCertain: false, why, by: owner, isUnstoppable: true, protection } };
+    const protections = protectionsOf(owner, old, 'prune');
+    return { deletion: { isCertain: false, why, by: owner, isUnstoppable: true, protections } };
   }
 
   /** The owner stays, and its controller acts on the new build. */
@@ -94,7 +104,13 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
       !(controller?.racesWithOwnSpec && exceptionTo('prune', owner, old, input)) &&
       !mayBeProtected('prune', old, owner);
     return {
-      deletion: { isCertain: isSure, why, by: next, subject: old, protection: controller?.protection(owner) },
+      deletion: {
+        isCertain: isSure,
+        why,
+        by: next,
+        subject: old,
+        protections: protectionsOf(owner, old, 'prune'),
+      },
     };
   }
 
@@ -121,10 +137,10 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     const isAssumed = deletion.by === undefined && owner.key.kind === 'Application' && !head.get(old);
     const kept = isAssumed ? undefined : exceptionTo('delete', owner, old, input);
     if (kept) return { kept };
-    const isRoot = deletion.protection === undefined || !head.get(owner);
-    const protection = isRoot ? controllerOf(owner)?.protection(owner) : deletion.protection;
+    const isRoot = !deletion.protections?.length || !head.get(owner);
+    const protections = isRoot ? protectionsOf(owner, old, 'delete') : deletion.protections;
     const isCertain = deletion.isCertain && !mayBeProtected('delete', old, owner);
-    return { deletion: { ...deletion, isCertain, container: undefined, protection } };
+    return { deletion: { ...deletion, isCertain, container: undefined, protections } };
   }
 
   const isSuspended = (owner: Manifest | undefined): boolean =>
@@ -174,8 +190,7 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
     const { deletion } = fateOf(container);
     // Nothing is known to prune a Namespace that no Flux or Argo CD object deploys.
     if (deletion === undefined || container.parent === undefined) return {};
-    const protection = deletion.protection?.replace(/\bit\b/, keyText(container.key));
-    return { deletion: { ...deletion, container, protection } };
+    return { deletion: { ...deletion, container } };
   }
 
   const fateOf: (old: Manifest) => Fate = perObject({}, (old) =>

@@ -2,10 +2,12 @@
  * The rules of helm-controller 1.6. Sources: `ReleaseTargetChanged` in its internal/action/verify.go, the HelmChart
  * reference of Flux, and https://helm.sh/docs/topics/charts_hooks/.
  */
+
 import type { Manifest } from '#core/model/manifest.ts';
 import { keyText } from '#core/object/key.ts';
 import { fieldOf, type Inventory } from './inventory.ts';
 import { type Condition, type Controller, mark, markOf, setting } from './rule.ts';
+import { isContents } from './unrendered.ts';
 
 const HOOK = 'helm.sh/hook';
 
@@ -82,5 +84,6 @@ export const HELM_RELEASE: Controller = {
   restores: (release) => fieldOf(release, 'spec.driftDetection.mode') === 'enabled',
   createsNamespace: (release) =>
     fieldOf(release, 'spec.install.createNamespace') === true ? namespaceOf(release) : undefined,
-  protection: () => 'make the chart annotate it with helm.sh/resource-policy: keep',
+  protection: (_, { key }) =>
+    `make the chart annotate ${isContents(key) ? 'its claims' : keyText(key)} with helm.sh/resource-policy: keep`,
 };

@@ -1,6 +1,5 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { keyId } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 
@@ -25,10 +24,18 @@ export interface Sides {
   readonly head: Inventory;
 }
 
-export function manifestId({ cluster, key }: ManifestRef): string {
-  // Applications often leave their namespace to the command that applies them.
-  const isArgo = key.group === 'argoproj.io' && key.kind.startsWith('App');
-  return `${cluster} ${keyId(isArgo ? { ...key, namespace: '' } : key)}`;
+const ids = new WeakMap<ManifestRef, string>();
+
+export function manifestId(ref: ManifestRef): string {
+  let id = ids.get(ref);
+  if (id === undefined) {
+    const { cluster, key } = ref;
+    // Applications often leave their namespace to the command that applies them.
+    const isArgo = key.group === 'argoproj.io' && key.kind.startsWith('App');
+    id = [cluster, key.group, key.kind, isArgo ? '' : key.namespace, key.name].join(' ');
+    ids.set(ref, id);
+  }
+  return id;
 }
 
 export function isSameObject(a: ManifestRef | undefined, b: ManifestRef | undefined): boolean {
@@ -100,14 +107,24 @@ export function indexManifests<T extends Manifest>(manifests: readonly T[]): Inv
     manifests.filter(({ key }) => key.kind === 'CustomResourceDefinition'),
     ({ cluster, key }) => `${cluster} ${key.name.replace(/^[^.]*\./, '')}`,
   );
+  const all = [...byId.values()].flatMap((same) => same.slice(-1));
+  const namespaces = new Map(
+    [
+      ...Map.groupBy(
+        all.filter(({ key }) => key.kind === 'Namespace'),
+        ({ cluster }) => cluster,
+      ),
+    ].map(([cluster, found]) => [cluster, new Map(found.map((one) => [one.key.name, one]))]),
+  );
   const definitionOf = ({ cluster, key }: ManifestRef): T | undefined => {
+    if (definitions.size === 0) return undefined;
     const found = definitions
       .get(`${cluster} ${key.group}`)
       ?.find((one) => one.text.includes(key.kind) && fieldOf(one, 'spec.names.kind') === key.kind);
     return found && get(found);
   };
   return {
-    all: [...byId.values()].flatMap((all) => all.slice(-1)),
+    all,
     get,
     copies,
     ownerOf: (object) =>
@@ -116,7 +133,7 @@ export function indexManifests<T extends Manifest>(manifests: readonly T[]): Inv
     containersOf: (object) => {
       const definition = definitionOf(object);
       const isNamespaced = definition === undefined || fieldOf(definition, 'spec.scope') !== 'Cluster';
-      const namespace = isNamespaced ? get(namespaceRef(object.cluster, object.key.namespace)) : undefined;
+      const namespace = isNamespaced ? namespaces.get(object.cluster)?.get(object.key.namespace) : undefined;
       return [namespace, definition].flatMap((one) => one ?? []);
     },
     definitionOf,

@@ -117,7 +117,11 @@ function outcomeFinder(
       .flatMap((needed) => (needed && fateOf(needed).deletion ? [afterDeletion(needed)] : []))
       .find(([first]) => first === 'deleted');
     if (missing) return missing;
-    if (!isCertainlyHeld(holdOfDeletion(old)) && isCertainlyHeld(holds.ofObject(fresh))) return ['deleted'];
+    if (
+      !isCertainlyHeld(holdOfDeletion(old)) &&
+      isCertainlyHeld(owner && holds.ofStep('create', owner, fresh))
+    )
+      return ['deleted'];
     const isWoken = oldOwner && (fateOf(oldOwner).deletion || deletion?.by === owner);
     return !owner || isWoken || controllerOf(owner)?.restores(owner)
       ? ['recreated']

@@ -78,13 +78,28 @@ export function manifestProblems(
   for (const name of unset) {
     const what = `nothing sets \${${name}}, so Flux replaces it with nothing or rejects the build`;
     problems.push(
-      buildProblem(object, what, `write $\${${name}} to keep it`, {
-        code: 'UnsetVariable',
-        severity: 'warning',
-      }),
+      buildProblem(
+        object,
+        what,
+        `set it in the Kustomization, or write $\${${name}} if it is not a Flux variable`,
+        {
+          code: 'UnsetVariable',
+          severity: 'warning',
+        },
+      ),
     );
   }
   return problems.map((one) => ({ ...one, isOwn: true }));
+}
+
+function immutableProblems(object: Manifest, paths: readonly FieldPath[]): readonly Problem[] {
+  const [path] = paths;
+  if (path === undefined) return [];
+  const what = `the API server rejects the change of ${listed(paths.map((one) => one.join('.')))}`;
+  const fix = /^(?:PersistentVolumeClaim|StatefulSet)$/.test(object.key.kind)
+    ? 'revert it, or add a second claim and copy the data before you remove this one'
+    : 'revert it, or give the object a new name';
+  return [buildProblem(object, what, fix, { path, isOwn: true })];
 }
 
 /**
@@ -123,13 +138,7 @@ export function rejectionFinder(
         buildProblem(fresh, what, 'use the current version', { path: ['apiVersion'], isOwn: true }),
       );
     }
-    const paths = old && !isSkipped ? checks.immutableFields(old, fresh) : [];
-    if (paths[0] !== undefined) {
-      const what = `the API server rejects the change of ${listed(paths.map((path) => path.join('.')))}`;
-      const fix =
-        'revert it, or give the object a new name; an immutable field cannot change while the object exists';
-      problems.push(buildProblem(fresh, what, fix, { path: paths[0], isOwn: true }));
-    }
+    if (old && !isSkipped) problems.push(...immutableProblems(fresh, checks.immutableFields(old, fresh)));
     return problems.map((one) => ({ ...one, blocks: 'parent' }));
   };
 }

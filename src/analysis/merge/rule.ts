@@ -4,7 +4,7 @@ import { leavesOf } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { fieldOf, type Sides } from './inventory.ts';
+import { fieldOf, hasSameContent, type Sides } from './inventory.ts';
 
 /**
  * What a controller is about to do with an object.
@@ -54,8 +54,8 @@ export interface Controller {
   readonly restores: (owner: Manifest) => boolean;
   /** The namespace that it creates if that is missing. */
   readonly createsNamespace?: (owner: Manifest) => string | undefined;
-  /** How an earlier commit can keep an object that moves to another owner. */
-  readonly protection: (owner: Manifest) => string;
+  /** How an earlier change can keep it from taking this step. */
+  readonly protection: (owner: Manifest, object: Manifest, step: 'prune' | 'delete') => string;
 }
 
 /** A field of the owner's spec has this value. */
@@ -92,7 +92,7 @@ export function ignoredFields(
   return (owner, object, { base }) => {
     const pointers = pointersOf(owner, object);
     const old = pointers.length > 0 ? base.get(object) : undefined;
-    if (old === undefined || old === object) return undefined;
+    if (old === undefined || hasSameContent(old, object)) return undefined;
     const [before, after] = [old, object].map(({ value }) =>
       leavesOf(value)
         .map(

@@ -49,7 +49,9 @@ export function problemDiagnostics(
         isOwn &&
         reported.has(keyId(object.key)) &&
         (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
-      const place = target.locate(object as RenderedObject, path);
+      // A field is found by its value, which an unrelated file may have too.
+      const [start, field] = [[], path].map((one) => target.locate(object as RenderedObject, one));
+      const place = field?.file === start?.file ? field : start;
       return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
     },
   );

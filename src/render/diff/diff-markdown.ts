@@ -120,9 +120,12 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
     parts.push(`${plural(referents.length, 'related object')} changed`);
   const isQuiet = comparison.unresolved.every(({ touchesSchedule }) => !touchesSchedule);
   if (parts.length === 0 && isQuiet) parts.push('No schedule change found');
+  const changes = parts.length > 0 ? [`${parts.join(', ')}.`] : [];
+  const deletesData = comparison.deletions?.some(({ effect }) => effect !== 'resets-schedule');
   const result = [
-    ...(parts.length > 0 ? [`${parts.join(', ')}.`] : []),
+    ...(deletesData ? [] : changes),
     ...coverageHeadline(comparison),
+    ...(deletesData ? changes : []),
     ...unresolvedHeadline(comparison),
   ].join(' ');
   return `## ${escapeMarkdown(result.replace(/\.$/, ''))}`;

@@ -73,7 +73,9 @@ function guardLines(
     ...accepted,
     palette.strong(hanging('', `${failureText(comparison, tripped)}.`, width)),
     ...tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`),
-    ...(trailers.length === 0 ? [] : ['', ACKNOWLEDGE_HINT, ...trailers]),
+    ...(trailers.length === 0
+      ? ['', 'A failed build or an unreadable input cannot be acknowledged.']
+      : ['', ACKNOWLEDGE_HINT, ...trailers]),
   ];
 }
 

@@ -1,12 +1,14 @@
 import { builtInResource } from '#core/object/built-in-resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
+import { parseDocuments } from '#source/parse-data.ts';
 import { parseMap, type RenderedDocument } from './documents.ts';
-import { Unresolvable } from './errors.ts';
 import { deepMerge, mapAt, omit, textAt } from './fields.ts';
 import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import type { Workspace } from './workspace.ts';
+
+const NONE: readonly string[] = [];
 
 export type ObjectSource = Pick<RenderedObject, 'parent' | 'inputs' | 'cluster' | 'output'>;
 
@@ -40,6 +42,26 @@ function isClusterScoped(group: string, kind: string, { types }: Workspace): boo
   return known?.namespaced === false;
 }
 
+function withMetadata(
+  parsed: JsonObject,
+  { key: { namespace }, output }: Pick<RenderedObject, 'key' | 'output'>,
+): JsonObject {
+  const metadata = deepMerge(omit(mapAt(parsed, 'metadata'), 'namespace'), {
+    ...output.metadata,
+    ...(namespace && { namespace }),
+  });
+  return { ...omit(parsed, 'sops'), metadata };
+}
+
+/** The prototype of the many objects that are only parsed if a change concerns them. */
+const UNPARSED: ThisType<RenderedObject> = {
+  get value(): JsonObject {
+    const value = withMetadata(mapAt(parseDocuments('', this.text, 'kubectl')[0]?.value), this);
+    Object.defineProperty(this, 'value', { value });
+    return value;
+  },
+};
+
 /** Applies the variables, the namespace and the metadata that the document's owner sets. */
 export function toRenderedObject(
   document: RenderedDocument,
@@ -52,38 +74,28 @@ export function toRenderedObject(
   const substituted = substitute(document.text, output.variables);
   for (const [marker, doubt] of substituted.doubts) doubts.set(marker, doubt);
   const text = substituted[variant];
-  const parse = (): JsonObject => parseMap(text, document.file ?? `a rendered ${kind}`, workspace);
+  const name = document.file ?? `a rendered ${kind}`;
   // A variable can make any document malformed.
-  const header = (isLazy && text === document.text && headerOf(text)) || parse();
-  const apiVersion = textAt(header, 'apiVersion');
+  const header = isLazy && text === document.text ? headerOf(text) : undefined;
+  const parsed = header ?? parseMap(text, name, workspace);
+  const apiVersion = textAt(parsed, 'apiVersion');
   const group = groupOf(apiVersion);
   const isNamespaced = !isClusterScoped(group, kind, workspace);
-  const stated = textAt(header, 'metadata', 'namespace') || output.namespace;
+  const stated = textAt(parsed, 'metadata', 'namespace') || output.namespace;
   const namespace = isNamespaced ? stated || (group.includes('fluxcd') ? 'flux-system' : 'default') : '';
-  const complete = (parsed: JsonObject): JsonObject => ({
-    ...omit(parsed, 'sops'),
-    metadata: deepMerge(omit(mapAt(parsed, 'metadata'), 'namespace'), {
-      ...output.metadata,
-      ...(isNamespaced && { namespace }),
-    }),
-  });
-  let value: JsonObject | undefined;
-  return {
-    ...source,
+  const object = {
+    parent: source.parent,
+    inputs: source.inputs,
+    cluster: source.cluster,
+    output,
     document,
     apiVersion,
     text,
-    unset: [...substituted.unset],
+    unset: substituted.unset.size === 0 ? NONE : [...substituted.unset],
     lacksNamespace: isNamespaced && !stated,
-    key: { group, kind, namespace, name: textAt(header, 'metadata', 'name') },
-    get value() {
-      try {
-        value ??= complete(parse());
-      } catch (error) {
-        if (!(error instanceof Unresolvable)) throw error;
-        value = complete({ ...header, kind });
-      }
-      return value;
-    },
+    key: { group, kind, namespace, name: textAt(parsed, 'metadata', 'name') },
   };
+  return header
+    ? Object.setPrototypeOf(object, UNPARSED)
+    : Object.assign(object, { value: withMetadata(parsed, object) });
 }

@@ -314,9 +314,7 @@ function toTarget(
   const collected = [...new Map(found.map((one) => [idOf(one), one])).values()].map(
     (one): Collected => ({
       key: one.key,
-      get value() {
-        return one.value;
-      },
+      value: one.value,
       placeOf: (path) => locate(one, path, root, context),
       get lineage() {
         return ownerChainIds(one);

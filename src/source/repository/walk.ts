@@ -200,7 +200,9 @@ function acceptDocument(
   const isRelevant =
     !isExcluded && !LOOKUP_KINDS.includes(kind) && canAffectSchedules(kind, text, walk.workspace);
   try {
-    const object = toRenderedObject(document, source, walk, { isLazy: !isRelevant });
+    // Only what is parsed during the walk goes into the result cache.
+    const isLazy = !isRelevant && !shouldCollect(kind, text, walk.workspace);
+    const object = toRenderedObject(document, source, walk, { isLazy });
     addToIndex(walk.index, [object]);
     if (isRelevant) walk.unresolvedRenders.push(...classify(object, source, walk));
     return isExcluded ? undefined : object;

@@ -117,6 +117,12 @@ test.each<readonly [string, Files, Files, effect: string | undefined]>([
     },
     'loses-data',
   ],
+  [
+    'a claim moves to another namespace',
+    repository({ 'app/data.yaml': claim() }),
+    app({ targetNamespace: 'kube-public' }),
+    'loses-data',
+  ],
 ])('loses-data matches only data that Git still declares: %s', async (_, base, edits, effect) => {
   const { deletions = [], guards } = await recommended(base, edits);
   const effects = deletions.map((one) => one.effect).filter((one) => one !== 'resets-schedule');
@@ -137,8 +143,38 @@ test('the report of a renamed Kustomization names the backup and the safe order 
   expect(code).toBe(3);
   expect(stdout).toContain('## Check failed: 1 volume or database loses its data');
   expect(stdout).toContain('its backup: ReplicationSource default/data');
-  expect(stdout).toContain('first set prune: false on Kustomization flux-system/app and wait');
+  expect(stdout).toContain(
+    'first merge a separate change to set prune: false on Kustomization flux-system/app, and',
+  );
   expect((await run('--acknowledge', 'loses-data=default/data')).code).toBe(0);
+});
+
+test('the advice for a renamed Application with its own Namespace makes the rename pass', async () => {
+  const spec = {
+    syncPolicy: { automated: { prune: true } },
+    ignoreDifferences: [{ kind: 'PersistentVolumeClaim', jsonPointers: ['/spec/volumeName'] }],
+  };
+  const index = (name: string, finalizers: string) => ({
+    'index/app.yaml': argo(name, { path: 'app' }, spec).replace(
+      'metadata:',
+      `metadata:\n  finalizers: [${finalizers}]`,
+    ),
+  });
+  const FINALIZER = 'resources-finalizer.argocd.argoproj.io';
+  const base = {
+    'root.yaml': argo('index', { path: 'index' }, spec),
+    'app/all.yaml': object('v1', 'Namespace', 'shop') + claim({ namespace: 'shop' }),
+  };
+  const unsafe = await recommended({ ...base, ...index('app', FINALIZER) }, index('shop', FINALIZER));
+  expect(unsafe.deletions).toMatchObject([
+    {
+      message: expect.stringContaining('and created again'),
+      fix: expect.stringContaining(
+        'to remove the resources finalizer from Application flux-system/app, and merge',
+      ),
+    },
+  ]);
+  expect((await recommended({ ...base, ...index('app', '') }, index('shop', FINALIZER))).guards).toEqual([]);
 });
 
 test('a schedule that is edited and re-created has no run on merge', async () => {
