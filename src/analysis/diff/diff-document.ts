@@ -158,7 +158,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
       coverage: coverage.map((one) => ({ change: one.change, ...toCoverageRowDocument(one, now) })),
     }),
     ...(objects.length > 0 && {
-      objects: objects.map(({ apiVersion, key, ...result }) => ({
+      objects: objects.map(({ apiVersion, key, isNew: _isNew, ...result }) => ({
         ...toObjectDocument(apiVersion, key),
         ...defined(result),
       })),

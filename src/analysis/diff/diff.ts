@@ -174,7 +174,8 @@ export const GUARD_NAMES = [
 export type GuardName = (typeof GUARD_NAMES)[number];
 
 export type Guard =
-  | { readonly name: Exclude<GuardName, 'peak'> }
+  /** With `sparesNew`, which the preset sets, an object that the change adds does not match. */
+  | { readonly name: Exclude<GuardName, 'peak'>; readonly sparesNew?: true }
   /** More starts than this in one minute. */
   | { readonly name: 'peak'; readonly above: number };
 

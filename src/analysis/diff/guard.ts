@@ -77,7 +77,12 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
 };
 
 function matchesOf(guard: Guard, diff: Diff): readonly Match[] {
-  if (guard.name !== 'peak') return MATCHES[guard.name](diff);
+  if (guard.name !== 'peak') {
+    const spared = new Set(
+      guard.sparesNew ? diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])) : [],
+    );
+    return MATCHES[guard.name](diff).filter(({ key }) => !key || !spared.has(keyId(key)));
+  }
   const [peak] = diff.peaks;
   return (peak?.after?.starts ?? 0) > Math.max(guard.above, peak?.before?.starts ?? 0) ? [{}] : [];
 }
@@ -98,9 +103,12 @@ export function expandGuards(chosen: readonly (Guard | GuardPreset)[]): readonly
   const guards = chosen.flatMap((one): readonly Guard[] =>
     one.name === 'recommended' ? RECOMMENDED_GUARDS.map((name) => ({ name })) : [one],
   );
+  const isNamed = chosen.some(({ name }) => name === 'unresolved-schedule');
   return [
     ...new Map(guards.map((guard) => [guard.name === 'peak' ? guard.above : guard.name, guard])).values(),
-  ];
+  ].map((guard) =>
+    guard.name === 'unresolved-schedule' && !isNamed ? { ...guard, sparesNew: true } : guard,
+  );
 }
 
 function keysOf(matches: readonly Match[]): readonly ObjectKey[] {

@@ -13,6 +13,7 @@ export interface ObjectResult {
   readonly apiVersion: string;
   readonly key: ObjectKey;
   readonly target?: string | undefined;
+  readonly isNew: boolean;
   /** The result on merge. In a race, the most destructive one. */
   readonly outcome: Outcome;
   /** The other possible results of a race. */
@@ -55,7 +56,15 @@ export function objectResults(
       const result = isHeld(one)
         ? ({ outcome: 'held', afterwards: first, otherwise: [] } as const)
         : { outcome: first, otherwise };
-      return { apiVersion, key, target, ...result, undeployed, cause: deletion?.why };
+      return {
+        apiVersion,
+        key,
+        target,
+        isNew: before === undefined,
+        ...result,
+        undeployed,
+        cause: deletion?.why,
+      };
     });
 }
 

@@ -182,6 +182,29 @@ test('a schedule that is edited and re-created has no run on merge', async () =>
   expect([totals.firesNow, deletions]).toMatchObject([0, [{ effect: 'resets-schedule', certain: true }]]);
 });
 
+const withCron = (schedule: string): Files => ({ 'app/wiki.yaml': remoteChart({ cronjob: { schedule } }) });
+
+test.each<readonly [string, Files, guards: string, matches: boolean]>([
+  ['a new unrendered release', {}, 'recommended', false],
+  ['a new unrendered release', {}, 'recommended,unresolved-schedule', true],
+  ['an existing unrendered release', withCron('0 1 * * *'), 'recommended', true],
+])(
+  'a cron expression in %s matches unresolved-schedule only if it is old or the guard is named',
+  async (_, base, guards, matches) => {
+    const cwd = await temporaryFolder({
+      ...inDirectory('old', repository(base)),
+      ...inDirectory('new', repository(withCron('0 2 * * *'))),
+    });
+    const { stdout } = await runMinutehand(
+      ['diff', '--repo', 'new', '--base', 'old', '--fail-on', guards, '-o', 'json', ...NOW],
+      { cwd },
+    );
+    const { unresolved, tripped } = JSON.parse(stdout);
+    expect(unresolved).toMatchObject([{ touchesSchedule: true }]);
+    expect(tripped.some(({ guard }) => guard === 'unresolved-schedule')).toBe(matches);
+  },
+);
+
 const READS = { postBuild: { substituteFrom: [{ kind: 'ConfigMap', name: 'vars' }] } };
 const SUBSTITUTES = { postBuild: { substitute: { A: 'a' } } };
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a shell variable
