@@ -133,7 +133,7 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['explain', 'deployment/a', '-f', '.'],
-    'error: "deployment" is not a kind that explain supports: use one of etcddefragpolicy.etcd-operator.cozystack.io, cronjob.batch, snapshotschedule.kopiur.home-operations.com, plan.backups.cozystack.io, schedule.velero.io, scheduledbackup.postgresql.cnpg.io, cronworkflow.argoproj.io, replicationsource.volsync.backube, schedule.k8up.io, recurringjob.longhorn.io, repository.kopiur.home-operations.com, clusterrepository.kopiur.home-operations.com, maintenance.kopiur.home-operations.com, snapshotpolicy.kopiur.home-operations.com, repositoryreplication.kopiur.home-operations.com, snapshotreplication.kopiur.home-operations.com, backupjob.backups.cozystack.io, restorejob.backups.cozystack.io, backup.backups.cozystack.io, job.batch',
+    'error: "deployment" is not a kind that explain supports: use one of etcddefragpolicy.etcd-operator.cozystack.io, cronjob.batch, snapshotschedule.kopiur.home-operations.com, plan.backups.cozystack.io, schedule.velero.io, scheduledbackup.postgresql.cnpg.io, cronworkflow.argoproj.io, replicationsource.volsync.backube, kopiamaintenance.volsync.backube, schedule.k8up.io, recurringjob.longhorn.io, repository.kopiur.home-operations.com, clusterrepository.kopiur.home-operations.com, maintenance.kopiur.home-operations.com, snapshotpolicy.kopiur.home-operations.com, repositoryreplication.kopiur.home-operations.com, snapshotreplication.kopiur.home-operations.com, backupjob.backups.cozystack.io, restorejob.backups.cozystack.io, backup.backups.cozystack.io, job.batch',
   ],
   [
     ['explain', 'etcddefrag/a', '-f', '.'],
@@ -141,7 +141,7 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['explain', 'cronjobs.apps/a', '-f', '.'],
-    'error: "cronjobs.apps" is not a kind that explain supports: use one of etcddefragpolicy.etcd-operator.cozystack.io, cronjob.batch, snapshotschedule.kopiur.home-operations.com, plan.backups.cozystack.io, schedule.velero.io, scheduledbackup.postgresql.cnpg.io, cronworkflow.argoproj.io, replicationsource.volsync.backube, schedule.k8up.io, recurringjob.longhorn.io, repository.kopiur.home-operations.com, clusterrepository.kopiur.home-operations.com, maintenance.kopiur.home-operations.com, snapshotpolicy.kopiur.home-operations.com, repositoryreplication.kopiur.home-operations.com, snapshotreplication.kopiur.home-operations.com, backupjob.backups.cozystack.io, restorejob.backups.cozystack.io, backup.backups.cozystack.io, job.batch',
+    'error: "cronjobs.apps" is not a kind that explain supports: use one of etcddefragpolicy.etcd-operator.cozystack.io, cronjob.batch, snapshotschedule.kopiur.home-operations.com, plan.backups.cozystack.io, schedule.velero.io, scheduledbackup.postgresql.cnpg.io, cronworkflow.argoproj.io, replicationsource.volsync.backube, kopiamaintenance.volsync.backube, schedule.k8up.io, recurringjob.longhorn.io, repository.kopiur.home-operations.com, clusterrepository.kopiur.home-operations.com, maintenance.kopiur.home-operations.com, snapshotpolicy.kopiur.home-operations.com, repositoryreplication.kopiur.home-operations.com, snapshotreplication.kopiur.home-operations.com, backupjob.backups.cozystack.io, restorejob.backups.cozystack.io, backup.backups.cozystack.io, job.batch',
   ],
   [
     ['suspend', 'job/shards', '-f', '.'],
