@@ -35,7 +35,11 @@ export function ancestors(path: string): readonly string[] {
   return parent === path ? [] : [parent, ...ancestors(parent)];
 }
 
+/** A relative path that needs no normalization. */
+const PLAIN_PATH = /^\w[\w.-]*(?:\/\w[\w.-]*)*$/;
+
 export function joinPaths(directory: string, reference: string): string {
+  if (PLAIN_PATH.test(reference) && PLAIN_PATH.test(directory)) return `${directory}/${reference}`;
   return posix.join(directory, reference).replace(/(?<=.)\/$/, '');
 }
 

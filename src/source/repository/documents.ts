@@ -127,10 +127,13 @@ export function findSyntaxError(
 }
 
 /** An item of `collect` is a kind, or `KIND/TEXT` for the objects of that kind that contain the text. */
-export function shouldCollect(kind: string, text: string, { collect = [] }: Workspace): boolean {
-  return collect.some(
-    (one) => one === kind || (one.startsWith(`${kind}/`) && text.includes(one.slice(kind.length + 1))),
+export function shouldCollect(kind: string, text: string, { collect = [], once }: Workspace): boolean {
+  const needles = once(`collect ${kind}`, () =>
+    collect
+      .filter((one) => one === kind || one.startsWith(`${kind}/`))
+      .map((one) => one.slice(kind.length + 1)),
   );
+  return needles.some((needle) => text.includes(needle));
 }
 
 export function canAffectSchedules(kind: string, text: string, workspace: Workspace): boolean {
