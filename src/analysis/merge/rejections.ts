@@ -92,6 +92,14 @@ export function manifestProblems(
   return problems.map((one) => ({ ...one, isOwn: true }));
 }
 
+function predecessorOf({ key, parent }: Manifest, base: Inventory): Manifest | undefined {
+  const stem = (name: string): string => name.replace(/-[a-z\d]{10}$/, '');
+  return (
+    parent &&
+    base.childrenOf(parent).find((one) => one.key.kind === key.kind && stem(one.key.name) === stem(key.name))
+  );
+}
+
 function immutableProblems(object: Manifest, paths: readonly FieldPath[]): readonly Problem[] {
   const [path] = paths;
   if (path === undefined) return [];
@@ -125,7 +133,9 @@ export function rejectionFinder(
       owner && exceptionTo(old ? 'update' : 'create', owner, fresh, sides)?.reason === 'skipped';
     const before = base.get(fresh);
     const found = manifestProblems(fresh, head, checks);
-    const known = before && found.length > 0 ? manifestProblems(before, base, checks) : [];
+    // A generated ConfigMap gets a new name with each edit, so compare it with its predecessor.
+    const former = before ?? (found.length > 0 ? predecessorOf(fresh, base) : undefined);
+    const known = former && found.length > 0 ? manifestProblems(former, base, checks) : [];
     const problems = found
       .filter(
         ({ code, what }) =>

@@ -343,6 +343,14 @@ test.each<readonly [string, Files, Files, ...flags: string[]]>([
   expect((await diff(base, edits, ...flags)).guards).not.toContain('invalid');
 });
 
+test('recommended passes an edit of a generated ConfigMap whose unset variable is not new', async () => {
+  const generated = (text: string): Files => ({
+    'app/kustomization.yaml': `namespace: default\nconfigMapGenerator: [{name: board, literals: ['a=\${SOURCE} ${text}']}]`,
+  });
+  expect((await recommended(repository({}, SUBSTITUTES), generated('one'))).guards).toContain('invalid');
+  expect((await recommended(repository(generated('one'), SUBSTITUTES), generated('two'))).guards).toEqual([]);
+});
+
 test('a rejected object holds back the schedule next to it, and fails diff only with a guard', async () => {
   const edits = { 'app/m.yaml': job('b'), ...EDIT };
   const { schedules, blocked, totals, code } = await diff(
