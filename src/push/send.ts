@@ -51,6 +51,14 @@ function readPartialSuccess({ contentType, body }: SingleResponse): PartialSucce
 
 /** Longer than the part that is shown, so that a secret is redacted before it can be cut in half. */
 const MAX_TEXT = 4096;
+const REJECTED_CONTENT = [400, 413, 422];
+
+/** Reads the error of a JSON response: `error.message` of Google Chat, or `message` of Discord. */
+function jsonError(body: Buffer): string {
+  const json = parseJson(body.toString());
+  const error = isObject(json) && isObject(json.error) ? json.error : json;
+  return isObject(error) && typeof error.message === 'string' ? error.message : '';
+}
 
 function replyOf(response: SingleResponse, request: PushRequest): PushReply {
   const { status, contentType, body, retryAfter = '' } = response;
@@ -59,11 +67,16 @@ function replyOf(response: SingleResponse, request: PushRequest): PushReply {
   if (status < 200 || status >= 300) {
     // Slack answers with a bare code, such as channel_not_found.
     const isText = contentType.startsWith('text/plain') || /^[a-z_]{1,60}$/.test(body.toString());
-    const reason = `the response was ${status}${isText ? quote(body.toString()) : ''}`;
+    const reason = `the response was ${status}${isText ? quote(body.toString()) : quote(jsonError(body))}`;
     const seconds = /^\d+$/.test(retryAfter)
       ? Number(retryAfter)
       : (Date.parse(retryAfter) - Date.now()) / 1000;
-    return { state: 'refused', reason, ...(seconds > 0 && { retryAfterSeconds: Math.ceil(seconds) }) };
+    return {
+      state: 'refused',
+      reason,
+      ...(REJECTED_CONTENT.includes(status) && { isRejected: true }),
+      ...(seconds > 0 && { retryAfterSeconds: Math.ceil(seconds) }),
+    };
   }
   const { rejected, message } = readPartialSuccess(response);
   if (rejected === 0 && message === '') return { state: 'taken' };

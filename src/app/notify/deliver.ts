@@ -12,6 +12,8 @@ import { cut } from '#render/text/wrap.ts';
 export interface DeliveryFailure {
   readonly reason: string;
   readonly retryAfterSeconds?: number | undefined;
+  /** The sink rejected the content, so the same message would fail again. */
+  readonly isRejected?: boolean;
 }
 
 export const SEND_TIMEOUT_MS = 5000;
@@ -48,5 +50,6 @@ export async function deliver(
   return {
     reason: cut(maskedText(reply.reason), 200),
     retryAfterSeconds: reply.retryAfterSeconds,
+    isRejected: reply.isRejected === true,
   };
 }

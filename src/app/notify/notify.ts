@@ -82,10 +82,25 @@ async function planSinks({ session, outcome, readHealth }: NotifyRequest, { stat
   return { planned, incompleteSince: complete ? undefined : (state.incompleteSince ?? now) };
 }
 
+interface SendResult {
+  readonly name: string;
+  readonly state: SinkState;
+  readonly events: number;
+  readonly failure?: DeliveryFailure | undefined;
+  /** Why the sink got only the summary. */
+  readonly rejection?: DeliveryFailure | undefined;
+}
+
 async function send(
-  { session: { now, config }, ports, shard, leftMs }: NotifyRequest,
-  { sink, unsent, message, sent }: Outbox & { readonly sink: SinkSettings },
-): Promise<{ name: string; state: SinkState; failure?: DeliveryFailure | undefined; events: number }> {
+  { session: { now, config }, ports, shard, leftMs, elapsedMs }: NotifyRequest,
+  {
+    sink,
+    repeats,
+    unsent,
+    message,
+    sent,
+  }: Outbox & { readonly sink: SinkSettings; readonly repeats: boolean },
+): Promise<SendResult> {
   const { retryAt = now, failingSince = now } = unsent;
   const result = { name: sink.name, events: message?.events.length ?? 0 };
   if (message !== undefined && now < retryAt && retryAt <= now + MAX_RETRY_SECONDS)
@@ -96,14 +111,16 @@ async function send(
     };
   const notification = message && { ...message, now, shard, cluster: config.notifications?.cluster };
   // Use at most 80% of the remaining time, so that the result can still be stored.
-  const failure = await deliver(
-    ports,
-    sink,
-    notification,
-    Math.ceil(Math.max(1, Math.min(SEND_TIMEOUT_MS, leftMs() * 0.8))),
-  );
+  const timeoutMs = Math.min(SEND_TIMEOUT_MS, leftMs() * 0.8);
+  const deadline = elapsedMs() + timeoutMs;
+  const attempt = (isBrief: boolean, ms: number) =>
+    deliver(ports, sink, notification && { ...notification, isBrief }, Math.ceil(Math.max(1, ms)));
+  const first = await attempt(false, timeoutMs);
+  // Rejected events would be part of every later message, so the summary replaces them.
+  const rejection = first?.isRejected && !repeats ? first : undefined;
+  const failure = rejection ? await attempt(true, deadline - elapsedMs()) : first;
   if (failure === undefined)
-    return { ...result, state: { ...sent, failingSince: undefined, retryAt: undefined } };
+    return { ...result, state: { ...sent, failingSince: undefined, retryAt: undefined }, rejection };
   const wait = failure.retryAfterSeconds;
   const next = wait === undefined ? undefined : instant(now + Math.min(wait, MAX_RETRY_SECONDS));
   return { ...result, state: { ...unsent, failingSince, retryAt: next }, failure };
@@ -157,6 +174,11 @@ export async function notify(request: NotifyRequest): Promise<NotifyResult> {
           'check it with minutehand notify test; later ticks send its pending notifications',
         ),
   );
+  for (const { name, rejection } of results)
+    if (rejection !== undefined)
+      diagnostics.push(
+        problem(`the sink ${name} rejected a message and got only its summary: ${rejection.reason}`, false),
+      );
   if (failure !== undefined && !isRace(failure)) diagnostics.push(stateProblem(file, failure));
   if (file.isDamaged)
     diagnostics.push(

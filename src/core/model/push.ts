@@ -19,5 +19,7 @@ export type PushReply =
   | {
       readonly state: 'refused' | 'late' | 'partial';
       readonly reason: string;
+      /** The receiver rejected the content, so the same request would fail again. */
+      readonly isRejected?: true;
       readonly retryAfterSeconds?: number;
     };

@@ -14,6 +14,11 @@ import {
 
 /** Bytes for events, without the summary and footer. ntfy turns a message over 4,096 bytes into an attachment. */
 const EVENTS_BYTES = 3200;
+/** Discord has the lowest limit among the services that accept Slack's format. */
+const COMPATIBLE_LENGTH = 2000;
+/** An upper bound for the lines after the events. */
+const FOOTER_LENGTH = 200;
+const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
 
 const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
   recovered: 'recovered',
@@ -45,17 +50,22 @@ function eventText(event: EventDocument, quote: Quote): string {
     .join('\n');
 }
 
-function bodyLines({ events, untracked, isTest }: Notification, quote: Quote): readonly string[] {
+function bodyLines(
+  { events, untracked, isTest, isBrief }: Notification,
+  quote: Quote,
+  bytes = EVENTS_BYTES,
+): readonly string[] {
   if (isTest) return ['Notifications reach this destination. No action is needed.'];
   const lines: string[] = [];
-  let left = EVENTS_BYTES;
+  let left = isBrief ? 0 : bytes;
   // Reminders come last, because the sink has already received them.
   const rank = (status: EventDocument['status']) =>
     status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
   for (const event of events.toSorted((a, b) => rank(a.status) - rank(b.status))) {
     const text = eventText(eventDocument(event), quote);
-    left -= new TextEncoder().encode(text).length + 1;
-    if (left < 0) break;
+    const size = new TextEncoder().encode(text).length + 1;
+    if (size > left) continue;
+    left -= size;
     lines.push(text);
   }
   const omitted = events.length - lines.length;
@@ -71,8 +81,14 @@ function slackQuote(text: string): string {
 }
 
 export function slackRequest(notification: Notification, url: string): SinkRequest {
-  const text = [`*${summaryOf(notification)}*`, ...bodyLines(notification, slackQuote)].join('\n');
-  return jsonRequest(url, { text, unfurl_links: false, unfurl_media: false });
+  const { hostname, pathname } = new URL(url);
+  const title = `*${summaryOf(notification)}*`;
+  const bytes =
+    hostname === 'hooks.slack.com' ? EVENTS_BYTES : COMPATIBLE_LENGTH - FOOTER_LENGTH - title.length;
+  const text = [title, ...bodyLines(notification, slackQuote, bytes)].join('\n');
+  // Google Chat rejects unknown fields.
+  const isTextOnly = notification.isBrief || GOOGLE_CHAT_PATH.test(pathname);
+  return jsonRequest(url, isTextOnly ? { text } : { text, unfurl_links: false, unfurl_media: false });
 }
 
 export function ntfyRequest(notification: Notification, url: string): SinkRequest {

@@ -11,6 +11,8 @@ export interface Notification extends NotificationMessage {
   readonly cluster?: string | undefined;
   readonly shard?: Shard | undefined;
   readonly isTest?: boolean;
+  /** The sink rejected the full message, so this one has only the summary. */
+  readonly isBrief?: boolean;
 }
 
 export type SinkRequest = Required<Pick<PushRequest, 'url' | 'headers' | 'body'>>;
@@ -91,6 +93,6 @@ export function webhookRequest(notification: Notification, url: string): SinkReq
     test: isTest,
     summary: summaryOf(notification),
     untracked,
-    events: events.map(eventDocument),
+    events: notification.isBrief ? [] : events.map(eventDocument),
   });
 }

@@ -195,3 +195,31 @@ test('a missing sink URL appears in the log and the metrics while all schedules 
   expect(metrics).toContain('minutehand_health_complete 1\n');
   expect(metrics).not.toContain('minutehand_health_state');
 });
+
+test('a sink that rejects a message gets its summary, and later messages in full', async () => {
+  const { tick } = await notificationFixture();
+  const accepted: unknown[] = [];
+  const push: CliOverrides['push'] = async ({ body }) => {
+    if (String(body).includes('poison')) return { state: 'refused', isRejected: true, reason: 'bad text' };
+    accepted.push(JSON.parse(String(body)));
+    return { state: 'taken' };
+  };
+  const first = await tick(0, [broken('poison')], [], { push });
+  expect(first).toMatchObject({ code: 0, stderr: expect.stringMatching(/only its summary:\s+bad text/) });
+  expect((await tick(15, [broken('poison'), broken('b')], [], { push })).code).toBe(0);
+  expect(accepted).toMatchObject([
+    { summary: 'Minutehand: 1 schedule unhealthy', events: [] },
+    { events: [{ status: 'firing', name: 'b' }] },
+  ]);
+});
+
+test('a sink that also rejects the summary keeps its alerts, and its JSON error is shown', async () => {
+  const { tick, behave } = await notificationFixture();
+  const text = JSON.stringify({ error: { message: 'KeyNotValid' } });
+  behave({ status: 400, headers: { 'Content-Type': 'application/json' }, text });
+  const { stderr, requests } = await tick(0, [broken('a')]);
+  expect(stderr).toContain('KeyNotValid');
+  expect(requests).toHaveLength(2);
+  behave('take');
+  expect((await tick(1, [broken('a')])).events).toEqual(['firing a']);
+});

@@ -124,3 +124,20 @@ test('a long cause keeps its container and the last line of its log', () => {
   const cause = `container main exited with 1: ${'dumping a table '.repeat(40)}No space left on device`;
   expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/container main exited.*….*No space left on device/);
 });
+
+test.each([
+  ['https://discord.com/api/webhooks/1/token/slack', 2000, ['text', 'unfurl_links', 'unfurl_media']],
+  ['https://chat.googleapis.com/v1/spaces/A/messages?key=k', 2000, ['text']],
+  ['https://hooks.slack.com/services/T0/B0/x', 4000, ['text', 'unfurl_links', 'unfurl_media']],
+])('a wide outage sent to %s has at most %i characters and the fields %j', (url, limit, fields) => {
+  const events = Array(5000).fill({ ...FIRING, cause: undefined, logs: undefined });
+  const body = JSON.parse(String(slackRequest(of(events, { untracked: 100_000 }), url).body));
+  expect(Object.keys(body)).toEqual(fields);
+  expect(body.text.length).toBeLessThanOrEqual(limit);
+  expect(body.text.length).toBeGreaterThan(limit * 0.75);
+});
+
+test('an event that is too long for a chat message does not hide the next one', () => {
+  const long = { ...FIRING, message: '&'.repeat(300), cause: '&'.repeat(300) };
+  expect(slackText(of([long, FIRING]))).toMatch(/container main exited.*1 more are not shown/s);
+});
