@@ -9,6 +9,7 @@ import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB, POD } from '#api/resources.ts';
 import { podCause } from '#core/decide/pod-cause.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
@@ -322,7 +323,7 @@ function uninstalling(): void {
     ['managed', 'config: {cronJob: manage}', {}, true],
     ['observed', 'handover: [cronJob]', {}, false],
   ])(
-    'failing ticks make a nightly schedule unknown unless it is observed: %s',
+    'failing ticks make a nightly schedule unknown unless it is observed or they exit with 3: %s',
     async (_, values, more, isOurs) => {
       const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
       const spec = { suspend: 'metadata' in more, schedule: '0 3 * * *', timeZone: 'UTC' };
@@ -354,12 +355,42 @@ function uninstalling(): void {
         );
       }
       expect((await runInProcess(['explain', ...flags])).stdout).not.toContain('Nothing is scheduling it');
+
+      const pod = { type: POD, namespace: 'ops', name: 'minutehand-1-abcde' };
+      const labels = { 'app.kubernetes.io/name': 'minutehand', [JOB_NAME_LABEL]: 'minutehand-1' };
+      await create(server, POD, {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { namespace: 'ops', name: pod.name, labels },
+        spec: {
+          serviceAccountName: ACCOUNT,
+          restartPolicy: 'Never',
+          containers: [{ name: 'tick', image: 'a' }],
+        },
+      });
+      onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(pod))));
+      for (const [exitCode, clock, isRunning] of [
+        [1, '03:59', false],
+        [3, '03:50', false],
+        [3, '03:59', true],
+      ] as const) {
+        const state = { terminated: { exitCode, finishedAt: at(clock) } };
+        const container = { name: 'tick', image: 'a', imageID: '', ready: false, restartCount: 0, state };
+        await patchStatus(server, pod, { containerStatuses: [container] });
+        const { stdout } = await runInProcess(['status', ...flags, '-o', 'json']);
+        expect(JSON.parse(stdout).schedules).toMatchObject([
+          { reason: isOurs && !isRunning ? 'NoScheduler' : 'Succeeded' },
+        ]);
+      }
     },
   );
 
   test('explain reports that ticks are late or suspended', async () => {
     await install('handover: [cronJob]', { orchard: true });
-    expect(await explain('--now', inMinutes(6))).not.toContain('Nothing is scheduling it');
+    const reports = await listAll(server, CRON_JOB, 'orchard');
+    const report = reports.find(({ metadata }) => metadata?.name === 'report') as { status?: JsonObject };
+    const soon = new Date(Date.parse(String(report.status?.['lastScheduleTime'])) + 120_000);
+    expect(await explain('--now', soon.toISOString())).not.toContain('Nothing is scheduling it');
     expect(await explain('--now', inMinutes(60))).toContain('no tick has started its due slot');
     await install('handover: [cronJob]\nsuspend: true', {});
     expect(await explain()).toContain("Minutehand's CronJob is suspended");

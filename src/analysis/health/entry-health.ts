@@ -20,7 +20,7 @@ import {
   withProblem,
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
-import type { RunSeries } from './track.ts';
+import { type RunSeries, START_FIELDS } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
 
@@ -66,6 +66,15 @@ function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | und
   return runs.length > 0 || omitted[0] === undefined ? undefined : excerpt(omitted[0].what);
 }
 
+/** Whether a due slot is owed despite an edit. The last two runs must show that the expression has not changed. */
+function catchesUp({ kind, decision, runs }: Entry, slots: Timing): boolean {
+  if (kind.rules.suspendedSlots !== 'owed' || decision.state === 'expired') return false;
+  const [last, before] = runs.flatMap(({ slot }) => slot ?? []).sort((a, b) => b - a);
+  return (
+    before !== undefined && latestAtOrBefore(slots, before) === before && firstAfter(slots, before) === last
+  );
+}
+
 function trackOf(entry: Entry): RunSeries {
   const { kind, schedule, decision, runs } = entry;
   const timing = timingOf(decision);
@@ -85,6 +94,13 @@ function trackOf(entry: Entry): RunSeries {
     absence: absenceOf(entry),
     replaces: schedule.concurrency === 'Replace',
     missed: timing && missedSlot(entry, timing),
+    timingFields: [
+      schedule.timing.expressionPath[1],
+      schedule.timing.zonePath[1],
+      kind.suspension.field?.[0],
+      ...START_FIELDS,
+    ],
+    catchesUp: slots !== undefined && catchesUp(entry, slots),
     obstacle: () => timing && obstacleOf(entry, timing),
     podsOf: ({ object: { metadata } }) =>
       kind.jobSuffix === undefined

@@ -6,7 +6,7 @@ import type { RunRecord } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import type { HealthContext } from './health.ts';
-import { hasLaterSuccess, type RunSeries } from './track.ts';
+import { hasLaterSuccess, type RunSeries, START_FIELDS } from './track.ts';
 
 /** The time between an operator's record of a start and the creation of the run. */
 const CREATION_SECONDS = 300;
@@ -66,6 +66,7 @@ export function forecastOnlySeries(
   context: HealthContext,
 ): RunSeries {
   const { schedule } = entry;
+  const { catchUp } = schedule;
   const [{ progress, runs: source, compiled }] = triggers;
   const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
   const previous = (at: Instant) => latestOf(triggers.map((trigger) => previousSlot(trigger, at)));
@@ -99,6 +100,8 @@ export function forecastOnlySeries(
     handled: lastEndedSlot(entry, previous) ?? latestOf([recorded, ...runs.map(({ slot }) => slot)]),
     absence: isTraceless ? 'nothing' : 'streak',
     missed: missedSlot(entry, triggers[0], { runs, next }, context.now),
+    timingFields: [...entry.kind.timingFields, ...START_FIELDS],
+    catchesUp: catchUp?.edit === Infinity && catchUp.resume === Infinity && catchUp.timer === undefined,
     podsOf: ({ object }) => (object === schedule.object ? progress?.pods : source?.podsOf(object)),
     messageOf: ({ object: { kind, metadata }, message }) =>
       message ? `${kind} ${metadata.name}: ${excerpt(message)}` : '',

@@ -49,12 +49,14 @@ interface Judged extends RunOutcomes {
   readonly context: HealthContext;
 }
 
-function findOverdue({ track, next, edited, context }: Judged): Diagnosis | undefined {
+function findOverdue({ track, next, context }: Judged): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
   const { missed, handled, object } = track;
   const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
   if (due === undefined || now - due <= tolerance) return undefined;
-  const isForgiven = edited !== undefined && due <= edited && now - (next(edited) ?? now) <= tolerance;
+  const edited = editedAt(object, now, track.timingFields);
+  const expected = edited && (track.catchesUp ? edited : next(edited));
+  const isForgiven = edited !== undefined && due <= edited && now - (expected ?? now) <= tolerance;
   const cause =
     track.obstacle?.() ?? latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
   // A controller need not catch up on a slot from before an edit or a resume.

@@ -4,13 +4,16 @@ import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { memberAt, valueAt } from '#core/object/value-at.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { type Diagnosis, isUnhealthy, type ScheduleHealth, STATE_BY_REASON } from './health.ts';
 
 /** In seconds, as in the alert MinutehandTickNotSucceeding. */
 const MAX_TICK_AGE = 300;
+/** The exit code of a tick that started the runs that it could, and failed in part. */
+const PARTIAL_EXIT_CODE = 3;
 
 export interface ChartPermissions {
   /** The configuration keys of the kinds whose handed-over schedules the ticks may run. */
@@ -23,6 +26,8 @@ export interface ChartPermissions {
 export interface Installation {
   /** The CronJobs that run ticks. */
   readonly cronJobs: readonly KubeObject[];
+  /** The pods of the CronJobs that have no recent success. */
+  readonly pods: readonly KubeObject[];
   /** Whether CronJobs were read in all namespaces. */
   readonly isComplete: boolean;
   readonly chart: ChartPermissions | undefined;
@@ -58,15 +63,38 @@ function stopped(state: string): Problem {
   return { reason: 'NoScheduler', message, unscheduled: message };
 }
 
+function isRecent(time: string | undefined, now: Instant): boolean {
+  return now - (parseInstant(time ?? '') ?? -Infinity) <= MAX_TICK_AGE;
+}
+
+export function hasRecentSuccess({ status }: KubeObject, now: Instant): boolean {
+  return isRecent(textMember(status, 'lastSuccessfulTime'), now);
+}
+
+function isRecentPartialTick(
+  { metadata, status = null }: KubeObject,
+  cronJob: KubeObject,
+  now: Instant,
+): boolean {
+  const ended = valueAt(status, ['containerStatuses', 0, 'state', 'terminated']);
+  return (
+    metadata.namespace === cronJob.metadata.namespace &&
+    metadata.labels?.[JOB_NAME_LABEL]?.replace(/-\d+$/, '') === cronJob.metadata.name &&
+    memberAt(ended, 'exitCode') === PARTIAL_EXIT_CODE &&
+    isRecent(textMember(ended, 'finishedAt'), now)
+  );
+}
+
 /** Checks that one of Minutehand's own CronJobs is running ticks. */
-function tickProblem({ spec = {}, status }: KubeObject, now: Instant): Problem | undefined {
+function tickProblem(cronJob: KubeObject, { pods }: Installation, now: Instant): Problem | undefined {
+  const { spec = {}, status } = cronJob;
   if (valueAt(spec, ['suspend']) === true) return { ...stopped('is suspended'), cronJob: 'suspended' };
   const args = valueAt(spec, ['jobTemplate', 'spec', 'template', 'spec', 'containers', 0, 'args']);
   if (Array.isArray(args) && (args[0] === 'plan' || args.some((arg) => `${arg}`.startsWith('--dry-run'))))
     return stopped('only previews changes');
   const last = parseInstant(textMember(status, 'lastSuccessfulTime') ?? '');
-  if (last !== undefined && now - last <= MAX_TICK_AGE) return undefined;
-  // A tick that exits with 3 still starts the runs that it can.
+  if (hasRecentSuccess(cronJob, now) || pods.some((pod) => isRecentPartialTick(pod, cronJob, now)))
+    return undefined;
   const since = last === undefined ? 'yet' : `since ${formatInstant(last)}`;
   const message = `no tick has succeeded ${since}, so the next run may not start; check the log of the ticks`;
   return { reason: 'NoScheduler', message };
@@ -74,7 +102,7 @@ function tickProblem({ spec = {}, status }: KubeObject, now: Instant): Problem |
 
 function schedulerProblem(entry: Entry, installation: Installation, now: Instant): Problem | undefined {
   const { cronJobs, isComplete, hasConfig } = installation;
-  const problems = cronJobs.map((cronJob) => tickProblem(cronJob, now));
+  const problems = cronJobs.map((cronJob) => tickProblem(cronJob, installation, now));
   const problem: Problem | undefined =
     isComplete && !problems.includes(undefined)
       ? (problems[0] ?? { ...stopped('is not installed'), cronJob: 'missing' })

@@ -6,6 +6,9 @@ import type { RunFacts } from './health.ts';
 
 export type SlotSearch = (at: Instant) => Instant | undefined;
 
+/** The fields of a spec that decide whether a due slot starts. */
+export const START_FIELDS = ['startingDeadlineSeconds', 'concurrencyPolicy'];
+
 /** A series of slots and its runs, in the form that health checks use for every kind. */
 export interface RunSeries {
   readonly object: KubeObject;
@@ -33,6 +36,10 @@ export interface RunSeries {
   readonly replaces?: boolean;
   /** The first slot that should have a run and has none. */
   readonly missed?: Instant | undefined;
+  /** The top-level fields of the spec that determine which slots run. */
+  readonly timingFields: readonly unknown[];
+  /** The scheduler starts a missed slot right after an edit or a resume. */
+  readonly catchesUp: boolean;
   /** Why the scheduler starts no run, if that is known. */
   readonly obstacle?: () => string | undefined;
   readonly podsOf: (run: Run) => PodSelector | undefined;

@@ -133,6 +133,14 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
   return record.refine?.(schedule, context) ?? schedule;
 }
 
+function timingFieldsOf({ expressions, suspend = [] }: ForecastRecord): readonly string[] {
+  const paths = [
+    ...expressions.flatMap(({ cron, zone = [] }) => [cron, ...zone]),
+    ...suspend.map(({ path }) => path),
+  ];
+  return paths.flatMap((path) => /^spec\.([^.[]+)/.exec(path)?.[1] ?? []);
+}
+
 export function resourceOf({
   group,
   version,
@@ -162,6 +170,7 @@ export function forecastKindsOf(
       id: `${record.plural}.${record.group}`,
       resource: resourceOf(record),
       operator: record.operator ?? `the operator of ${record.group}`,
+      timingFields: timingFieldsOf(record),
       backups: record.backups && backupRulesOf(record, record.backups),
       open: (object, context) => openRecord(record, object, context),
     }));

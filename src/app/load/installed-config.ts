@@ -1,4 +1,5 @@
 import type { ChartPermissions } from '#analysis/health/scheduler.ts';
+import { POD } from '#api/resources.ts';
 import { type Config, parseConfig } from '#app/config/config.ts';
 import { readSettings } from '#app/config/settings.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -43,6 +44,10 @@ function mountedConfigMaps({ metadata, spec = {} }: KubeObject): string[] {
 /** Lists Minutehand's own CronJobs. */
 export function listTickCronJobs(store: OpenedStore): Promise<Listing> {
   return store.listLabelled({ type: CRON_JOB, namespace: '', labels: LABELS });
+}
+
+export function listTickPods(store: OpenedStore, namespace: string): Promise<Listing> {
+  return store.listLabelled({ type: POD, namespace, labels: LABELS });
 }
 
 /** Tries the default name, and then the ConfigMaps that Minutehand's own CronJob mounts. */

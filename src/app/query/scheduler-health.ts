@@ -1,21 +1,37 @@
 import { worstFirst } from '#analysis/health/assess.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
-import { type CheckedHealth, type Installation, withSchedulerProblem } from '#analysis/health/scheduler.ts';
-import { listTickCronJobs, readChartPermissions } from '#app/load/installed-config.ts';
+import {
+  type CheckedHealth,
+  hasRecentSuccess,
+  type Installation,
+  withSchedulerProblem,
+} from '#analysis/health/scheduler.ts';
+import { listTickCronJobs, listTickPods, readChartPermissions } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
+import type { Listing } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+
+function objectsIn(listing: Listing): readonly KubeObject[] {
+  return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
+}
 
 async function readInstallation(
-  { store, options, config }: Evaluation,
+  { store, options, config, now }: Evaluation,
   entries: readonly Entry[],
 ): Promise<Installation> {
   const listing = await listTickCronJobs(store);
   const hasHandover = entries.some(({ kind, schedule }) => isHandedOver(kind, schedule.object));
+  const cronJobs = objectsIn(listing);
+  const failing = cronJobs.filter((cronJob) => !hasRecentSuccess(cronJob, now));
+  const namespaces = new Set(failing.map(({ metadata }) => metadata.namespace ?? ''));
+  const pods = await Promise.all([...namespaces].map((namespace) => listTickPods(store, namespace)));
   return {
-    cronJobs: listing.state === 'read' ? listing.objects.map(({ object }) => object) : [],
+    cronJobs,
+    pods: pods.flatMap(objectsIn),
     isComplete: listing.state === 'read' && !listing.scope && !listing.incomplete,
     chart: hasHandover ? await readChartPermissions(store) : undefined,
     hasConfig: options.config !== undefined,

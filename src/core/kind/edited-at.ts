@@ -1,9 +1,17 @@
-import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
-import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
+import { ANNOTATION_PREFIX, MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import { MUTE_ANNOTATION } from '#core/object/mute.ts';
+import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { FIELD_MANAGER } from './writer.ts';
+
+const REPORTING_ANNOTATIONS = [MUTE_ANNOTATION, MAX_DURATION_ANNOTATION].map((key) => `f:${key}`);
+
+function ownAnnotations(fields: JsonObject): readonly string[] {
+  const keys = Object.keys(valueAt(fields, ['f:metadata', 'f:annotations']) ?? {});
+  return keys.filter((key) => key.includes(ANNOTATION_PREFIX));
+}
 
 /**
  * Whether a managedFields entry is an edit of the spec or of Minutehand's annotations, and not a controller's
@@ -11,15 +19,43 @@ import { FIELD_MANAGER } from './writer.ts';
  */
 export function isEdit({ manager, subresource, fieldsV1 = {} }: ManagedFieldsEntry): boolean {
   if (subresource || 'f:status' in fieldsV1) return false;
-  const annotations = Object.keys(valueAt(fieldsV1, ['f:metadata', 'f:annotations']) ?? {});
+  return 'f:spec' in fieldsV1 || (manager !== FIELD_MANAGER && ownAnnotations(fieldsV1).length > 0);
+}
+
+/** Reduces an edit to the parts that `editedAt` reads. */
+export function compactEdit({ time, fieldsV1 = {} }: ManagedFieldsEntry): object {
+  const setOf = (keys: readonly string[]) => Object.fromEntries(keys.map((key) => [key, true]));
+  const [spec, annotations] = [fieldsV1['f:spec'], ownAnnotations(fieldsV1)];
+  return {
+    time,
+    fieldsV1: {
+      ...(spec !== undefined && { 'f:spec': setOf(Object.keys(spec ?? {})) }),
+      ...(annotations.length > 0 && { 'f:metadata': { 'f:annotations': setOf(annotations) } }),
+    },
+  };
+}
+
+/** Whether the manager owns one of these fields of the spec, or an annotation that may affect slots. */
+function mayMoveSlots({ fieldsV1 = {} }: ManagedFieldsEntry, fields: readonly unknown[]): boolean {
+  const owned = Object.keys(fieldsV1['f:spec'] ?? {});
   return (
-    'f:spec' in fieldsV1 ||
-    (manager !== FIELD_MANAGER && annotations.some((key) => key.includes(ANNOTATION_PREFIX)))
+    ('f:spec' in fieldsV1 && owned.length === 0) ||
+    fields.some((field) => owned.includes(`f:${field}`)) ||
+    ownAnnotations(fieldsV1).some((key) => !REPORTING_ANNOTATIONS.includes(key))
   );
 }
 
-/** The last time, up to `now`, at which a user or a GitOps controller changed the object. */
-export function editedAt({ metadata }: KubeObject, now: Instant): Instant | undefined {
-  const times = (metadata.managedFields ?? []).filter(isEdit).map(({ time }) => timeOf(readTimeValue(time)));
+/**
+ * The last time, up to `now`, at which a user or a GitOps controller changed the object.
+ * @param timingFields the top-level fields of the spec that determine slots; if set, other edits are ignored
+ */
+export function editedAt(
+  { metadata }: KubeObject,
+  now: Instant,
+  timingFields?: readonly unknown[],
+): Instant | undefined {
+  const times = (metadata.managedFields ?? [])
+    .filter((entry) => isEdit(entry) && (timingFields === undefined || mayMoveSlots(entry, timingFields)))
+    .map(({ time }) => timeOf(readTimeValue(time)));
   return latestOf(times.filter((at) => at !== undefined && at <= now));
 }

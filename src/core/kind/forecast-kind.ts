@@ -114,4 +114,6 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
 /** A kind that another operator runs. Minutehand never writes its objects. */
 export interface ForecastKind extends BaseKind<ForecastSchedule> {
   readonly operator: string;
+  /** The top-level fields of the spec that hold the expressions, the time zone and the suspension. */
+  readonly timingFields: readonly string[];
 }

@@ -87,6 +87,39 @@ test.each([
   ['the first run after a resume', 'NoOutcome', [edited('09:30', hourly('10:00', '02:01')), job('10:00')]],
   ['a slot from before an edit', 'Succeeded', [edited('10:02', hourly('09:00', '09:01'))]],
   ['several slots from before a resume', 'NoOutcome', [edited('10:02', hourly('02:00', '02:01'))]],
+  [
+    'a slot from before an edit of the image',
+    'SlotNotStarted',
+    [edited('10:02', hourly('09:00', '09:01'), { fieldsV1: { 'f:spec': { 'f:jobTemplate': {} } } })],
+  ],
+  [
+    'a slot from before it was muted',
+    'SlotNotStarted',
+    [
+      edited('10:02', hourly('09:00', '09:01'), {
+        fieldsV1: { 'f:metadata': { 'f:annotations': { 'f:minutehand.dev/mute': {} } } },
+      }),
+    ],
+  ],
+  [
+    'a slot from before an edit of the expression',
+    'Succeeded',
+    [
+      edited('10:02', hourly('09:00', '09:01'), { fieldsV1: { 'f:spec': { 'f:schedule': {} } } }),
+      job('07:00', 'Complete'),
+      job('09:00', 'Complete'),
+    ],
+  ],
+  [
+    'a slot from before an apply that kept the expression',
+    'SlotNotStarted',
+    [edited('10:02', hourly('09:00', '09:01')), job('08:00', 'Complete'), job('09:00', 'Complete')],
+  ],
+  [
+    'a slot from before an apply two minutes ago',
+    'Succeeded',
+    [edited('10:08', hourly('09:00', '09:01')), job('08:00', 'Complete'), job('09:00', 'Complete')],
+  ],
   ['a slot after an edit', 'SlotNotStarted', [edited('09:30', hourly('09:00', '09:01'))]],
   [
     'a slot before a status write',
@@ -168,6 +201,8 @@ const matchesSchema = new Ajv2020().compile(statusJsonSchema());
 test.each([
   ['NoOutcome', velero({ lastBackup: time('10:00') })],
   ['SlotNotStarted', velero({ lastBackup: time('09:00') })],
+  ['SlotNotStarted', velero({ lastBackup: time('09:00') }).map((one) => edited('10:02', one))],
+  ['NoOutcome', velero({ lastBackup: time('09:00') }).map((one) => edited('10:08', one))],
   ['AnchorInFuture', velero({ lastBackup: time('19:00') })],
   ['NoOutcome', volsync({})],
   ['Succeeded', volsync({ lastSyncTime: time('09:20'), lastSyncStartTime: time('10:00') })],

@@ -1,4 +1,4 @@
-import { isEdit } from '#core/kind/edited-at.ts';
+import { compactEdit, isEdit } from '#core/kind/edited-at.ts';
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -14,7 +14,6 @@ import { type PagingState, type PendingPage, requestPage } from './page-prefetch
 import { deduplicateInPlace } from './share-values.ts';
 
 const PAGE = 500;
-const EDIT = { 'f:spec': {} };
 /** The number of times to restart an expired list. */
 const MAX_RESTARTS = 3;
 
@@ -99,9 +98,7 @@ function trimRecords(object: KubeObject, records: PagedListRequest['records']): 
         records === 'none'
           ? undefined
           : managedFields.map((entry) =>
-              records === 'edits' && isEdit(entry)
-                ? { time: entry.time, fieldsV1: EDIT }
-                : statusOwner(entry),
+              records === 'edits' && isEdit(entry) ? compactEdit(entry) : statusOwner(entry),
             ),
     });
   return object;

@@ -393,6 +393,16 @@ export const BROKEN_CRON_JOBS = live([
     cause: ['disk full'],
   },
   {
+    title: 'the controller has stopped, and the history limit was edited since',
+    source: 'model-written',
+    plant: async (site) => {
+      await finished(site, { work: DONE });
+      await site.patchAt(DAY + HOUR, CRON_JOB, NAME, { spec: { failedJobsHistoryLimit: 7 } }, 'kubectl-edit');
+    },
+    after: DAY + HOUR + MINUTE,
+    cause: [NOT_STARTED],
+  },
+  {
     title: 'the last run failed, and the schedule was edited since',
     source: 'argoproj/argo-cd#25551',
     plant: async (site) => {
