@@ -123,13 +123,18 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
     const health = judgeTriggers(entry, triggers, context);
     const message = groups.length > 1 ? `${triggers[0].name}: ${health.message}` : health.message;
     // Rank a series that has never been due last, so that a new weekly check does not mask a healthy nightly backup.
+    const isBackup = triggers[0].name === entry.kind.backups?.trigger;
     const isNew =
+      !isBackup &&
       health.message === NO_OUTCOME.message &&
       created !== undefined &&
       mergedSlots(triggers, created, context.now, 1).length === 0;
-    return { health: { ...health, message }, rank: isNew ? HEALTH_STATES.length : rank(health) };
+    return { health: { ...health, message }, isBackup, rank: isNew ? HEALTH_STATES.length : rank(health) };
   });
-  return all.sort((a, b) => a.rank - b.rank)[0]?.health;
+  const backup = all.find(({ isBackup }) => isBackup);
+  const worst = all.sort((a, b) => a.rank - b.rank)[0]?.health;
+  // A check or a prune does not stand for a backup.
+  return worst && backup ? { ...worst, lastSuccess: backup.health.lastSuccess } : worst;
 }
 
 /**

@@ -2,7 +2,8 @@ import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
-import type { RunRecord } from '#core/kind/forecast-kind.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
+import type { RunRecord, RunSource } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import type { HealthContext } from './health.ts';
@@ -14,8 +15,39 @@ const CREATION_SECONDS = 300;
 /** Triggers that share their runs, such as the expressions of one CronWorkflow. */
 export type TriggerGroup = readonly [CompiledTrigger, ...CompiledTrigger[]];
 
+/** An operator may record a start while the schedule is paused. A pod from before the edit shows that it was not. */
+function resumedAt(
+  { kind, schedule: { object } }: ForecastEntry,
+  { pods }: RunRecord,
+  since: Instant,
+  { now, evidence }: HealthContext,
+): Instant | undefined {
+  const edited = editedAt(object, now, kind.timingFields);
+  if (edited === undefined || edited <= since) return undefined;
+  const found = pods && evidence.pods(object.metadata.namespace ?? '', pods);
+  return found?.some((pod) => (createdAt(pod) ?? edited) < edited) ? undefined : edited;
+}
+
+/** Whether the schedule has never had a run, although its status does not record runs. */
+function hasNeverRun(
+  { schedule: { object } }: ForecastEntry,
+  source: RunSource,
+  { referents, isExcerpt }: HealthContext,
+): boolean {
+  if (Object.keys(object.status ?? {}).length === 0) return true;
+  if (isExcerpt || source.expires || source.fansOut) return false;
+  // A history limit may apply to the namespace, so that the runs of another schedule replace this one's.
+  const all = referents.inNamespace(source.type, object.metadata.namespace ?? '');
+  return all.state === 'read' && all.objects.length === 0;
+}
+
 /** An operator without run objects shows its active run in the schedule's status. */
-function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord | undefined): readonly Run[] {
+function statusRuns(
+  entry: ForecastEntry,
+  record: RunRecord | undefined,
+  context: HealthContext,
+): readonly Run[] {
+  const { object } = entry.schedule;
   const since = record?.active?.since ?? record?.anchor;
   if (record?.active === undefined || since === undefined) return [];
   return [
@@ -26,7 +58,7 @@ function statusRuns({ schedule: { object } }: ForecastEntry, record: RunRecord |
       terminating: false,
       manual: false,
       slot: since,
-      startedAt: since,
+      startedAt: resumedAt(entry, record, since, context) ?? since,
     },
   ];
 }
@@ -37,6 +69,7 @@ function missedSlot(
   { progress, runs: source }: CompiledTrigger,
   { runs, next }: Pick<RunSeries, 'runs' | 'next'>,
   now: Instant,
+  isUnstarted: boolean,
 ): Instant | undefined {
   if (
     delegate ||
@@ -48,7 +81,7 @@ function missedSlot(
   // Runs that the operator did not start, such as imported ones, do not show that it works.
   const own = runs.filter(({ slot = 0 }) => slot <= (progress?.anchor ?? Infinity) + CREATION_SECONDS);
   const covered = latestOf([progress?.anchor, ...own.flatMap(({ slot, finishedAt }) => [slot, finishedAt])]);
-  const since = covered ?? (progress && createdAt(schedule.object));
+  const since = covered ?? (progress || isUnstarted ? createdAt(schedule.object) : undefined);
   const slot = since && next(since);
   if (slot === undefined || source !== undefined || progress?.recordsStarts) return slot;
   // The operator does not record starts, so the run may still be active. Wait until it would count as stuck.
@@ -71,7 +104,7 @@ export function forecastOnlySeries(
   const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
   const previous = (at: Instant) => latestOf(triggers.map((trigger) => previousSlot(trigger, at)));
   const hasHistory = read?.some(({ phase }) => phase === 'succeeded');
-  const runs = (read ?? statusRuns(entry, progress)).map(
+  const runs = (read ?? statusRuns(entry, progress, context)).map(
     (run): Run => ({
       ...run,
       ...(source?.fansOut && run.slot && { slot: previous(run.slot) ?? run.slot }),
@@ -87,6 +120,7 @@ export function forecastOnlySeries(
     (context.isExcerpt && read.length === 0);
   // Another trigger's success can cover this slot: a full maintenance includes a quick one.
   const endsInSuccess = entry.triggers.some((one) => one.progress?.lastSuccess === progress?.anchor);
+  const isUnstarted = read?.length === 0 && source !== undefined && hasNeverRun(entry, source, context);
   const recorded = progress?.recordsSuccess ? progress.anchor : progress?.started;
   return {
     object: schedule.object,
@@ -99,7 +133,7 @@ export function forecastOnlySeries(
     recordedFailures: progress?.totals.succeeded === 0 ? progress.totals.failed : 0,
     handled: lastEndedSlot(entry, previous) ?? latestOf([recorded, ...runs.map(({ slot }) => slot)]),
     absence: isTraceless ? 'nothing' : 'streak',
-    missed: missedSlot(entry, triggers[0], { runs, next }, context.now),
+    missed: missedSlot(entry, triggers[0], { runs, next }, context.now, isUnstarted),
     timingFields: [...entry.kind.timingFields, ...START_FIELDS],
     catchesUp: catchUp?.edit === Infinity && catchUp.resume === Infinity && catchUp.timer === undefined,
     podsOf: ({ object }) => (object === schedule.object ? progress?.pods : source?.podsOf(object)),

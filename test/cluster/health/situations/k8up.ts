@@ -124,6 +124,13 @@ export const K8UP: readonly Situation[] = [
     cause: [NOT_STARTED],
   },
   {
+    title: 'the operator accepted the Schedule, and stopped before its first slot',
+    source: 'model-written',
+    plant: (site) => schedule(site, {}, -HOUR),
+    after: HOUR,
+    cause: [NOT_STARTED],
+  },
+  {
     title: 'the Backup succeeded, and its pre-backup pod has finished',
     source: 'operator source',
     plant: (site) => today(site, [...SUCCEEDED, ['PreBackupPodReady', 'True', 'Finished']]),
