@@ -44,8 +44,12 @@ async function plant(namespace: string, ...objects: (readonly [Manifest, status?
   await createNamespace(server, namespace);
   for (const [object, status] of objects) {
     const type = typeOf(object.apiVersion, object.kind);
-    await create(server, type, { ...object, metadata: { ...object.metadata, namespace } });
-    if (status) await patchStatus(server, { type, namespace, name: object.metadata.name }, { ...status });
+    // Velero's kinds have no status subresource.
+    const isInline = type.group === 'velero.io' && status !== undefined;
+    const metadata = { ...object.metadata, namespace };
+    await create(server, type, { ...object, metadata, ...(isInline && { status: { ...status } }) });
+    if (status && !isInline)
+      await patchStatus(server, { type, namespace, name: object.metadata.name }, { ...status });
   }
 }
 
@@ -131,7 +135,16 @@ describeOnServer('coverage', () => {
       [volume('skipped')],
     );
     for (const name of ['saved', 'skipped']) await plant(name, [claim({}, { volumeName: name }), BOUND]);
-    await plant('velero', [velero({ includedNamespaces: ['snapshots'] })]);
+    const schedule = velero({ includedNamespaces: ['snapshots'] });
+    const ofSchedule = { labels: { 'velero.io/schedule-name': schedule.metadata.name } };
+    await plant(
+      'velero',
+      [schedule],
+      [
+        manifest('velero.io/v1', 'Backup', 'last', {}, ofSchedule),
+        { phase: 'Completed', startTimestamp: time(SLOT), completionTimestamp: time(SLOT + 300) },
+      ],
+    );
     await plant('snapshots', [claim(), BOUND]);
     await plant('bare', [claim(), BOUND]);
     await plant(
@@ -158,7 +171,7 @@ describeOnServer('coverage', () => {
       checked: ['BackupUncertain', null],
       saved: ['BackedUp', 5 * HOUR - 180],
       skipped: ['BackupUncertain', null],
-      snapshots: ['BackupUncertain', null],
+      snapshots: ['BackupUncertain', 5 * HOUR - 300],
       dumped: ['BackedUp', 5 * HOUR - 240],
       bare: ['NoBackup', null],
     });
@@ -197,6 +210,13 @@ describeOnServer('coverage', () => {
     expect(stdout).toMatch(
       /protected +PVC synced\/data +1 d +4 h 59 min ago +ReplicationSource synced\/sync/,
     );
+  });
+
+  test('-n gives the same row as a full report if the schedule is in another namespace', async () => {
+    const { report: all } = await run(accounts.both, '-o', 'json');
+    const { report } = await run(accounts.both, '-n', 'snapshots', '-o', 'json');
+    expect(report.data).toEqual(all.data.filter(({ namespace }) => namespace === 'snapshots'));
+    expect(report.data).toMatchObject([{ lastSuccessAgeSeconds: 5 * HOUR - 300 }]);
   });
 
   test('marks the report incomplete and exits with 3 if StatefulSets cannot be listed', async () => {

@@ -19,7 +19,7 @@ import {
   isCertainBackup,
   worstCoverageFirst,
 } from './coverage.ts';
-import { type DataStore, fromTemplate, itemsAt } from './data.ts';
+import { type DataStore, fromTemplate, isScratchClaim, itemsAt } from './data.ts';
 import { type Assessment, assessDataStore } from './judge.ts';
 import { unknownBackupFinder, whyUnread } from './links.ts';
 import { type GapMeter, longestGapFinder } from './longest-gap.ts';
@@ -169,7 +169,9 @@ export function assessCoverage(
   const { isSelected = () => true, entries } = input;
   const backups = resolveBackups(input);
   const { schedules, missingSources, data, hidden } = backups;
-  const selected = data.filter(({ owner, claims }) => (owner ? [owner] : claims).some(isSelected));
+  const selected = data.filter(({ owner, claims }) =>
+    (owner ? [owner] : claims).some((one) => isSelected(one) && !isScratchClaim(one, input.kinds)),
+  );
   const rows = [
     ...selected.flatMap(rowReader(input, backups, gapOf)),
     ...hidden.flatMap(storageRows).filter(({ key }) => isSelected(fromTemplate(key))),

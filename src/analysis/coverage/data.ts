@@ -1,8 +1,10 @@
 import { CLAIM, type DatabaseKind, STATEFUL_SET } from '#core/kind/backup-rules.ts';
+import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
+import { groupOf } from '#core/object/resource.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 
 /** A claim, a claim template or a database. */
@@ -115,4 +117,17 @@ export function declaredDataStores(observed: Observed, kinds: readonly DatabaseK
       ({ object, placeOf }): DataStore => ({ key: keyOf(object), place: placeOf?.([]), claims: [object] }),
     );
   return [...single, ...groups];
+}
+
+/** Whether a backup operator created the claim as a cache or as a temporary copy. */
+export function isScratchClaim({ metadata }: KubeObject, kinds: readonly BaseKind[]): boolean {
+  return (metadata.ownerReferences ?? []).some((owner) =>
+    kinds.some(
+      ({ resource, backups }) =>
+        resource.group === groupOf(owner.apiVersion) &&
+        backups?.scratchOwners?.some(
+          ({ kind, suffix = '' }) => kind === owner.kind && metadata.name.endsWith(suffix),
+        ),
+    ),
+  );
 }

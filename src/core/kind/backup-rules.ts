@@ -130,6 +130,8 @@ export interface BackupRules {
   readonly operator?: string | undefined;
   /** The name of the trigger that makes backups. Default: all triggers. */
   readonly trigger?: string | undefined;
+  /** The kinds in the operator's group that own its cache and temporary claims. `suffix` limits the claims by name. */
+  readonly scratchOwners?: readonly { readonly kind: string; readonly suffix?: string }[] | undefined;
   readonly references: (schedule: KubeObject, inventory: Inventory) => readonly BackupReference[];
   readonly sources: (
     schedule: KubeObject,

@@ -160,6 +160,7 @@ export const VELERO_BACKUP: BackupDeclaration = {
   ],
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
   isClusterWide: true,
+  scratchOwners: [{ kind: 'DataUpload' }, { kind: 'DataDownload' }],
   sources: (schedule, inventory) => {
     const select = selectionOf(schedule, inventory);
     return inventory.list(CLAIM).flatMap((claim) => {

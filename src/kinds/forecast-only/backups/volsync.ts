@@ -46,5 +46,11 @@ export const VOLSYNC_BACKUP: BackupDeclaration = {
     ...VERSIONED_MOVERS.flatMap(moverReferences),
     { role: 'secret', path: 'spec.rclone.rcloneConfig' },
   ],
+  // An application may use the other claim of a ReplicationDestination.
+  scratchOwners: [
+    { kind: 'ReplicationSource' },
+    { kind: 'KopiaMaintenance' },
+    { kind: 'ReplicationDestination', suffix: '-cache' },
+  ],
   sources: (source, _, named) => named.map((one) => ({ ...one, ...moverCaveat(source) })),
 };

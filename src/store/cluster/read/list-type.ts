@@ -170,7 +170,8 @@ async function listNarrowed(client: ApiClient, request: PartRequest): Promise<Li
   const { type, reach, narrowing = {} } = request;
   const wanted = narrowing.namespaces;
   if (type.namespaced && wanted !== undefined) {
-    const within = narrowedTo(wanted, reach);
+    // An optional list follows a schedule that was read, which may be outside the selected namespace.
+    const within = narrowedTo(wanted, narrowing.optional ? { ...reach, fallback: [] } : reach);
     const without = narrowing.reduce && narrowing.without;
     return within.length > 0 ? byNamespace(client, { ...request, without }, within) : NOTHING_WITHIN_REACH;
   }
