@@ -1,13 +1,14 @@
-import type { PodCause } from '#core/decide/pod-cause.ts';
-import { findStuckRun, longestSuccessSeconds, startOfRun } from '#core/decide/stuck-run.ts';
+import { isLivePod, type PodCause, reasonText } from '#core/decide/pod-cause.ts';
+import { createdAt, findStuckRun, longestSuccessSeconds, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { explainRun, inspectRun } from './causes.ts';
+import { explainRun, inspectRun, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import type { RunOutcomes, RunSeries } from './track.ts';
 
@@ -90,8 +91,27 @@ function byOwnStatus(name: string, track: RunSeries, run: Run, now: Instant): Di
   };
 }
 
+function gateCause(pod: KubeObject): readonly PodCause[] {
+  const scheduled = conditionOf(pod.status, 'PodScheduled');
+  return scheduled?.['reason'] === 'SchedulingGated' && isLivePod(pod)
+    ? [
+        {
+          state: 'waiting',
+          text: `the pod cannot be scheduled: ${reasonText(scheduled)}`,
+          since: createdAt(pod),
+        },
+      ]
+    : [];
+}
+
 /** Inspects the pods of an active run, unless its Job reports them as ready. */
-function notProgressing(track: RunSeries, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+function notProgressing(
+  track: RunSeries,
+  run: Run,
+  usual: number | undefined,
+  context: HealthContext,
+): Diagnosis | undefined {
+  const { now, evidence } = context;
   const { object } = run;
   const started = startOfRun(run) ?? now;
   const isReady = isJob(run) && countOf(object, 'ready') >= Math.max(1, countOf(object, 'active'));
@@ -101,8 +121,31 @@ function notProgressing(track: RunSeries, run: Run, { now, evidence }: HealthCon
     return { reason: 'RunNotReady', message: `${name} is suspended` };
   const { pods, cause } = inspectRun(track, run, evidence);
   if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
-  if (pods?.length) return undefined;
-  return isJob(run) ? withoutPods(run, name, started, now) : byOwnStatus(name, track, run, now);
+  if (pods?.length) {
+    const [gated] = pods.flatMap(gateCause);
+    return gated && byCause(name, gated, started, now);
+  }
+  if (isJob(run)) return withoutPods(run, name, started, now);
+  const isLate = pods !== undefined && now - started >= Math.max(TIMEOUT_SECONDS.waiting, usual ?? 0);
+  return (
+    byOwnStatus(name, track, run, now) ?? (isLate ? byWarning(name, track, run, usual, context) : undefined)
+  );
+}
+
+/** Judges another operator's run that should have a pod by now. */
+function byWarning(
+  name: string,
+  track: RunSeries,
+  run: Run,
+  usual: number | undefined,
+  { now, evidence }: HealthContext,
+): Diagnosis | undefined {
+  if (run.parked) return undefined;
+  const cause = nearestWarning(track, run, evidence);
+  const podless = cannotStart(`${name} has had no pod`, startOfRun(run) ?? now, now);
+  if (cause !== undefined) return { ...podless, cause };
+  // The operator may be waiting for a snapshot or a lock, or the input may leave out pods.
+  return usual === undefined ? undefined : { ...podless, reason: 'RunNotReady' };
 }
 
 function byCause(name: string, cause: PodCause, started: Instant, now: Instant): Diagnosis {
@@ -124,7 +167,8 @@ function byCause(name: string, cause: PodCause, started: Instant, now: Instant):
 
 function judgeRuns(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Diagnosis | undefined {
   if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
-  const found = outcomes.active.flatMap((run) => notProgressing(track, run, context) ?? []);
+  const usual = usualSeconds(track, outcomes);
+  const found = outcomes.active.flatMap((run) => notProgressing(track, run, usual, context) ?? []);
   return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
 }
 

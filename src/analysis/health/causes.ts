@@ -68,9 +68,34 @@ export function inspectRun(
 export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
   const { cause } = inspectRun(track, run, evidence);
   const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
-  const text = own || cause ? (cause?.text ?? '') : (latestWarning(run.object, evidence) ?? '');
+  // An operator's message may only count the failed Jobs, whose events have the reason.
+  const warning = () =>
+    own && run.object.kind === 'Job' ? undefined : nearestWarning(track, run, evidence, !own);
+  const text = cause?.text ?? warning() ?? '';
   const parts = own.includes(text) ? [own] : [own, text];
   return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs };
+}
+
+/** The latest Warning event of the run's Jobs, or else of the run itself. */
+export function nearestWarning(
+  track: RunSeries,
+  run: Run,
+  evidence: Evidence,
+  includesRun = true,
+): string | undefined {
+  const { object } = run;
+  const jobs = track.podsOf(run)?.values ?? [];
+  // A run without an object shares its names with earlier runs.
+  const after = object === track.object ? (run.slot ?? 0) - 1 : 0;
+  const event =
+    jobs.length === 0
+      ? undefined
+      : warningsAbout(
+          evidence.warnings(namespaceOf(object)),
+          (name, kind) => kind === 'Job' && jobs.includes(name),
+        ).find((one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
+  if (event !== undefined) return eventText(event);
+  return includesRun ? latestWarning(object, evidence, after) : undefined;
 }
 
 export function latestWarning(object: KubeObject, evidence: Evidence, after = 0): string | undefined {

@@ -39,8 +39,11 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
   const times = [timeAt(object, 'metadata.creationTimestamp'), began].filter((at) => at !== undefined);
   const startedAt = times.length === 0 ? undefined : instant(Math.min(...times));
   const finishedAt = end && (finished.map((path) => timeAt(object, path)).find(Boolean) ?? end.since);
-  const unfinished = started !== undefined && began === undefined ? 'pending' : 'running';
-  const text = failure?.message ?? textAt(object, message);
+  const hasBegun = settings.running
+    ? matchesAnyTest(object, settings.running)
+    : started === undefined || began !== undefined;
+  const unfinished = hasBegun ? 'running' : 'pending';
+  const text = failure?.message ?? textAt(object, message, settings.harmless);
   const outcome = failure ? 'failed' : end ? 'succeeded' : unfinished;
   return {
     object,
@@ -69,7 +72,9 @@ function compactor(settings: RunSettings): RunSource['compact'] {
   } = settings;
   const always = [
     schedule,
-    [...succeeded, ...failed, ...ignored, ...(settings.warnings ?? [])].map(({ path }) => path),
+    [...succeeded, ...failed, ...ignored, ...(settings.warnings ?? []), ...(settings.running ?? [])].map(
+      ({ path }) => path,
+    ),
     started,
     finished,
     settings.target ?? [],

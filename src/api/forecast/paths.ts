@@ -59,8 +59,14 @@ export function matchesAnyTest(object: KubeObject, tests: readonly FieldTest[] |
 }
 
 /** Joins the values at the paths into one message. Numbers are prefixed with their field name. */
-export function textAt(object: KubeObject, paths: readonly string[] = []): string {
-  const fields = paths.flatMap((path) => fieldsAt(object, path)).filter(({ value }) => value !== 0);
+export function textAt(
+  object: KubeObject,
+  paths: readonly string[] = [],
+  harmless: readonly Json[] = [],
+): string {
+  const fields = paths
+    .flatMap((path) => fieldsAt(object, path))
+    .filter(({ value }) => value !== 0 && !harmless.includes(value));
   const texts = fields.map(({ path, value }) =>
     typeof value === 'string' ? value : `${path.at(-1)}: ${JSON.stringify(value)}`,
   );

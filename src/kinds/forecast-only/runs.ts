@@ -78,7 +78,9 @@ export const K8UP_RUNS: readonly RunSettings[] = ['Backup', 'Check', 'Prune', 'A
         { path: CONDITIONS, has: completed, not: { reason: 'Succeeded' } },
         { path: CONDITIONS, has: { ...completed, message: 'nothing to backup' } },
       ],
+      running: [{ path: 'status.started' }, { path: CONDITIONS, has: { type: 'Progressing' } }],
       message: [`${CONDITIONS}.message`],
+      harmless: ['no container definitions found'],
       pods: { values: kind === 'Backup' ? K8UP_BACKUP_JOBS : [`${name}-{name}`] },
     };
   },

@@ -72,3 +72,78 @@ test.each([
   };
   expect(await healthAt('11:00', [source, pod])).toMatchObject({ reason });
 });
+
+const warning = (kind: string, name: string, clock: string, reason: string) => ({
+  apiVersion: 'events.k8s.io/v1',
+  kind: 'Event',
+  metadata: { name: 'event', namespace: 'shop' },
+  type: 'Warning',
+  regarding: { kind, name },
+  deprecatedLastTimestamp: time(clock),
+  reason,
+});
+
+test.each([
+  ['09:05', '09:02', { reason: 'Succeeded' }],
+  ['09:10', '09:02', { reason: 'PodCannotStart', cause: 'VolumeSnapshotNotBound' }],
+  ['09:10', '08:30', { reason: 'RunNotReady' }],
+])(
+  'at %s, a sync from 09:00 without a pod and with a warning from %s has %j',
+  async (clock, warned, health) => {
+    const source = {
+      apiVersion: 'volsync.backube/v1alpha1',
+      kind: 'ReplicationSource',
+      metadata,
+      spec: { trigger: { schedule: '0 9 * * *' } },
+      status: { lastSyncTime: time('08:31'), lastSyncDuration: '9s', lastSyncStartTime: time('09:00') },
+    };
+    const event = warning('ReplicationSource', 'a', warned, 'VolumeSnapshotNotBound');
+    expect(await healthAt(clock, [source, event])).toMatchObject(health);
+  },
+);
+
+const backupWith = (condition: object) => [
+  k8up({ backup: { schedule: '0 9 * * *' } }),
+  { ...succeeded('Backup', '09:00'), status: { conditions: [condition] } },
+];
+
+test('a K8up Backup that has not started for an hour is stuck, without its harmless message', async () => {
+  const objects = backupWith({
+    type: 'PreBackupPodReady',
+    status: 'True',
+    message: 'no container definitions found',
+  });
+  const health = await healthAt('10:01', objects);
+  expect(health.reason).toBe('RunPending');
+  expect(JSON.stringify(health)).not.toContain('container definitions');
+});
+
+test("the cause of a failed K8up Backup includes its Job's warning", async () => {
+  const objects = backupWith({ type: 'Completed', status: 'True', reason: 'Failed', message: '1 failed' });
+  const { cause } = await healthAt('10:00', [
+    ...objects,
+    warning('Job', 'backup-run-0', '09:01', 'DeadlineExceeded'),
+  ]);
+  expect(cause).toMatch(/1 failed; DeadlineExceeded$/);
+});
+
+test.each([
+  ['09:08', 'RunNotReady'],
+  ['09:10', 'PodCannotStart'],
+])('at %s, a run whose pod has been gated since 09:00 has the reason %s', async (clock, reason) => {
+  const labels = { 'batch.kubernetes.io/job-name': 'backup-run-0' };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'p', namespace: 'shop', creationTimestamp: time('09:00'), labels },
+    status: {
+      phase: 'Pending',
+      conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }],
+    },
+  };
+  const objects = [...backupWith({ type: 'Progressing', status: 'True' }), pod];
+  expect(await healthAt(clock, objects)).toMatchObject({
+    reason,
+    cause: expect.stringContaining('SchedulingGated'),
+  });
+});
