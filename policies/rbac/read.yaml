@@ -34,7 +34,7 @@ rules:
     resources: [archives, backups, checks, prunes, restores, schedules]
     verbs: [list]
   - apiGroups: [velero.io]
-    resources: [backups, schedules]
+    resources: [backups, backupstoragelocations, schedules]
     verbs: [list]
   - apiGroups: [kopiur.home-operations.com]
     resources: [maintenances, repositoryreplications, snapshotreplications]

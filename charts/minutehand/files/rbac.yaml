@@ -482,6 +482,15 @@ rules:
   - apiGroups:
       - velero.io
     resources:
+      - backupstoragelocations
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - velero.io
+    resources:
       - schedules
     verbs:
       - list

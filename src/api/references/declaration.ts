@@ -18,7 +18,7 @@ import { type ReferenceRule, resolveReferences } from './resolve.ts';
 
 export interface BackupDeclaration
   extends Pick<BackupSettings, 'database'>,
-    Partial<Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners'>> {
+    Partial<Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storageTypes'>> {
   readonly references: ReferenceRule[];
   /** Adds the sources that paths cannot express, such as selections, and the caveats of the named ones. */
   readonly sources?: (
@@ -101,7 +101,7 @@ function kindsOf({ kind, text }: Target): readonly string[] {
 }
 
 export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
-  const { types = [], isClusterWide, trigger, scratchOwners, sources } = declaration;
+  const { types = [], isClusterWide, trigger, scratchOwners, storageTypes, sources } = declaration;
   const database = declaration.database && databaseKindOf(home, declaration.database);
   const rules = [...declaration.references, SECRET_STORE].map((rule): ReferenceRule => {
     if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
@@ -114,6 +114,7 @@ export function backupRulesOf(home: Home, declaration: BackupDeclaration): Backu
     isClusterWide,
     trigger,
     scratchOwners,
+    storageTypes,
     database,
     operator: rules.find(({ role }) => role === 'operator')?.program,
     referencedKinds: ['Namespace', 'Service', ...targets.flatMap(kindsOf)],

@@ -1,6 +1,6 @@
 /** Follows the declared references of a backup schedule. */
-import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
-import type { BackupSettings } from '#api/forecast/record.ts';
+import { fieldsAt, matchesAnyTest, matchMessage, readPath } from '#api/forecast/paths.ts';
+import type { BackupSettings, FieldTest } from '#api/forecast/record.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import {
   type BackupCaveat,
@@ -26,6 +26,10 @@ export type ReferenceRule = BackupSettings['references'][number] &
     readonly what?: string;
     /** Says in a message what `unusable` tests. */
     readonly whyUnusable?: string;
+    /** The target is unavailable if any test holds for it. The paths give the message. */
+    readonly outage?: { readonly tests: readonly FieldTest[]; readonly message: readonly string[] };
+    /** Identifies the target that a reference without a name uses. Earlier tests take precedence. */
+    readonly isDefault?: readonly FieldTest[];
     /** Other ways to provide the target. */
     readonly or?: readonly Target[];
     /** The path of a label selector for the targets. */
@@ -117,6 +121,23 @@ function usability(rule: ReferenceRule, { source }: Provider, context: Context):
     return { obstacle: `${what} ${rule.whyUnusable ?? 'is unusable'}` };
   const allowed = readPath(source, rule.allowedNamespaces);
   return allowed === undefined ? {} : admission(allowed, what, context);
+}
+
+function outageOf(
+  { outage, isDefault = [] }: ReferenceRule,
+  found: readonly Provider[],
+  { holder }: Context,
+): Pick<BackupReference, 'outage'> {
+  if (outage === undefined) return {};
+  const objects = found.flatMap(({ source }) =>
+    isChart(source) || source.metadata.namespace !== holder.metadata.namespace ? [] : source,
+  );
+  const [target] =
+    objects.length === 1
+      ? objects
+      : isDefault.flatMap((test) => objects.filter((one) => matchesAnyTest(one, [test])));
+  const status = target && matchMessage(target, outage.tests, outage.message);
+  return status ? { outage: status.message } : {};
 }
 
 function fits(pattern: string, text: string): boolean {
@@ -219,7 +240,13 @@ function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonl
   const chosen = usable[0] ?? first;
   const own = key ?? (chosen.key.kind ? chosen.key : undefined);
   return [
-    { ...common, key: own, state: 'found', ...usability(rule, chosen, context) },
+    {
+      ...common,
+      key: own,
+      state: 'found',
+      ...usability(rule, chosen, context),
+      ...outageOf(rule, found, context),
+    },
     ...referencesOf(chosen, rule, context),
   ];
 }

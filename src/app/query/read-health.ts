@@ -13,6 +13,7 @@ import { CORE_WARNING_EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
+import { withStorageProblems } from './storage-health.ts';
 
 const LISTS_AT_ONCE = 8;
 /** Label values per list request, limited to keep the URL short. */
@@ -165,9 +166,11 @@ export async function readHealth(
     return { schedule, row: assessSchedule(schedule, asking), isSuspect: reader.requests() > before };
   });
   const informed = { ...input, evidence: await reader.read() };
-  const rows = first.map(({ schedule, row, isSuspect }) =>
+  const assessed = first.map(({ schedule, row, isSuspect }) =>
     isSuspect ? assessSchedule(schedule, informed) : row,
   );
+  const { rows, observed: storage } = await withStorageProblems(store, tick.reconciliation, assessed);
+  for (const [id, listing] of storage) onUnread(id, listing);
   const diagnostics = [...unread].map(
     ([what, reason]): Diagnostic => ({
       code: 'EvidenceUnreadable',

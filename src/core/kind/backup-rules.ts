@@ -102,6 +102,8 @@ export interface BackupReference extends BackupCaveat {
    * change removes it.
    */
   readonly absence: 'always' | 'evidence' | 'removal';
+  /** Set if the target's status says that it is unavailable. It is untrusted text. */
+  readonly outage?: string | undefined;
   /** The declared objects of the target's kind. */
   readonly others: readonly ObjectKey[];
 }
@@ -121,6 +123,8 @@ export interface BackupSource extends BackupCaveat {
 export interface BackupRules {
   /** The further types that are read, also from a cluster. */
   readonly types: readonly ResourceType[];
+  /** The referenced types whose status can report an outage. Health reads them. */
+  readonly storageTypes?: readonly ResourceType[] | undefined;
   /** The kinds that references name. `KIND/TEXT` limits a common kind to the objects that contain the text. */
   readonly referencedKinds: readonly string[];
   readonly database?: DatabaseKind | undefined;

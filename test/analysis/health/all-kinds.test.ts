@@ -147,3 +147,31 @@ test.each([
     cause: expect.stringContaining('SchedulingGated'),
   });
 });
+
+test.each([
+  [undefined, 'main', 'StorageCheckFailed'],
+  [undefined, 'archive', 'NoOutcome'],
+  ['archive', 'archive', 'StorageCheckFailed'],
+  ['archive', 'main', 'NoOutcome'],
+])(
+  'a Velero Schedule with the location %s, while %s is unavailable, has the reason %s',
+  async (storageLocation, broken, reason) => {
+    const apiVersion = 'velero.io/v1';
+    const locations = ['archive', 'main'].map((name) => ({
+      apiVersion,
+      kind: 'BackupStorageLocation',
+      metadata: { name, namespace: 'shop' },
+      spec: { default: name === 'main' },
+      status: name === broken ? { phase: 'Unavailable', message: 'NoSuchBucket' } : { phase: 'Available' },
+    }));
+    const schedule = {
+      apiVersion,
+      kind: 'Schedule',
+      metadata,
+      spec: { schedule: '0 11 * * *', template: { storageLocation } },
+    };
+    const health = await healthAt('10:00', [schedule, ...locations]);
+    expect(health.reason).toBe(reason);
+    expect(String(health.cause).includes('NoSuchBucket')).toBe(reason === 'StorageCheckFailed');
+  },
+);

@@ -14,6 +14,7 @@ export const STATEFUL_SET = typeOf('apps/v1', 'StatefulSet');
 export const OPERATOR_TYPES = {
   veleroSchedule: typeOf('velero.io/v1', 'Schedule'),
   veleroBackup: typeOf('velero.io/v1', 'Backup'),
+  veleroLocation: typeOf('velero.io/v1', 'BackupStorageLocation'),
   cnpgSchedule: typeOf('postgresql.cnpg.io/v1', 'ScheduledBackup'),
   cnpgBackup: typeOf('postgresql.cnpg.io/v1', 'Backup'),
   cronWorkflow: typeOf('argoproj.io/v1alpha1', 'CronWorkflow'),

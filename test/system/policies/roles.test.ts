@@ -95,7 +95,7 @@ describe('the RBAC roles', () => {
       'k8up.io': ['archives', 'backups', 'checks', 'prunes', 'restores'],
       'longhorn.io': ['backups', 'snapshots', 'systembackups', 'volumes'],
       'postgresql.cnpg.io': ['backups'],
-      'velero.io': ['backups'],
+      'velero.io': ['backups', 'backupstoragelocations'],
     }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
     expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts, ...runs, right('list', POD)]));
   });

@@ -127,6 +127,8 @@ const STORAGE_LOCATION: ReferenceRule = {
   or: [{ values: /\.backupStorageLocation(?:\[(?:\d+|(?<name>[^\]]+))\])?\.bucket=/ }],
   unusable: [{ path: 'spec.accessMode', is: 'ReadOnly' }],
   whyUnusable: 'is read-only',
+  outage: { tests: [{ path: 'status.phase', is: 'Unavailable' }], message: ['status.message'] },
+  isDefault: [{ path: 'spec.default' }, { path: 'metadata.name', is: 'default' }],
 };
 
 export const VELERO_BACKUP: BackupDeclaration = {
@@ -159,6 +161,7 @@ export const VELERO_BACKUP: BackupDeclaration = {
     },
   ],
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
+  storageTypes: [resourceType('velero.io', 'v1', 'BackupStorageLocation', 'backupstoragelocations')],
   isClusterWide: true,
   scratchOwners: [{ kind: 'DataUpload' }, { kind: 'DataDownload' }],
   sources: (schedule, inventory) => {

@@ -43,6 +43,18 @@ async function today(site: Site, phase: string, options: BackupOptions = {}): Pr
 
 export const VELERO: readonly Situation[] = [
   {
+    title: 'the storage location became unavailable after a good Backup',
+    source: 'model-written',
+    plant: async (site) => {
+      await today(site, 'Completed');
+      const spec = { default: true, provider: 'aws', objectStorage: { bucket: 'b' } };
+      const status = { phase: 'Unavailable', message: 'NoSuchBucket' };
+      await createWithStatus(site, OPERATOR_TYPES.veleroLocation, { spec, status }, -DAY);
+    },
+    after: HOUR,
+    cause: ['BackupStorageLocation', 'NoSuchBucket'],
+  },
+  {
     title: 'the server restarted during the backup',
     source: 'velero-io/velero#7239',
     plant: (site) =>
