@@ -233,4 +233,42 @@ describeOnServer('coverage', () => {
       message: expect.stringContaining('could not be read'),
     });
   });
+
+  test('a claim that a Velero Schedule newly selects is unknown until a Backup has included it', async () => {
+    const server = await sharedServer();
+    const template = { includedNamespaces: ['kept', 'added'], defaultVolumesToFsBackup: true };
+    const labels = { 'velero.io/schedule-name': 'all' };
+    await plant(
+      'second-velero',
+      [velero(template), { lastBackup: time(SLOT) }],
+      [
+        manifest('velero.io/v1', 'Backup', 'last', { ...template, includedNamespaces: ['kept'] }, { labels }),
+        { phase: 'Completed', startTimestamp: time(SLOT), completionTimestamp: time(SLOT + 300) },
+      ],
+    );
+    await create(
+      server,
+      { ...typeOf('storage.k8s.io/v1', 'StorageClass', 'storageclasses'), namespaced: false },
+      {
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'StorageClass',
+        metadata: { name: 'disk' },
+        provisioner: 'disk.csi.example',
+      },
+    );
+    const pod = manifest('v1', 'Pod', 'app', {
+      containers: [{ name: 'app', image: 'app', volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
+      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+    });
+    for (const name of template.includedNamespaces)
+      await plant(name, [claim({}, { storageClassName: 'disk' }), BOUND], [pod, { phase: 'Running' }]);
+    const { report } = await run(accounts.both, '-o', 'json');
+    const rowOf = (name: string) => report.data.find(({ namespace }) => namespace === name);
+    expect(rowOf('kept')).toMatchObject({ reason: 'BackedUp' });
+    expect(rowOf('added')).toMatchObject({
+      reason: 'BackupUncertain',
+      message: expect.stringContaining('did not include'),
+      lastSuccessAgeSeconds: null,
+    });
+  });
 });

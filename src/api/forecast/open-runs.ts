@@ -10,7 +10,7 @@ import type { FieldTest, ForecastRecord, PodSettings, RunSettings } from './reco
 const MAX_LABEL_VALUE = 63;
 
 /** Velero ends a name that is too long for a label with a hash of six characters. */
-function shortened(name: string): string {
+export function shortened(name: string): string {
   return name.length < MAX_LABEL_VALUE ? name : name.slice(0, MAX_LABEL_VALUE - 6);
 }
 

@@ -18,7 +18,9 @@ import { type ReferenceRule, resolveReferences } from './resolve.ts';
 
 export interface BackupDeclaration
   extends Pick<BackupSettings, 'database'>,
-    Partial<Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storageTypes'>> {
+    Partial<
+      Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storageTypes' | 'runTypes'>
+    > {
   readonly references: ReferenceRule[];
   /** Adds the sources that paths cannot express, such as selections, and the caveats of the named ones. */
   readonly sources?: (
@@ -101,7 +103,7 @@ function kindsOf({ kind, text }: Target): readonly string[] {
 }
 
 export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
-  const { types = [], isClusterWide, trigger, scratchOwners, storageTypes, sources } = declaration;
+  const { types = [], isClusterWide, trigger, scratchOwners, storageTypes, runTypes, sources } = declaration;
   const database = declaration.database && databaseKindOf(home, declaration.database);
   const rules = [...declaration.references, SECRET_STORE].map((rule): ReferenceRule => {
     if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
@@ -115,6 +117,7 @@ export function backupRulesOf(home: Home, declaration: BackupDeclaration): Backu
     trigger,
     scratchOwners,
     storageTypes,
+    runTypes,
     database,
     operator: rules.find(({ role }) => role === 'operator')?.program,
     referencedKinds: ['Namespace', 'Service', ...targets.flatMap(kindsOf)],

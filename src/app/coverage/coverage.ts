@@ -41,6 +41,7 @@ import {
   fromCollected,
   kindsNeededForCoverage,
   listCoverageObjects,
+  listRuns,
   observeManifests,
   unreadableDataErrors,
 } from './objects.ts';
@@ -116,9 +117,11 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   const listed = rendered
     ? []
     : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : [];
   const observed = new Map([
     ...observeManifests(rendered?.objects ?? session.input.objects, kinds),
     ...listed,
+    ...runs,
   ]);
   const coverage = assessCoverage(
     {

@@ -94,6 +94,13 @@ export async function listCoverageObjects(
   );
 }
 
+/** Lists the runs that record what they included, for the kinds that have schedules. */
+export function listRuns(store: Store, kinds: readonly BaseKind[], known: Observed): Promise<Observed> {
+  const used = kinds.filter(({ resource }) => objectsOf(known, resource).length > 0);
+  const types = used.flatMap(({ backups }) => backups?.runTypes ?? []);
+  return listTypes(store, types, () => ({ optional: true, records: 'none' }));
+}
+
 export function unreadableDataErrors(observed: Observed, kinds: readonly BaseKind[]): readonly Diagnostic[] {
   const fix = 'bind the ClusterRoles minutehand-read and minutehand-coverage from policies/rbac';
   return dataTypesOf(kinds).flatMap((type): readonly Diagnostic[] => {

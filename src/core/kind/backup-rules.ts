@@ -125,6 +125,8 @@ export interface BackupRules {
   readonly types: readonly ResourceType[];
   /** The referenced types whose status can report an outage. Health reads them. */
   readonly storageTypes?: readonly ResourceType[] | undefined;
+  /** The runs that record what they included. Coverage reads them from a cluster. */
+  readonly runTypes?: readonly ResourceType[] | undefined;
   /** The kinds that references name. `KIND/TEXT` limits a common kind to the objects that contain the text. */
   readonly referencedKinds: readonly string[];
   readonly database?: DatabaseKind | undefined;

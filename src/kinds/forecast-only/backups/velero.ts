@@ -1,4 +1,5 @@
-import { readPath } from '#api/forecast/paths.ts';
+import { shortened } from '#api/forecast/open-runs.ts';
+import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
@@ -17,6 +18,7 @@ import {
 } from './velero-volumes.ts';
 
 const NAMESPACE = resourceType('', 'v1', 'Namespace', 'namespaces', { namespaced: false });
+const BACKUP = resourceType('velero.io', 'v1', 'Backup', 'backups');
 const NODE_AGENT = /\.(?:args|command)\[\d+\]=node-agent$/;
 const EXCLUDE_LABEL = 'velero.io/exclude-from-backup';
 const CLAIM_NAMES = ['persistentvolumeclaims', 'persistentvolumeclaim', 'pvc'];
@@ -104,6 +106,20 @@ function selectionOf(
   };
 }
 
+/** Returns the schedule with the template that its last completed Backup had. */
+function asLastRun(schedule: KubeObject, { isLive, list }: Inventory): KubeObject | undefined {
+  const { name, namespace = '' } = schedule.metadata;
+  const endOf = (backup: KubeObject): number => timeAt(backup, 'status.completionTimestamp') ?? 0;
+  const [last] = (isLive ? list(BACKUP, namespace) : [])
+    .filter(
+      (one) =>
+        shortened(one.metadata.labels?.['velero.io/schedule-name'] ?? '') === shortened(name) &&
+        readPath(one, 'status.phase') === 'Completed',
+    )
+    .sort((a, b) => endOf(b) - endOf(a));
+  return last && { ...schedule, spec: { template: last.spec ?? {} } };
+}
+
 function usesNodeAgent(schedule: KubeObject, inventory: Inventory): boolean {
   const { copiesByDefault, movesSnapshots } = methodsOf(
     schedule,
@@ -162,13 +178,24 @@ export const VELERO_BACKUP: BackupDeclaration = {
   ],
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
   storageTypes: [resourceType('velero.io', 'v1', 'BackupStorageLocation', 'backupstoragelocations')],
+  runTypes: [BACKUP],
   isClusterWide: true,
   scratchOwners: [{ kind: 'DataUpload' }, { kind: 'DataDownload' }],
   sources: (schedule, inventory) => {
     const select = selectionOf(schedule, inventory);
+    const lastRun = asLastRun(schedule, inventory);
+    const selectBefore = lastRun && selectionOf(lastRun, inventory);
     return inventory.list(CLAIM).flatMap((claim) => {
       const reservation = select(claim);
-      return reservation ? { key: keyOf(claim), ...reservation } : [];
+      if (reservation === undefined) return [];
+      const before = selectBefore ? selectBefore(claim) : {};
+      const isLeftOut = before === undefined || before.obstacle !== undefined || before.isUnlikely;
+      const isNew = isLeftOut && reservation.obstacle === undefined && reservation.doubt === undefined;
+      return {
+        key: keyOf(claim),
+        ...reservation,
+        ...(isNew && { doubt: 'its last successful Backup did not include the claim', lastSuccess: null }),
+      };
     });
   },
 };
