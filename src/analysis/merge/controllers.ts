@@ -58,9 +58,9 @@ export function exceptionOnMerge(
   };
 }
 
-export function referencesAt(owner: Manifest, path: string): readonly ManifestRef[] {
+export function dependenciesOf(owner: Manifest): readonly ManifestRef[] {
   const { cluster, key } = owner;
-  return itemsOf(owner, path).map((one) => ({
+  return itemsOf(owner, 'spec.dependsOn').map((one) => ({
     cluster,
     key: {
       ...key,
@@ -77,7 +77,7 @@ export function waitsFor(
   side: Inventory,
 ): boolean {
   const direct = (one: Manifest | undefined): readonly Manifest[] =>
-    (one ? referencesAt(one, 'spec.dependsOn') : []).flatMap((ref) => side.get(ref) ?? []);
+    (one ? dependenciesOf(one) : []).flatMap((ref) => side.get(ref) ?? []);
   const found = new Set(direct(waiter && side.get(waiter)));
   for (const one of found) for (const next of direct(one)) found.add(next);
   return [...found].some((one) => isSameObject(one, other));

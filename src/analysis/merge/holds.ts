@@ -1,7 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
-import { controllerOf, exceptionOnMerge, type Hold, referencesAt } from './controllers.ts';
+import { controllerOf, dependenciesOf, exceptionOnMerge, type Hold } from './controllers.ts';
 import type { InterimFinder } from './interim.ts';
 import { fieldOf, hasSameContent, perObject, type Sides } from './inventory.ts';
 import type { Step } from './rule.ts';
@@ -71,7 +71,7 @@ export function findHolds(input: HoldInput): Holds {
       base.get(owner) ? undefined : ofObject(owner),
       exceptionOnMerge('sync', owner, owner, input),
       failureOf(owner),
-      ...referencesAt(owner, 'spec.dependsOn')
+      ...dependenciesOf(owner)
         .flatMap((ref) => head.get(ref) ?? [])
         .map((dependency) => dependencyHold(owner, dependency)),
     ]),

@@ -6,17 +6,17 @@ import { valueAt } from '#core/object/value-at.ts';
 export type ManifestRef = Pick<Manifest, 'key' | 'cluster'>;
 
 /** The objects of one side of a change. */
-export interface Inventory<T extends Manifest = Manifest> {
-  readonly all: readonly T[];
-  readonly get: (ref: ManifestRef) => T | undefined;
+export interface Inventory {
+  readonly all: readonly Manifest[];
+  readonly get: (ref: ManifestRef) => Manifest | undefined;
   /** One copy of the object for each owner that deploys it. */
-  readonly copies: (ref: ManifestRef) => readonly T[];
+  readonly copies: (ref: ManifestRef) => readonly Manifest[];
   /** An object that deploys itself has no owner. */
-  readonly ownerOf: (object: Manifest) => T | undefined;
-  readonly childrenOf: (owner: ManifestRef) => readonly T[];
+  readonly ownerOf: (object: Manifest) => Manifest | undefined;
+  readonly childrenOf: (owner: ManifestRef) => readonly Manifest[];
   /** The Namespace and the CustomResourceDefinition without which the object cannot exist. */
-  readonly containersOf: (object: Manifest) => readonly T[];
-  readonly definitionOf: (ref: ManifestRef) => T | undefined;
+  readonly containersOf: (object: Manifest) => readonly Manifest[];
+  readonly definitionOf: (ref: ManifestRef) => Manifest | undefined;
 }
 
 export interface Sides {
@@ -90,7 +90,7 @@ export function perObject<R>(initial: R, compute: (object: Manifest) => R): (obj
 }
 
 /** An entry point renders the objects of the bootstrapped Kustomization too, so a copy with an owner wins. */
-function distinctCopies<T extends Manifest>(copies: readonly T[]): readonly T[] {
+function distinctCopies(copies: readonly Manifest[]): readonly Manifest[] {
   if (copies.length === 1) return copies;
   const owned = new Map(
     copies.flatMap((one) => (one.parent ? [[manifestId(one.parent), one] as const] : [])),
@@ -98,10 +98,10 @@ function distinctCopies<T extends Manifest>(copies: readonly T[]): readonly T[] 
   return owned.size > 0 ? [...owned.values()] : copies.slice(-1);
 }
 
-export function indexManifests<T extends Manifest>(manifests: readonly T[]): Inventory<T> {
+export function indexManifests(manifests: readonly Manifest[]): Inventory {
   const byId = new Map([...Map.groupBy(manifests, manifestId)].map(([id, all]) => [id, distinctCopies(all)]));
-  const copies = (ref: ManifestRef): readonly T[] => byId.get(manifestId(ref)) ?? [];
-  const get = (ref: ManifestRef): T | undefined => copies(ref).at(-1);
+  const copies = (ref: ManifestRef): readonly Manifest[] => byId.get(manifestId(ref)) ?? [];
+  const get = (ref: ManifestRef): Manifest | undefined => copies(ref).at(-1);
   const children = Map.groupBy([...byId.values()].flat(), ({ parent }) => parent && manifestId(parent));
   const definitions = Map.groupBy(
     manifests.filter(({ key }) => key.kind === 'CustomResourceDefinition'),
@@ -116,7 +116,7 @@ export function indexManifests<T extends Manifest>(manifests: readonly T[]): Inv
       ),
     ].map(([cluster, found]) => [cluster, new Map(found.map((one) => [one.key.name, one]))]),
   );
-  const definitionOf = ({ cluster, key }: ManifestRef): T | undefined => {
+  const definitionOf = ({ cluster, key }: ManifestRef): Manifest | undefined => {
     if (definitions.size === 0) return undefined;
     const found = definitions
       .get(`${cluster} ${key.group}`)

@@ -5,7 +5,7 @@ import { keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { controllerOf, referencesAt, waitsFor } from './controllers.ts';
+import { controllerOf, dependenciesOf, waitsFor } from './controllers.ts';
 import type { Fate } from './deletions.ts';
 import {
   fieldOf,
@@ -48,7 +48,7 @@ function referencesOf(owner: Manifest): readonly ManifestRef[] {
     .filter((one) => memberAt(one, 'optional') !== true)
     .map((one) => refer('', one));
   return [
-    ...referencesAt(owner, 'spec.dependsOn'),
+    ...dependenciesOf(owner),
     // The bootstrap creates flux-system, so it need not be in Git.
     ...sources.filter((one) => one.key.kind.endsWith('Repository') && one.key.name !== 'flux-system'),
     ...data.filter((one) => one.key.kind === 'ConfigMap'),
@@ -147,7 +147,7 @@ function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly 
     });
 }
 
-/** Warns about the first object of an API group that the base does not use and no CRD declares. */
+/** Warns about each object of an API group that the base does not use and no CRD declares. */
 function missingDefinitions({ base, head, mayHide }: RequirementInput): readonly Problem[] {
   const known = new Set(base.all.map(({ key }) => key.group));
   return head.all

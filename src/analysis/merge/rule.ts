@@ -3,6 +3,8 @@ import type { UndeployedReason } from '#core/model/undeployed.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
+import type { JsonObject } from '#core/object/object.ts';
+import { pointerOf } from '#core/object/pointer.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { fieldOf, hasSameContent, type Sides } from './inventory.ts';
 
@@ -93,18 +95,13 @@ export function ignoredFields(
     const pointers = pointersOf(owner, object);
     const old = pointers.length > 0 ? base.get(object) : undefined;
     if (old === undefined || hasSameContent(old, object)) return undefined;
-    const [before, after] = [old, object].map(({ value }) =>
-      leavesOf(value)
-        .map(
-          ({ path, value: leaf }) =>
-            [
-              path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join(''),
-              leaf,
-            ] as const,
-        )
-        .filter(([pointer]) => !pointers.some((one) => `${pointer}/`.startsWith(`${one}/`))),
-    );
-    return sameValue(Object.fromEntries(before ?? []), Object.fromEntries(after ?? []))
+    const compared = ({ value }: Manifest): JsonObject =>
+      Object.fromEntries(
+        leavesOf(value)
+          .map((leaf) => [pointerOf(leaf.path), leaf.value] as const)
+          .filter(([pointer]) => !pointers.some((one) => `${pointer}/`.startsWith(`${one}/`))),
+      );
+    return sameValue(compared(old), compared(object))
       ? `${keyText(owner.key)} ignores ${pointers.join(', ')}`
       : undefined;
   };

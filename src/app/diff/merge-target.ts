@@ -58,7 +58,7 @@ function comesFrom(inputs: Target['unresolved']): (object: Manifest) => boolean 
 function inventoryOf(cluster: Cluster, unrendered: ReadonlySet<string>): Inventory {
   const manifests = cluster.flatMap((target) => target.manifests);
   const owners = unrendered.size === 0 ? [] : manifests.filter(({ key }) => unrendered.has(keyId(key)));
-  return indexManifests<Manifest>([...manifests, ...owners.map(contentsOf)]);
+  return indexManifests([...manifests, ...owners.map(contentsOf)]);
 }
 
 /** The head without the objects that a cascade deletes, and with those that stay although they left Git. */

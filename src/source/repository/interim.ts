@@ -1,11 +1,9 @@
-import pLimit from 'p-limit';
 import type { Manifest } from '#core/model/manifest.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import type { RenderedVersion } from './targets.ts';
 import { ownerRenderer } from './walk.ts';
 
 const KINDS = ['Kustomization', 'HelmRelease', 'Application'];
-const CONCURRENT_RENDERS = 100;
 
 /** The objects that each changed or removed owner of the base would deploy from the files of the head. */
 export type InterimBuilds = ReadonlyMap<Manifest, readonly Manifest[]>;
@@ -25,10 +23,12 @@ export async function renderInterimBuilds(
     const changed = ownersIn(root).filter(({ text }) => !unchanged.has(text));
     if (changed.length === 0 || !head.context.follows) continue;
     const render = ownerRenderer(root.manifests, head.context);
-    await pLimit(CONCURRENT_RENDERS).map(changed, async (owner) => {
-      const objects = await render(owner);
-      if (objects !== undefined) builds.set(owner, objects);
-    });
+    await Promise.all(
+      changed.map(async (owner) => {
+        const objects = await render(owner);
+        if (objects !== undefined) builds.set(owner, objects);
+      }),
+    );
   }
   return builds;
 }

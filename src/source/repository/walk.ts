@@ -1,4 +1,4 @@
-import pLimit from 'p-limit';
+import pLimit, { type LimitFunction } from 'p-limit';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
@@ -302,6 +302,10 @@ function startWalk(context: WalkContext): readonly [Walk, WalkResult] {
   ];
 }
 
+function renderLimit({ workspace }: WalkContext): LimitFunction {
+  return workspace.once('renders', () => pLimit(CONCURRENT_RENDERS));
+}
+
 /** Renders single Flux or Argo CD objects. The result is undefined unless all of the owner's objects are known. */
 export function ownerRenderer(
   referents: readonly RenderedObject[],
@@ -323,7 +327,7 @@ export function ownerRenderer(
   };
   return (owner) =>
     catchUnresolvable(
-      () => render(owner),
+      () => renderLimit(context)(render, owner),
       () => undefined,
     );
 }
@@ -331,7 +335,7 @@ export function ownerRenderer(
 /** Renders an entry point, and then recursively every Flux and Argo CD object in the output. */
 export async function renderRecursively(entry: RenderStep, context: WalkContext): Promise<WalkResult> {
   const [walk, walked] = startWalk(context);
-  const limit = context.workspace.once('renders', () => pLimit(CONCURRENT_RENDERS));
+  const limit = renderLimit(context);
   let wave: readonly (readonly [RenderStep, RenderedObject?])[] = [[entry]];
   while (wave.length + walk.pending.length > 0) {
     // Results are accepted in order, so the outcome does not depend on which process ends first.
