@@ -6,9 +6,10 @@ import type { Verdict } from '#core/model/verdict.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { DeletedObject } from './deleted-objects.ts';
 import type { DayCount, FiringChanges } from './firing-changes.ts';
 import type { MergeEffects } from './merge-effects.ts';
-import type { DeletedObject, ObjectResult } from './object-results.ts';
+import type { ObjectResult } from './object-results.ts';
 import type { PeakChange } from './peaks.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 

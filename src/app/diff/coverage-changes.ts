@@ -3,8 +3,8 @@ import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes
 
 import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
+import { type DeletedObject, deletedObjects } from '#analysis/diff/deleted-objects.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import { type DeletedObject, deletedObjects } from '#analysis/diff/object-results.ts';
 import {
   fromCollected,
   listCoverageObjects,

@@ -1,7 +1,7 @@
 import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
 import type { CoverageRow } from '#analysis/coverage/coverage.ts';
+import type { DeletedObject } from '#analysis/diff/deleted-objects.ts';
 import type { Diff } from '#analysis/diff/diff.ts';
-import type { DeletedObject } from '#analysis/diff/object-results.ts';
 import { plural } from '#core/text/plural.ts';
 import { coverageRowName } from '#render/coverage/coverage-table.ts';
 import { maskedText } from '#render/text/masked-text.ts';
