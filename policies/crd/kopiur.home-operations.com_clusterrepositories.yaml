@@ -67,7 +67,7 @@ spec:
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: "self.trim().matches('^([0-9]+|([0-9]+[hms])+)$') && self.findAll('[0-9]+').all(digits, digits.matches('^0*[0-9]{1,10}$')) && self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 9223372036"
-                          message: not a duration; use whole hours, minutes and seconds, such as 30m, 1h30m or 90s
+                          message: not a duration; use whole hours, minutes or seconds, such as 2h, 90m or 45s
                         - rule: "!(self.trim().matches('^([0-9]+|([0-9]+[hms])+)$') && self.findAll('[0-9]+').all(digits, digits.matches('^0*[0-9]{1,10}$')) && self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 9223372036) || self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 86400"
                           message: jitter exceeds the 24h maximum; use 24h or less
                       nullable: true

@@ -8,6 +8,8 @@ export interface Dialect {
   /** The field for the time zone, if the kind has one. */
   readonly zoneField: string;
   readonly sundayAsSeven: boolean;
+  /** `SUN` means 7 at the end of a range, as in `SAT-SUN`. */
+  readonly sundayEndsRange?: boolean;
   readonly hash: boolean;
   /** A day must match both day fields, even if both are restricted. */
   readonly bothDays?: boolean;
@@ -34,6 +36,7 @@ export const DIALECTS = {
     prefix: 'refused',
     zoneField: 'schedule.timezone',
     sundayAsSeven: true,
+    sundayEndsRange: true,
     hash: true,
     extendedDays: true,
     trims: false,

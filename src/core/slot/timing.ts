@@ -224,7 +224,8 @@ function firstOpening(name: string): Zone | TimingProblem {
 /** Expands macros and substitutes `H`. */
 function resolve(input: TimingInput, dialect: Dialect, text: string): string {
   if (text.charCodeAt(0) === 64) return macroFields(text) ?? text;
-  return dialect.hash && text.includes('H') ? substituteH(text, input.seed ?? '') : text;
+  const ranged = dialect.sundayEndsRange ? text.replace(/-sun(?=\S*\s*$)/gi, '-7') : text;
+  return dialect.hash && text.includes('H') ? substituteH(ranged, input.seed ?? '') : ranged;
 }
 
 function readFields(input: TimingInput, dialect: Dialect, text: string): CronFields | undefined {

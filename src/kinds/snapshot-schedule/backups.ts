@@ -1,3 +1,4 @@
+import { matchesAnyTest } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
@@ -14,7 +15,7 @@ import { textMember } from '#core/object/canonical.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { snapshotTargetsOf } from './fan-out.ts';
-import { type Policy, whyPolicyUnusable } from './policy.ts';
+import { findRepository, type Policy, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
 import { type TargetPolicy, targetPoliciesOf } from './targets.ts';
 
@@ -22,12 +23,31 @@ const REPOSITORIES = [REPOSITORY.kind, CLUSTER_REPOSITORY.kind];
 const IN_POLICY = { in: [POLICY.kind] };
 const PROJECTED = [{ path: 'spec.credentialProjection.enabled', is: true }];
 const COPIES_DIRECTLY = [{ path: 'spec.copyMethod', is: 'Direct' }];
+/** The movers of such a ClusterRepository run in the operator's namespace. */
+const CENTRAL = [{ path: 'spec.execution.mode', is: 'Central' }];
+
+function centralObstacle(
+  { name, object }: Policy,
+  repository: PolicyRepository,
+  { referents }: Inventory,
+): BackupCaveat {
+  const found = findRepository(referents, repository);
+  return found.state === 'found' &&
+    matchesAnyTest(found.object, CENTRAL) &&
+    matchesAnyTest(object, COPIES_DIRECTLY)
+    ? {
+        obstacle: `SnapshotPolicy ${name} has copyMethod Direct, which the execution mode Central of ${repository.kind} ${repository.name} rejects`,
+      }
+    : {};
+}
 
 /** One usable repository is enough, so each gets its own copy of a source, which needs only that repository. */
 function forEachRepository(
   sources: readonly BackupSource[],
-  { name, repositories }: Policy,
+  policy: Policy,
+  inventory: Inventory,
 ): readonly BackupSource[] {
+  const { name, repositories } = policy;
   if (repositories.length === 0)
     return sources.map((one) => ({ ...one, obstacle: `SnapshotPolicy ${name} has no repository` }));
   return repositories.flatMap((repository) => {
@@ -37,7 +57,11 @@ function forEachRepository(
         : REPOSITORIES.includes(key?.kind ?? '') &&
           (key?.kind !== repository.kind || key.name !== repository.name);
     return sources.map(
-      (one): BackupSource => ({ ...one, needs: ({ via, key }) => ![...via, key].some(isOther) }),
+      (one): BackupSource => ({
+        ...one,
+        ...centralObstacle(policy, repository, inventory),
+        needs: ({ via, key }) => ![...via, key].some(isOther),
+      }),
     );
   });
 }
@@ -87,7 +111,8 @@ function targetSources(
   namespace: string,
   inventory: Inventory,
 ): readonly BackupSource[] {
-  if (found.state === 'found') return forEachRepository(policySources(found.policy, inventory), found.policy);
+  if (found.state === 'found')
+    return forEachRepository(policySources(found.policy, inventory), found.policy, inventory);
   if (found.state === 'missing') return [{ key: keyIn(POLICY, namespace, name), isNamed: true }];
   const spec = inventory.find(POLICY, namespace, name)?.spec;
   const problem = { [isUncertain(spec) ? 'doubt' : 'obstacle']: whyPolicyUnusable(name, found) };
@@ -98,21 +123,21 @@ function targetSources(
 }
 
 /**
- * A mover reads a Secret in the namespace of the data. Kopiur copies it there only if the policy asks for that and a
+ * A mover reads a Secret in its own namespace. Kopiur copies it there only if the policy asks for that and a
  * ClusterRepository allows it.
  */
 function secretReferences(path: string): readonly ReferenceRule[] {
   const isAllowed = [{ path: 'spec.credentialProjection.allowed', is: true }];
   return [
     { role: 'secret', path, in: REPOSITORIES },
-    { role: 'secret', path, in: REPOSITORIES, isLocal: true, unless: PROJECTED },
+    { role: 'secret', path, in: REPOSITORIES, isLocal: true, unless: [...PROJECTED, ...CENTRAL] },
     {
       role: 'secret',
       path,
       in: [CLUSTER_REPOSITORY.kind],
       isLocal: true,
       when: PROJECTED,
-      unless: isAllowed,
+      unless: [...isAllowed, ...CENTRAL],
     },
   ];
 }

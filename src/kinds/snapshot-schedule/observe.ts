@@ -5,6 +5,7 @@ import { labelValue } from '#core/object/label-value.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { controllerKeys, isControlledBy } from '#core/object/owner.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
@@ -122,6 +123,12 @@ export function isPrunableFailure(run: KubeObject): boolean {
   return phaseOf(run) === 'failed' && !hasStoredData(run);
 }
 
+/** Under `ignoreFileErrors`, a Snapshot succeeds without the files that it could not read. */
+function skippedFilesWarning({ status }: KubeObject): Pick<Run, 'warning'> {
+  const count = Number(memberAt(memberAt(status, 'stats'), 'filesFailed'));
+  return count > 0 ? { warning: `the Snapshot lacks unreadable files (stats.filesFailed: ${count})` } : {};
+}
+
 function baseRun(run: KubeObject): Run {
   const phase = phaseOf(run);
   const timing = isObject(run.status) ? run.status.timing : undefined;
@@ -136,6 +143,7 @@ function baseRun(run: KubeObject): Run {
     historyTime: finishedAt ?? createdAt ?? OLDEST,
     ...(isParked(run, phase) ? { parked: true } : {}),
     ...(hasStoredData(run) ? { kept: true } : {}),
+    ...skippedFilesWarning(run),
     ...(finishedAt === undefined ? {} : { finishedAt }),
     ...(createdAt === undefined ? {} : { createdAt }),
   };

@@ -5,6 +5,7 @@ import { deadlineWarnings } from '#core/checks/spec-warnings.ts';
 import type { Finding, Settings } from '#core/kind/kind.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
+import { splitWords } from '#core/slot/blanks.ts';
 import { formatDuration, parseDuration } from '#core/time/duration.ts';
 import { ADVICE } from './advice.ts';
 import { KIND_ID } from './resources.ts';
@@ -15,6 +16,7 @@ export interface CheckableSpecFields {
   readonly policyRef?: { readonly namespace?: string | undefined } | undefined;
   readonly policySelector?: JsonObject | undefined;
   readonly schedule: {
+    readonly cron?: string | undefined;
     readonly jitter?: string | undefined;
     readonly startingDeadlineSeconds?: number | undefined;
   };
@@ -122,6 +124,38 @@ function deletionFindings({ deletion }: CheckableSpecFields): Finding[] {
   ];
 }
 
+/** Warns about values that Minutehand can schedule but that Kopiur does not accept. */
+function operatorFindings({ cron = '', jitter = '' }: CheckableSpecFields['schedule']): Finding[] {
+  const warning = (path: FieldPath, what: string, why: string, fix: string): Finding => ({
+    ...invalid(path, `${pathText(path)} ${what}`, fix),
+    severity: 'warning',
+    why,
+  });
+  const seconds = /[hms]\d/.test(jitter) ? parseDuration(jitter) : undefined;
+  return [
+    ...(splitWords(cron).slice(2, 4).includes('H')
+      ? [
+          warning(
+            ['spec', 'schedule', 'cron'],
+            'has H as the day of the month or the month',
+            "Kopiur's admission webhook rejects the schedule",
+            'use a number there',
+          ),
+        ]
+      : []),
+    ...(seconds === undefined
+      ? []
+      : [
+          warning(
+            JITTER_PATH,
+            'has more than one unit',
+            'Kopiur rejects or ignores the value, depending on its version',
+            `use ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`,
+          ),
+        ]),
+  ];
+}
+
 /** Rules enforced only at admission. A stored object that violates them is reported but still reconciled. */
 export function admissionFindings(spec: CheckableSpecFields, { graceSeconds, writers }: Settings): Finding[] {
   // The Kopiur operator has no grace period, and it honours `spec.deletion`.
@@ -130,6 +164,7 @@ export function admissionFindings(spec: CheckableSpecFields, { graceSeconds, wri
   return [
     ...(jitter === undefined ? [] : capFindings(jitter, JITTER_PATH)),
     ...deadlineFindings(startingDeadlineSeconds, isObserved ? 0 : graceSeconds),
+    ...operatorFindings(spec.schedule),
     ...(isObserved ? [] : deletionFindings(spec)),
   ];
 }

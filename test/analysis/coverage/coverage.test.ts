@@ -7,6 +7,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
   annotated,
   backupBy,
+  centralKopiur,
   claim,
   clusterScoped,
   cronJob,
@@ -156,6 +157,8 @@ const CASES: Record<
       'BackupInactive',
       [claim(), kopiur({ sources: [{ nfs: {} }, { pvc: { name: 'data' } }] })],
     ],
+    ['central movers and a snapshot copy', 'BackedUp', [claim(), centralKopiur('Snapshot')]],
+    ['central movers and a direct copy', 'BackupInactive', [claim(), centralKopiur('Direct')]],
     ['a matching selector', 'BackedUp', [claim(LABELLED), kopiur({ sources: [BY_LABEL] })]],
     ['another label', 'NoBackup', [claim(), kopiur({ sources: [BY_LABEL] })]],
     [

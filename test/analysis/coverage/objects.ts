@@ -141,6 +141,23 @@ export const kopiur = (policy: Fields = {}, schedule: Fields = {}, metadata: Fie
   manifest(KOPIUR, 'Repository', 'nas', {}),
 ];
 
+/** The movers run in the operator's namespace, and only that namespace has the Secret. */
+export const centralKopiur = (copyMethod: string) => [
+  ...kopiur({ copyMethod, repository: { kind: 'ClusterRepository', name: 'shared' } }).slice(0, 2),
+  manifest(
+    KOPIUR,
+    'ClusterRepository',
+    'shared',
+    {
+      execution: { mode: 'Central' },
+      encryption: { passwordSecretRef: { name: 'kopia', namespace: 'kopiur' } },
+    },
+    { namespace: undefined },
+  ),
+  manifest('v1', 'Secret', 'kopia', {}, { namespace: 'kopiur' }),
+  manifest('v1', 'Secret', 'unrelated', {}),
+];
+
 export const cronJob = (spec: Fields = {}, metadata: Fields = {}) =>
   manifest(
     'batch/v1',

@@ -165,6 +165,16 @@ describe('validate of a SnapshotSchedule', () => {
       '7:13 warning spec.deletion has no effect on the Snapshots that Minutehand creates',
     ],
     [
+      'H as the day of the month, which Kopiur rejects',
+      schedule(`${REF}  schedule: {cron: H H H * *}\n`),
+      '6:20 warning spec.schedule.cron has H as the day of the month or the month',
+    ],
+    [
+      'jitter with two units, which Kopiur does not apply',
+      schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1h30m}\n`),
+      '6:39 warning spec.schedule.jitter has more than one unit',
+    ],
+    [
       'more than one firing an hour',
       schedule(`${REF}  schedule: {cron: "*/15 * * * *"}\n`),
       '6:20 warning the schedule "*/15 * * * *" fires 4 times an hour',

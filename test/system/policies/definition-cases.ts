@@ -134,7 +134,7 @@ const DEFRAG_CASES: readonly RuleCase[] = [
   ),
 ];
 
-const DURATION = 'not a duration; use whole hours, minutes and seconds, such as 30m, 1h30m or 90s';
+const DURATION = 'not a duration; use whole hours, minutes or seconds, such as 2h, 90m or 45s';
 const ZONE = 'not a time zone; use an IANA name such as Europe/Berlin';
 const SELECTOR =
   'the values do not match the operator; use In or NotIn with values, or Exists or DoesNotExist without';
