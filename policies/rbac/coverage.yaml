@@ -1,4 +1,5 @@
-# Bind this in addition to minutehand-read for coverage: the data, and the storage that Velero and Longhorn select.
+# Bind this in addition to minutehand-read for coverage: the data, the storage that Velero and Longhorn select, and
+# K8up's records of what it saved.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,6 +10,9 @@ rules:
     verbs: [list]
   - apiGroups: [postgresql.cnpg.io]
     resources: [clusters]
+    verbs: [list]
+  - apiGroups: [k8up.io]
+    resources: [snapshots]
     verbs: [list]
   - apiGroups: [""]
     resources: [namespaces, persistentvolumes]

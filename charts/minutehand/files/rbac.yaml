@@ -536,6 +536,15 @@ rules:
   - apiGroups:
       - longhorn.io
     resources:
+      - backuptargets
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - longhorn.io
+    resources:
       - recurringjobs
     verbs:
       - list
@@ -581,7 +590,25 @@ rules:
   - apiGroups:
       - postgresql.cnpg.io
     resources:
+      - clusters
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - postgresql.cnpg.io
+    resources:
       - scheduledbackups
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - barmancloud.cnpg.io
+    resources:
+      - objectstores
     verbs:
       - list
     scope: Namespaced
@@ -600,6 +627,15 @@ rules:
       - volsync.backube
     resources:
       - replicationsources
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - snapshot.storage.k8s.io
+    resources:
+      - volumesnapshots
     verbs:
       - list
     scope: Namespaced

@@ -1,3 +1,4 @@
+import { labelled } from '#core/change/mask.ts';
 import { keyText } from '#core/object/key.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
@@ -25,7 +26,7 @@ export type Assessment = Omit<CoverageRow, 'key' | 'claims'>;
 
 export function describeBackups(backups: readonly CoveringSchedule[]): string {
   return backups
-    .map(({ schedule, obstacle, doubt }) => `${keyText(schedule)}: ${obstacle ?? doubt}`)
+    .map(({ schedule, obstacle, doubt }) => labelled(keyText(schedule), `${obstacle ?? doubt}`))
     .join('; ');
 }
 

@@ -12,6 +12,7 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
+import { withInclusion } from './inclusion.ts';
 import type { BackupLink } from './schedules.ts';
 import { canDeployToNamespace, type UnrenderedInput } from './unrendered.ts';
 
@@ -67,7 +68,8 @@ export function resolveSchedules(
       const key = keyOf(source.object);
       const elsewhere = misplacement(kind, source.object, inventory);
       const references = backups.references(source.object, inventory);
-      const links = backups.sources(source.object, inventory, references).map((one) => {
+      const sources = backups.sources(source.object, inventory, references);
+      const links = withInclusion(sources, backups, source.object, inventory).map((one) => {
         const unread = unreadDetails(kind, observed, one.key.namespace);
         return {
           ...one,

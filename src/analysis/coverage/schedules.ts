@@ -1,8 +1,9 @@
 import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
-import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import { type AnyEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
 import type { BackupCaveat, BackupSource } from '#core/kind/backup-rules.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -32,6 +33,33 @@ export interface BackupLink extends BackupSource {
 
 /** Allows for the duration of a run. */
 const RUN_SECONDS = 3600;
+const NOT_INCLUDED = 'its successful runs did not include the claim';
+
+function lastSuccessOf(
+  { lastSuccess, includedAt }: BackupLink,
+  row: ScheduleHealth | undefined,
+): Instant | undefined {
+  if (includedAt === null) return undefined;
+  return (
+    lastSuccess ??
+    (row?.lastSuccess && includedAt && includedAt < row.lastSuccess ? includedAt : row?.lastSuccess)
+  );
+}
+
+/** If no run records its source, only the time of the last edit shows that the source was the same. */
+function editDoubt(
+  { isNamed, includedAt }: BackupLink,
+  entry: AnyEntry | undefined,
+  { lastSuccess }: Pick<CoveringSchedule, 'lastSuccess'>,
+  now: Instant,
+): string | undefined {
+  const fields = entry?.kind.backups?.sourceFields ?? [];
+  if (!entry || !isNamed || includedAt !== undefined || fields.length === 0) return undefined;
+  const { object } = entry.schedule;
+  const isEdited =
+    object.metadata.generation !== 1 && (editedAt(object, now, fields) ?? 0) > (lastSuccess ?? now);
+  return isEdited ? `spec.${fields[0]} may have changed since its last success` : undefined;
+}
 
 /** Returns a reason to doubt the backup, unless it has a recent success that is newer than the claim. */
 function healthDoubt(
@@ -50,6 +78,11 @@ function healthDoubt(
     : undefined;
 }
 
+function suspensionText(entry: AnyEntry): string {
+  const because = entry.decision ? undefined : entry.schedule.suspendedBecause;
+  return because ? `it is suspended, because ${because}` : 'it is suspended';
+}
+
 /** Returns a function that adds a schedule's timing and health to its link with an object. */
 export function backupLinkEvaluator(
   { entries, schedules, health, whyStopped, now }: EvaluatedSchedules,
@@ -61,8 +94,9 @@ export function backupLinkEvaluator(
     const { code, detail } = verdicts.get(id) ?? {};
     if (code === 'invalid') return { obstacle: ['it is invalid', detail].filter(Boolean).join(': ') };
     if (code === 'deleting') return { obstacle: 'it is being deleted' };
-    if (entries.get(id)?.schedule.suspended) return { obstacle: 'it is suspended' };
-    if (!entries.has(id)) return { doubt: detail ?? link.doubt ?? 'its schedule could not be evaluated' };
+    const entry = entries.get(id);
+    if (entry?.schedule.suspended) return { obstacle: suspensionText(entry) };
+    if (entry === undefined) return { doubt: detail ?? link.doubt ?? 'its schedule could not be evaluated' };
     if (code === undefined) return { doubt: 'it has no cron expression' };
     return hasSlots ? {} : { obstacle: 'it never fires' };
   };
@@ -76,9 +110,13 @@ export function backupLinkEvaluator(
     const row = link.lastSuccess === undefined ? healthById.get(id) : undefined;
     const facts = {
       gapSeconds: obstacle === undefined ? gap : undefined,
-      lastSuccess: health && link.obstacle === undefined ? (link.lastSuccess ?? row?.lastSuccess) : undefined,
+      lastSuccess: health && link.obstacle === undefined ? lastSuccessOf(link, row) : undefined,
     };
-    const doubt = state.doubt ?? link.doubt ?? (health && healthDoubt(facts, row, object, now));
+    const doubt =
+      state.doubt ??
+      link.doubt ??
+      (link.includedAt === null ? NOT_INCLUDED : undefined) ??
+      (health && (healthDoubt(facts, row, object, now) ?? editDoubt(link, entries.get(id), facts, now)));
     return {
       schedule: link.schedule,
       triggers,

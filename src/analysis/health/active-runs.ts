@@ -1,14 +1,15 @@
-import { isLivePod, type PodCause, reasonText } from '#core/decide/pod-cause.ts';
+import { isLivePod, isStarting, type PodCause, reasonText } from '#core/decide/pod-cause.ts';
 import { createdAt, findStuckRun, longestSuccessSeconds, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { explainRun, inspectRun, nearestWarning } from './causes.ts';
+import { explainRun, inspectRun, latestWarning, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import type { RunOutcomes, RunSeries } from './track.ts';
 
@@ -19,6 +20,8 @@ const START_SECONDS = 60;
 const TIMEOUT_SECONDS = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
 /** How long a run may be pending while its status reports an error. */
 const PENDING_ERROR_SECONDS = 900;
+/** How long a run may be without a pod if nothing reports an error, unless the next slot comes sooner. */
+const SILENT_WAIT_SECONDS = 1800;
 /** How long a running run may take if no earlier run shows the usual duration. */
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
@@ -30,6 +33,10 @@ function countOf({ status }: KubeObject, field: string): number {
 
 function isJob({ object }: Run): boolean {
   return object.kind === 'Job';
+}
+
+function isUnstarted({ phase, unstarted }: Run): boolean {
+  return phase === 'pending' || unstarted === true;
 }
 
 /** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
@@ -79,7 +86,7 @@ function withoutPods({ object }: Run, name: string, started: Instant, now: Insta
 }
 
 function byOwnStatus(name: string, track: RunSeries, run: Run, now: Instant): Diagnosis | undefined {
-  const cause = (run.obstructed || (run.phase === 'pending' && !run.parked)) && track.messageOf(run);
+  const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && track.messageOf(run);
   if (!cause) return undefined;
   const since = startOfRun(run) ?? now;
   const message = `${name} has been waiting for ${spanText(now - since)}`;
@@ -91,17 +98,22 @@ function byOwnStatus(name: string, track: RunSeries, run: Run, now: Instant): Di
   };
 }
 
-function gateCause(pod: KubeObject): readonly PodCause[] {
-  const scheduled = conditionOf(pod.status, 'PodScheduled');
-  return scheduled?.['reason'] === 'SchedulingGated' && isLivePod(pod)
-    ? [
-        {
-          state: 'waiting',
-          text: `the pod cannot be scheduled: ${reasonText(scheduled)}`,
-          since: createdAt(pod),
-        },
-      ]
-    : [];
+/** Diagnoses a pod that reports no error, and that no kubelet has accepted. */
+function unacceptedCause(pod: KubeObject): readonly PodCause[] {
+  const { spec, status } = pod;
+  const isAccepted = ['startTime', 'containerStatuses', 'initContainerStatuses'].some((field) =>
+    memberAt(status, field),
+  );
+  if (textMember(status, 'phase') !== 'Pending' || isAccepted || !isLivePod(pod)) return [];
+  const scheduled = conditionOf(status, 'PodScheduled');
+  const node = textMember(spec, 'nodeName');
+  const text =
+    scheduled?.['status'] === 'False'
+      ? `the pod cannot be scheduled: ${reasonText(scheduled)}`
+      : scheduled || node
+        ? `the kubelet of ${node ?? 'its node'} has not accepted the pod`
+        : `${textMember(spec, 'schedulerName') ?? 'the scheduler'} has not assigned the pod to a node`;
+  return [{ state: 'waiting', text, since: createdAt(pod) }];
 }
 
 /** Inspects the pods of an active run, unless its Job reports them as ready. */
@@ -121,31 +133,56 @@ function notProgressing(
     return { reason: 'RunNotReady', message: `${name} is suspended` };
   const { pods, cause } = inspectRun(track, run, evidence);
   if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
-  if (pods?.length) {
-    const [gated] = pods.flatMap(gateCause);
-    return gated && byCause(name, gated, started, now);
-  }
+  if (pods?.length) return withQuietPods(name, pods, started, now);
   if (isJob(run)) return withoutPods(run, name, started, now);
-  const isLate = pods !== undefined && now - started >= Math.max(TIMEOUT_SECONDS.waiting, usual ?? 0);
-  return (
-    byOwnStatus(name, track, run, now) ?? (isLate ? byWarning(name, track, run, usual, context) : undefined)
-  );
+  const own = byOwnStatus(name, track, run, now);
+  if (own || run.parked || now - started < Math.max(TIMEOUT_SECONDS.waiting, usual ?? 0)) return own;
+  return pods ? stillWithoutPod(name, track, run, usual, context) : stillUnstarted(name, run, context);
+}
+
+/** Judges a run whose pods report no error. */
+function withQuietPods(
+  name: string,
+  pods: readonly KubeObject[],
+  started: Instant,
+  now: Instant,
+): Diagnosis | undefined {
+  const [waiting] = pods.flatMap(unacceptedCause);
+  if (waiting) return byCause(name, waiting, started, now);
+  // A large image can take this long, so the run is not stuck yet.
+  const isSlow = (pod: KubeObject): boolean =>
+    isStarting(pod) && now - (createdAt(pod) ?? now) >= TIMEOUT_SECONDS.waiting;
+  return pods.some(isSlow) ? { reason: 'RunNotReady', message: `${name} is waiting for its pod` } : undefined;
 }
 
 /** Judges another operator's run that should have a pod by now. */
-function byWarning(
+function stillWithoutPod(
   name: string,
   track: RunSeries,
   run: Run,
   usual: number | undefined,
   { now, evidence }: HealthContext,
 ): Diagnosis | undefined {
-  if (run.parked) return undefined;
-  const cause = nearestWarning(track, run, evidence);
-  const podless = cannotStart(`${name} has had no pod`, startOfRun(run) ?? now, now);
+  const started = startOfRun(run) ?? now;
+  const isRequired = track.podsOf(run)?.isRequired;
+  const cause = nearestWarning(track, run, evidence) ?? ((isRequired && track.messageOf(run)) || undefined);
+  const podless: Diagnosis = {
+    ...cannotStart(`${name} has had no pod`, started, now),
+    ...(isUnstarted(run) && { reason: 'RunPending' }),
+  };
   if (cause !== undefined) return { ...podless, cause };
-  // The operator may be waiting for a snapshot or a lock, or the input may leave out pods.
-  return usual === undefined ? undefined : { ...podless, reason: 'RunNotReady' };
+  // The operator may be waiting for a snapshot or a lock.
+  const patience = Math.min(SILENT_WAIT_SECONDS, (track.next(started) ?? Infinity) - started);
+  if (isRequired && now - started >= Math.max(patience, 2 * (usual ?? 0))) return podless;
+  return usual === undefined && !isRequired ? undefined : { ...podless, reason: 'RunNotReady' };
+}
+
+/** Judges a run whose pods are not known. A warning from its first minute may have been resolved. */
+function stillUnstarted(name: string, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+  const since = startOfRun(run) ?? now;
+  const cause = isUnstarted(run) ? latestWarning(run.object, evidence, since + START_SECONDS) : undefined;
+  const message = `${name} has been pending for ${spanText(now - since)}`;
+  return cause === undefined ? undefined : { reason: 'RunPending', message, since, cause };
 }
 
 function byCause(name: string, cause: PodCause, started: Instant, now: Instant): Diagnosis {

@@ -4,6 +4,7 @@ import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { entryHealth } from './entry-health.ts';
 import { forecastOnlySeries, type TriggerGroup } from './external-track.ts';
 import {
@@ -31,10 +32,12 @@ type Listed = ReturnType<RunSource['read']> | undefined;
 function explainNoOutcome(
   { kind }: ForecastEntry,
   { progress }: CompiledTrigger,
+  { runs }: RunSeries,
   listed: Listed,
 ): Diagnosis | undefined {
-  // Totals do not say which outcome came last, unless one of them is zero.
-  if (progress?.totals.failed === 0 && progress.totals.succeeded > 0) return SUCCEEDED;
+  // The last run succeeded if every failure in the totals is that of an earlier run.
+  const earlier = runs.filter(({ phase }) => phase === 'failed').length;
+  if (progress && progress.totals.failed <= earlier && progress.totals.succeeded > 0) return SUCCEEDED;
   if (listed?.state === 'unreadable')
     return { reason: 'Unreadable', message: `its runs could not be read: ${listed.reason}` };
   return listed || progress?.recordsSuccess ? undefined : notRecorded(kind);
@@ -64,17 +67,42 @@ function judgeTriggers(entry: ForecastEntry, triggers: TriggerGroup, context: He
     read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
   // A schedule that its operator stopped after a failure is failing, not suspended.
   if (entry.schedule.suspended && !(entry.schedule.stopped && facts.consecutiveFailures))
-    return { ...facts, ...SUSPENDED };
+    return { ...facts, ...suspension(entry) };
   if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
   const anchor = progress?.anchor ?? context.now;
   if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };
   const health = { ...diagnoseSeries(track, context), ...facts };
   const isVague = ['Succeeded', 'NoOutcome', 'NoRecentSuccess'].includes(health.reason);
-  const gap = read && isVague ? findGap(entry, track, context) : undefined;
+  const gap =
+    read && isVague
+      ? (findLoss(entry, triggers[0], read, context) ?? findGap(entry, track, context))
+      : undefined;
   return {
     ...health,
-    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], listed))),
+    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], track, listed))),
   };
+}
+
+function suspension({ schedule: { suspendedBecause } }: ForecastEntry): Diagnosis {
+  return suspendedBecause
+    ? { ...SUSPENDED, message: `${SUSPENDED.message}, because ${suspendedBecause}` }
+    : SUSPENDED;
+}
+
+/** Reports a schedule that has no backup left, although the last one has not expired. */
+function findLoss(
+  { schedule: { object, keepsSeconds = 0 } }: ForecastEntry,
+  { progress, runs: source }: CompiledTrigger,
+  runs: readonly Run[],
+  { now, referents, isExcerpt }: HealthContext,
+): Diagnosis | undefined {
+  const started = progress?.started;
+  if (!source || !started || !keepsSeconds || runs.length > 0 || now >= started + keepsSeconds)
+    return undefined;
+  const all = referents.inNamespace(source.type, object.metadata.namespace ?? '');
+  if (isExcerpt && !(all.state === 'read' && all.objects.length > 0)) return undefined;
+  const message = `no ${source.type.kind} is left, although the one from ${formatInstant(started)} has not expired`;
+  return { reason: 'NoBackup', message };
 }
 
 /** Finds targets that the last slot skipped although none of its runs failed. */
@@ -160,9 +188,11 @@ function withDelegate(own: Health, cronJob: Health): Health {
 export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {
   const { schedule, delegate } = entry;
   const own = worstSeries(entry, context);
-  if (own === undefined)
-    return schedule.suspended ? SUSPENDED : { ...SUSPENDED, message: 'no date matches the schedule' };
-  if (schedule.suspended) return own;
+  if (schedule.suspended) return own ?? suspension(entry);
+  const isBackup = ({ name }: { readonly name: string }): boolean => name === entry.kind.backups?.trigger;
+  // A check or a prune does not stand for a backup that never runs.
+  if (own === undefined || (schedule.triggers.some(isBackup) && !entry.triggers.some(isBackup)))
+    return { reason: 'Invalid', message: `no date matches the ${own ? 'backup ' : ''}schedule` };
   const problem = operatorProblem(entry, context);
   if (problem !== undefined && (isUnhealthyReason(problem) || own.reason === 'Succeeded')) {
     const causes = [problem.cause, own.reason === 'PodCannotStart' && own.cause];

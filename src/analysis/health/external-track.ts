@@ -1,3 +1,4 @@
+import { labelled } from '#core/change/mask.ts';
 import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
@@ -6,6 +7,7 @@ import { editedAt } from '#core/kind/edited-at.ts';
 import type { RunRecord, RunSource } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
+import { deletedFailures } from './deleted-runs.ts';
 import type { HealthContext } from './health.ts';
 import { hasLaterSuccess, type RunSeries, START_FIELDS } from './track.ts';
 
@@ -63,6 +65,23 @@ function statusRuns(
   ];
 }
 
+/** Looks for the events of deleted runs only if the last slot that has ended has no run. */
+function withDeletedFailures(
+  { schedule }: ForecastEntry,
+  { progress, runs: source }: CompiledTrigger,
+  runs: readonly Run[],
+  previous: RunSeries['previous'],
+  { evidence }: HealthContext,
+): readonly Run[] {
+  const started = progress?.started;
+  if (source?.failureEvent === undefined || started === undefined) return runs;
+  const isActive = runs.some((run) => !isFinished(run) && (run.slot ?? 0) >= started);
+  const ended = (isActive ? previous(instant(started - 1)) : started) ?? started;
+  return runs.some((run) => isFinished(run) && (run.slot ?? 0) >= ended)
+    ? runs
+    : [...runs, ...deletedFailures(schedule.object, source, runs, evidence)];
+}
+
 /** Returns the first slot without a run. None counts as missed during an unfinished run, which may be holding it. */
 function missedSlot(
   { schedule, delegate }: ForecastEntry,
@@ -104,12 +123,16 @@ export function forecastOnlySeries(
   const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
   const previous = (at: Instant) => latestOf(triggers.map((trigger) => previousSlot(trigger, at)));
   const hasHistory = read?.some(({ phase }) => phase === 'succeeded');
-  const runs = (read ?? statusRuns(entry, progress, context)).map(
+  const runs = (
+    read
+      ? withDeletedFailures(entry, triggers[0], read, previous, context)
+      : statusRuns(entry, progress, context)
+  ).map(
     (run): Run => ({
       ...run,
       ...(source?.fansOut && run.slot && { slot: previous(run.slot) ?? run.slot }),
       // Treat a queued run as running, because the durations of earlier runs include their time in the queue.
-      ...(hasHistory && run.phase === 'pending' && { phase: 'running' }),
+      ...(hasHistory && run.phase === 'pending' && { phase: 'running', unstarted: true }),
     }),
   );
   // Runs expire oldest first, so if an older success still exists, no newer one has expired.
@@ -138,7 +161,7 @@ export function forecastOnlySeries(
     catchesUp: catchUp?.edit === Infinity && catchUp.resume === Infinity && catchUp.timer === undefined,
     podsOf: ({ object }) => (object === schedule.object ? progress?.pods : source?.podsOf(object)),
     messageOf: ({ object: { kind, metadata }, message }) =>
-      message ? `${kind} ${metadata.name}: ${excerpt(message)}` : '',
+      message ? labelled(`${kind} ${metadata.name}`, excerpt(message)) : '',
   };
 }
 

@@ -17,7 +17,15 @@ import { parseGoDuration } from '#core/time/duration.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { TRANSLATORS } from './dialects.ts';
 import { newRunSource, podSelector } from './open-runs.ts';
-import { type FieldAtPath, fieldsAt, matchesAnyTest, matchMessage, readPath, timeAt } from './paths.ts';
+import {
+  describeMatch,
+  type FieldAtPath,
+  fieldsAt,
+  matchesAnyTest,
+  matchMessage,
+  readPath,
+  timeAt,
+} from './paths.ts';
 import type { ForecastRecord, RecordSettings, RunSettings } from './record.ts';
 
 type OpenRecord = ForecastRecord & { readonly sources: readonly (readonly [RunSettings, RunSource])[] };
@@ -119,6 +127,10 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
     object,
     triggers,
     suspended: matchesAnyTest(object, record.suspend),
+    suspendedBecause: describeMatch(
+      object,
+      record.suspend?.filter(({ is }) => is !== true),
+    ),
     stopped: !matchesAnyTest(
       object,
       record.suspend?.filter(({ path }) => !path.startsWith('status.')),

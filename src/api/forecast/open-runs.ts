@@ -1,10 +1,11 @@
-import type { RunSource } from '#core/kind/forecast-kind.ts';
+import type { RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { JOB_NAME_LABEL, type PodSelector, type Run } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
-import { fieldsAt, matchesAnyTest, matchMessage, readPath, textAt, timeAt } from './paths.ts';
+import { crc32 } from './crc32.ts';
+import { describeMatch, fieldsAt, matchesAnyTest, matchMessage, readPath, textAt, timeAt } from './paths.ts';
 import type { FieldTest, ForecastRecord, PodSettings, RunSettings } from './record.ts';
 
 const MAX_LABEL_VALUE = 63;
@@ -14,26 +15,36 @@ export function shortened(name: string): string {
   return name.length < MAX_LABEL_VALUE ? name : name.slice(0, MAX_LABEL_VALUE - 6);
 }
 
-export function podSelector(
-  pods: PodSettings | undefined,
-  { metadata }: KubeObject,
-): PodSelector | undefined {
-  return (
-    pods && {
-      label: pods.label ?? JOB_NAME_LABEL,
-      values: pods.values.map((one) => one.replaceAll('{name}', metadata.name).slice(0, MAX_LABEL_VALUE)),
-    }
-  );
+export function podSelector(pods: PodSettings | undefined, object: KubeObject): PodSelector | undefined {
+  if (pods === undefined) return undefined;
+  const { name } = object.metadata;
+  return {
+    label: pods.label ?? JOB_NAME_LABEL,
+    values: pods.values.map((one) =>
+      one
+        .replaceAll('{name}', name)
+        .replaceAll('{crc32}', () => crc32(name))
+        .slice(0, MAX_LABEL_VALUE),
+    ),
+    isRequired: !matchesAnyTest(object, pods.unless),
+  };
 }
 
-function testText({ path, lacks, is, contains }: FieldTest): string {
-  return lacks === undefined ? `${path} is ${is ?? contains ?? 'set'}` : `${path} has no ${lacks}`;
+function failureOf(
+  run: KubeObject,
+  { failed, message, empty }: RunSettings,
+  success: StatusMessage | undefined,
+): StatusMessage | undefined {
+  const match = describeMatch(run, empty);
+  const emptiness = success && match ? { ...success, message: `it saved nothing: ${match}` } : undefined;
+  return matchMessage(run, failed, message) ?? emptiness;
 }
 
 function readRun(object: KubeObject, settings: RunSettings): Run {
   const { started, finished = [], message } = settings;
-  const failure = matchMessage(object, settings.failed, message);
-  const end = failure ?? matchMessage(object, settings.succeeded, []);
+  const success = matchMessage(object, settings.succeeded, []);
+  const failure = failureOf(object, settings, success);
+  const end = failure ?? success;
   const began = timeAt(object, started);
   // Use the earlier time, because a run that was imported from a bucket was created after it started.
   const times = [timeAt(object, 'metadata.creationTimestamp'), began].filter((at) => at !== undefined);
@@ -53,10 +64,14 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
     manual: false,
     startedAt,
     message: text && [readPath(object, settings.target), text].filter(Boolean).join(': '),
-    warning: settings.warnings?.filter((test) => matchesAnyTest(object, [test])).map(testText)[0],
+    warning: describeMatch(object, settings.warnings),
     ...(startedAt && { slot: startedAt }),
     ...(finishedAt && { finishedAt }),
   };
+}
+
+function pathsOf(...tests: readonly (readonly FieldTest[] | undefined)[]): readonly string[] {
+  return tests.flatMap((some = []) => some.map(({ path }) => path));
 }
 
 /** Keeps the metadata and the fields that the settings read. A Workflow, for example, is mostly other fields. */
@@ -72,16 +87,16 @@ function compactor(settings: RunSettings): RunSource['compact'] {
   } = settings;
   const always = [
     schedule,
-    [...succeeded, ...failed, ...ignored, ...(settings.warnings ?? []), ...(settings.running ?? [])].map(
-      ({ path }) => path,
-    ),
+    pathsOf(succeeded, failed, ignored, settings.warnings, settings.running, settings.empty),
     started,
     finished,
     settings.target ?? [],
   ].flat();
   return (object) => {
     const { managedFields: _fields, annotations: _annotations, ...metadata } = object.metadata;
-    const paths = matchesAnyTest(object, succeeded) ? always : [...always, ...message];
+    const paths = matchesAnyTest(object, succeeded)
+      ? always
+      : [...always, ...message, ...pathsOf(settings.pods?.unless)];
     const pick = (part: 'spec' | 'status'): JsonObject =>
       Object.fromEntries(
         Object.entries(isObject(object[part]) ? object[part] : {}).filter(([field]) =>
@@ -113,6 +128,7 @@ export function newRunSource(record: ForecastRecord, settings: RunSettings): Run
     type,
     fansOut: settings.target !== undefined,
     expires: settings.expires === true,
+    failureEvent: settings.failureEvent,
     compact: compactor(settings),
     podsOf: (run) => podSelector(settings.pods, run),
     read: ({ metadata: { name, namespace = '' } }, referents) => {

@@ -58,6 +58,14 @@ export function matchesAnyTest(object: KubeObject, tests: readonly FieldTest[] |
   return firstMatch(object, tests) !== undefined;
 }
 
+/** Says which test holds, such as `status.phase is Stopped`. */
+export function describeMatch(object: KubeObject, tests: readonly FieldTest[] = []): string | undefined {
+  const test = tests.find((one) => matchesAnyTest(object, [one]));
+  if (test === undefined) return undefined;
+  const { path, lacks, is, contains } = test;
+  return lacks === undefined ? `${path} is ${is ?? contains ?? 'set'}` : `${path} has no ${lacks}`;
+}
+
 /** Joins the values at the paths into one message. Numbers are prefixed with their field name. */
 export function textAt(
   object: KubeObject,

@@ -43,7 +43,10 @@ function fieldSchemas() {
       matching(/^[\w./-]+$/, 'example.com/run'),
       'Label of the pods (default: batch.kubernetes.io/job-name)',
     ),
-    values: z.array(z.string()).check(z.describe("Its values, in which {name} is the object's name")),
+    values: z
+      .array(z.string())
+      .check(z.describe("Its values, in which {name} is the object's name and {crc32} its checksum")),
+    unless: described(tests, 'A run without a pod is not stuck if any test holds'),
   });
   const runs = z.strictObject({
     group: described(
@@ -59,6 +62,7 @@ function fieldSchemas() {
     succeeded: tests.check(z.describe('The run succeeded if any test holds, unless it failed')),
     failed: tests.check(z.describe('The run failed if any test holds')),
     warnings: described(tests, 'A success is doubtful if any test holds'),
+    empty: described(tests, 'A success saved nothing, and counts as a failure, if any test holds'),
     ignored: described(tests, 'The run does not count if any test holds'),
     started: described(path, 'Path of the start time'),
     running: described(tests, 'An unfinished run is pending until any test holds'),
@@ -68,6 +72,10 @@ function fieldSchemas() {
     pods: described(pods, 'The pods of a run'),
     target: described(path, 'Path of the target, if a slot has one run for each of several'),
     expires: described(z.boolean(), 'Whether even the newest successful run may be deleted (default: false)'),
+    failureEvent: described(
+      z.string(),
+      "Reason of the Warning event about a failed run, whose name is the schedule's and its slot in Unix seconds",
+    ),
   });
   const reference = z
     .strictObject({

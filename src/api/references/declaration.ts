@@ -19,7 +19,7 @@ import { type ReferenceRule, resolveReferences } from './resolve.ts';
 export interface BackupDeclaration
   extends Pick<BackupSettings, 'database'>,
     Partial<
-      Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storageTypes' | 'runTypes'>
+      Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storage' | 'records'>
     > {
   readonly references: ReferenceRule[];
   /** Adds the sources that paths cannot express, such as selections, and the caveats of the named ones. */
@@ -103,7 +103,7 @@ function kindsOf({ kind, text }: Target): readonly string[] {
 }
 
 export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
-  const { types = [], isClusterWide, trigger, scratchOwners, storageTypes, runTypes, sources } = declaration;
+  const { types = [], isClusterWide, trigger, scratchOwners, storage, records, sources } = declaration;
   const database = declaration.database && databaseKindOf(home, declaration.database);
   const rules = [...declaration.references, SECRET_STORE].map((rule): ReferenceRule => {
     if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
@@ -116,8 +116,11 @@ export function backupRulesOf(home: Home, declaration: BackupDeclaration): Backu
     isClusterWide,
     trigger,
     scratchOwners,
-    storageTypes,
-    runTypes,
+    storage,
+    records,
+    sourceFields: rules.flatMap(({ role, path = '', in: holders }) =>
+      role === 'source' && holders === undefined ? (/^spec\.([^.[]+)/.exec(path)?.[1] ?? []) : [],
+    ),
     database,
     operator: rules.find(({ role }) => role === 'operator')?.program,
     referencedKinds: ['Namespace', 'Service', ...targets.flatMap(kindsOf)],

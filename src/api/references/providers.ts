@@ -1,6 +1,6 @@
 /** Finds the objects and unrendered charts that can satisfy a reference. */
 import { fieldsAt } from '#api/forecast/paths.ts';
-import { type Chart, type Inventory, isChart, keyIn } from '#core/kind/backup-rules.ts';
+import { type Chart, type Inventory, isChart, isUncertain, keyIn } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -155,4 +155,14 @@ export function providersOf(target: Target, inventory: Inventory): readonly Prov
     (except === undefined || matchesIn(source, except).length === 0);
   if (!known.has(id)) known.set(id, search(target, inventory)?.filter(fits));
   return known.get(id);
+}
+
+const byName = new WeakMap<readonly Provider[], ReadonlyMap<string, readonly Provider[]>>();
+
+/** Narrows a list of `providersOf` to those whose name may be that of the key. */
+export function candidatesFor(all: readonly Provider[], key: ObjectKey | undefined): readonly Provider[] {
+  if (!key?.name) return all;
+  const index = byName.get(all) ?? Map.groupBy(all, ({ key: { name } }) => (isUncertain(name) ? '' : name));
+  byName.set(all, index);
+  return index.has('') ? all : (index.get(key.name) ?? []);
 }

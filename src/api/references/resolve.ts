@@ -1,6 +1,6 @@
 /** Follows the declared references of a backup schedule. */
-import { fieldsAt, matchesAnyTest, matchMessage, readPath } from '#api/forecast/paths.ts';
-import type { BackupSettings, FieldTest } from '#api/forecast/record.ts';
+import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
+import type { BackupSettings } from '#api/forecast/record.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import {
   type BackupCaveat,
@@ -17,7 +17,8 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { endpointReferences, mentionedHosts } from './endpoints.ts';
-import { fieldsOf, type Provider, providersOf, type Target } from './providers.ts';
+import { firstOutage, type OutageRule } from './outage.ts';
+import { candidatesFor, fieldsOf, type Provider, providersOf, type Target } from './providers.ts';
 
 /** A reference as the configuration declares it, with the further settings of the built-in kinds. */
 export type ReferenceRule = BackupSettings['references'][number] &
@@ -26,10 +27,7 @@ export type ReferenceRule = BackupSettings['references'][number] &
     readonly what?: string;
     /** Says in a message what `unusable` tests. */
     readonly whyUnusable?: string;
-    /** The target is unavailable if any test holds for it. The paths give the message. */
-    readonly outage?: { readonly tests: readonly FieldTest[]; readonly message: readonly string[] };
-    /** Identifies the target that a reference without a name uses. Earlier tests take precedence. */
-    readonly isDefault?: readonly FieldTest[];
+    readonly outage?: OutageRule;
     /** Other ways to provide the target. */
     readonly or?: readonly Target[];
     /** The path of a label selector for the targets. */
@@ -123,21 +121,17 @@ function usability(rule: ReferenceRule, { source }: Provider, context: Context):
   return allowed === undefined ? {} : admission(allowed, what, context);
 }
 
-function outageOf(
-  { outage, isDefault = [] }: ReferenceRule,
+/** Returns the targets that the schedule uses. A reference without a name finds all objects of the kind. */
+function usedTargets(
+  { outage }: ReferenceRule,
+  { key }: Wanted,
   found: readonly Provider[],
-  { holder }: Context,
-): Pick<BackupReference, 'outage'> {
-  if (outage === undefined) return {};
-  const objects = found.flatMap(({ source }) =>
-    isChart(source) || source.metadata.namespace !== holder.metadata.namespace ? [] : source,
-  );
-  const [target] =
-    objects.length === 1
-      ? objects
-      : isDefault.flatMap((test) => objects.filter((one) => matchesAnyTest(one, [test])));
-  const status = target && matchMessage(target, outage.tests, outage.message);
-  return status ? { outage: status.message } : {};
+  { schedule, holder, inventory }: Context,
+): readonly KubeObject[] {
+  const objects = found.flatMap(({ source }) => (isChart(source) ? [] : source));
+  if (key) return objects;
+  const local = objects.filter(({ metadata }) => metadata.namespace === holder.metadata.namespace);
+  return local.length > 1 ? (outage?.choose?.(local, schedule, inventory) ?? []) : local;
 }
 
 function fits(pattern: string, text: string): boolean {
@@ -229,15 +223,17 @@ function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonl
   if (fields) return [{ ...common, state: fields.some((one) => readPath(holder, one)) ? 'found' : 'absent' }];
   const target = key && key.kind !== rule.kind ? { ...key, namespaced: false } : rule;
   const lists = [target, ...or].map((one) => providersOf(one, inventory));
-  const all = lists.flatMap((list) => list ?? []);
-  const found = all.filter((one) => provides(one, key));
+  const found = lists.flatMap((list = []) => candidatesFor(list, key)).filter((one) => provides(one, key));
   const [first] = found;
   if (first === undefined) {
     const isKnown = !lists.includes(undefined) && !isUncertain(common.id);
-    return [{ ...common, state: isKnown ? 'absent' : 'unknown', others: all.map((one) => one.key) }];
+    const others = lists.flatMap((list = []) => list.map((one) => one.key));
+    return [{ ...common, state: isKnown ? 'absent' : 'unknown', others }];
   }
   const usable = found.filter((one) => usability(rule, one, context).obstacle === undefined);
   const chosen = usable[0] ?? first;
+  const outage =
+    rule.outage && firstOutage(rule.outage, usedTargets(rule, wanted, found, context), context.schedule);
   const own = key ?? (chosen.key.kind ? chosen.key : undefined);
   return [
     {
@@ -245,7 +241,7 @@ function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonl
       key: own,
       state: 'found',
       ...usability(rule, chosen, context),
-      ...outageOf(rule, found, context),
+      ...(outage && { outage }),
     },
     ...referencesOf(chosen, rule, context),
   ];

@@ -97,7 +97,7 @@ export async function listCoverageObjects(
 /** Lists the runs that record what they included, for the kinds that have schedules. */
 export function listRuns(store: Store, kinds: readonly BaseKind[], known: Observed): Promise<Observed> {
   const used = kinds.filter(({ resource }) => objectsOf(known, resource).length > 0);
-  const types = used.flatMap(({ backups }) => backups?.runTypes ?? []);
+  const types = used.flatMap(({ backups }) => backups?.records?.type ?? []);
   return listTypes(store, types, () => ({ optional: true, records: 'none' }));
 }
 

@@ -7,6 +7,7 @@ import type { Tick } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { incompleteReason, type Listing, type Observed, typeId } from '#core/model/observed.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CORE_WARNING_EVENT, WARNING_EVENT } from '#core/object/resource.ts';
@@ -67,9 +68,10 @@ function objectsIn(listing: Listing | undefined, namespace: string): readonly Ku
     : undefined;
 }
 
-function withoutSpec({ apiVersion, kind, metadata, status = null }: KubeObject): KubeObject {
+function compactPod({ apiVersion, kind, metadata, spec, status = null }: KubeObject): KubeObject {
   const { managedFields: _fields, annotations: _annotations, ...kept } = metadata;
-  return { apiVersion, kind, metadata: kept, status };
+  const { nodeName = null, schedulerName = null } = isObject(spec) ? spec : {};
+  return { apiVersion, kind, metadata: kept, spec: { nodeName, schedulerName }, status };
 }
 
 function inNamespace(namespace: string) {
@@ -109,7 +111,7 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
     },
   };
   const listPods = async (namespace: string, anyOf: PodSelector) => {
-    const listing = await store.list(POD, { ...inNamespace(namespace), anyOf, compact: withoutSpec });
+    const listing = await store.list(POD, { ...inNamespace(namespace), anyOf, compact: compactPod });
     onUnread(POD.plural, listing);
     return objectsIn(listing, namespace);
   };
@@ -169,7 +171,7 @@ export async function readHealth(
   const assessed = first.map(({ schedule, row, isSuspect }) =>
     isSuspect ? assessSchedule(schedule, informed) : row,
   );
-  const { rows, observed: storage } = await withStorageProblems(store, tick.reconciliation, assessed);
+  const { rows, observed: storage } = await withStorageProblems(store, input, assessed);
   for (const [id, listing] of storage) onUnread(id, listing);
   const diagnostics = [...unread].map(
     ([what, reason]): Diagnostic => ({

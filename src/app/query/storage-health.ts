@@ -1,55 +1,42 @@
-import { inventoryOf } from '#analysis/coverage/inventory.ts';
-import {
-  type Diagnosis,
-  type ScheduleHealth,
-  STATE_BY_REASON,
-  withProblem,
-} from '#analysis/health/health.ts';
+import { mayAwaitStaging, storageJudge } from '#analysis/coverage/storage-problems.ts';
+import type { HealthInput } from '#analysis/health/assess.ts';
+import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { listTypes } from '#app/tick/staged-read.ts';
-import { excerpt } from '#core/decide/pod-cause.ts';
-import type { AnyEntry, EntryList } from '#core/forecast/entries.ts';
-import type { Inventory } from '#core/kind/backup-rules.ts';
-import type { Observed } from '#core/model/observed.ts';
+import { type Observed, typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Store } from '#store/port.ts';
 
-function outageOf({ kind, schedule }: AnyEntry, inventory: Inventory): Diagnosis | undefined {
-  const references = kind.backups?.storageTypes ? kind.backups.references(schedule.object, inventory) : [];
-  const { what, outage } = references.find((one) => one.outage !== undefined) ?? {};
-  return outage === undefined
-    ? undefined
-    : { reason: 'StorageCheckFailed', message: `${what} is unavailable`, cause: excerpt(outage) };
-}
+/** With more namespaces than this, one cluster-wide list is cheaper. */
+const MAX_NAMESPACES = 8;
 
-/** Reads the storage locations of the backup schedules, and adds their outages to the rows. */
+/** Reads the storage of the backup schedules, and adds its problems to the rows. Also returns the new lists. */
 export async function withStorageProblems(
   store: Store,
-  { entries }: EntryList,
+  { entries, observed = new Map(), changeSet: { now }, isExcerpt = false }: HealthInput,
   rows: readonly ScheduleHealth[],
 ): Promise<{ readonly rows: readonly ScheduleHealth[]; readonly observed: Observed }> {
   const entryOf = ({ key, state }: ScheduleHealth) =>
     state === 'suspended' ? undefined : entries.get(keyId(key));
-  const users = rows.filter((row) => entryOf(row)?.kind.backups?.storageTypes);
-  if (users.length === 0) return { rows, observed: new Map() };
-  const namespaces = [...new Set(users.map(({ key }) => key.namespace))];
-  const types = users.flatMap((row) => entryOf(row)?.kind.backups?.storageTypes ?? []);
-  const observed = await listTypes(store, types, () => ({ optional: true, records: 'none', namespaces }));
-  // Only the targets that were found count, so a list that is limited to some namespaces is enough.
-  const inventory = inventoryOf({
-    observed,
-    data: [],
-    isLive: false,
-    dataTypes: [],
-    charts: [],
-    dependencies: [],
+  const wanted = rows.flatMap((row) => {
+    const { types = [], staging } = entryOf(row)?.kind.backups?.storage ?? {};
+    return [...types, ...(staging && mayAwaitStaging(row) ? [staging.type] : [])]
+      .filter((type) => !observed.has(typeId(type)))
+      .map((type) => ({ type, namespace: row.key.namespace }));
   });
-  const judge = (row: ScheduleHealth): ScheduleHealth => {
-    const entry = entryOf(row);
-    const problem = entry && outageOf(entry, inventory);
-    if (problem === undefined) return row;
-    const merged = withProblem(row, problem);
-    const cause = [...new Set([merged.cause, problem.cause])].join('; ');
-    return { ...row, ...merged, cause, state: STATE_BY_REASON[merged.reason] };
+  const listed = await listTypes(
+    store,
+    wanted.map(({ type }) => type),
+    (type) => {
+      const namespaces = [...new Set(wanted.flatMap((one) => (one.type === type ? one.namespace : [])))];
+      return { optional: true, records: 'none', ...(namespaces.length <= MAX_NAMESPACES && { namespaces }) };
+    },
+  );
+  const judge = storageJudge({ observed: new Map([...observed, ...listed]), now, isExcerpt });
+  return {
+    rows: rows.map((row) => {
+      const entry = entryOf(row);
+      return entry ? judge(row, entry) : row;
+    }),
+    observed: listed,
   };
-  return { rows: rows.map(judge), observed };
 }

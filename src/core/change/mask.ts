@@ -113,6 +113,12 @@ export function maskText(text: string, mask: Mask): string {
   return reveal(hidden, (secret) => masked(whole(secret), mask));
 }
 
+/** Joins an object's name and a message. After a name such as `secrets`, a colon would get the next word masked. */
+export function labelled(label: string, message: string): string {
+  const probe = `${label}: x`;
+  return `${label}${maskText(probe, newMask()).endsWith(': x') ? ':' : ' -'} ${message}`;
+}
+
 function maskString(value: string, mask: Mask, name: string): string {
   if (value === '') return value;
   if (name === LAST_APPLIED_ANNOTATION) return '(left out)';

@@ -129,6 +129,14 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
 
+/** Whether the pod is pending, and no init container is running. */
+export function isStarting(pod: KubeObject): boolean {
+  return (
+    (textMember(pod.status, 'phase') ?? 'Pending') === 'Pending' &&
+    !containersOf(pod, 'initContainerStatuses').some(({ isRunning }) => isRunning)
+  );
+}
+
 /** Diagnoses a pod. Returns undefined if it has succeeded, is running normally or is starting without an error. */
 export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): PodCause | undefined {
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
@@ -151,8 +159,7 @@ export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): P
     const text = `container ${done.name} has finished, but container ${running.name} is still running`;
     return { state: 'lingering', text, ...logsCommand(pod, running.name) };
   }
-  if (phase !== 'Pending' || containersOf(pod, 'initContainerStatuses').some(({ isRunning }) => isRunning))
-    return undefined;
+  if (!isStarting(pod)) return undefined;
   const warning = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name).find(
     ({ reason }) => reason !== 'FailedScheduling' || scheduled?.['status'] !== 'True',
   );

@@ -83,6 +83,15 @@ export const REFERENCE_ROLES = [
   'agent',
 ] as const;
 
+/** A problem that an object's status reports. */
+export interface Outage {
+  /** A predicate, such as `is unavailable`. */
+  readonly problem: string;
+  /** Untrusted text. */
+  readonly message: string;
+  readonly since: Instant | undefined;
+}
+
 /** Something that a backup schedule needs, directly or through other objects. The caveat is set if it is unusable. */
 export interface BackupReference extends BackupCaveat {
   readonly role: (typeof REFERENCE_ROLES)[number];
@@ -102,8 +111,8 @@ export interface BackupReference extends BackupCaveat {
    * change removes it.
    */
   readonly absence: 'always' | 'evidence' | 'removal';
-  /** Set if the target's status says that it is unavailable. It is untrusted text. */
-  readonly outage?: string | undefined;
+  /** Set if the target's status says that it is unavailable. */
+  readonly outage?: Outage | undefined;
   /** The declared objects of the target's kind. */
   readonly others: readonly ObjectKey[];
 }
@@ -115,18 +124,46 @@ export interface BackupSource extends BackupCaveat {
   readonly isNamed?: boolean;
   /** Set if the operator records successes for each source. Null if this one has none. */
   readonly lastSuccess?: Instant | null | undefined;
+  /** The last success that included the source. Null if none did, and undefined if no record says. */
+  readonly includedAt?: Instant | null | undefined;
   /** Selects the references that the backup of this source needs. Default: all. */
   readonly needs?: (reference: BackupReference) => boolean;
+}
+
+/** The objects that health reads besides the runs. */
+export interface StorageRules {
+  /** The types that lead to the storage, or that report its state. */
+  readonly types: readonly ResourceType[];
+  /** If set, references are resolved only if this holds for an object of those types. That saves time. */
+  readonly isSuspect?: (object: KubeObject) => boolean;
+  /** The objects that the schedule owns and that a run waits for. */
+  readonly staging?: {
+    readonly type: ResourceType;
+    readonly errorOf: (object: KubeObject) => string | undefined;
+  };
+}
+
+/** What one successful run saved. */
+export interface BackupRecord {
+  readonly at: Instant;
+  readonly includes: (claim: KubeObject) => boolean;
+}
+
+/** The objects on a cluster that record which claims were saved. */
+export interface RecordRules {
+  readonly type: ResourceType;
+  /** Returns undefined if an object in the schedule's namespace is not one of its successes. */
+  readonly read: (record: KubeObject, schedule: KubeObject, inventory: Inventory) => BackupRecord | undefined;
 }
 
 /** The capability of a kind whose schedules back up data. Its functions must tolerate an invalid schedule. */
 export interface BackupRules {
   /** The further types that are read, also from a cluster. */
   readonly types: readonly ResourceType[];
-  /** The referenced types whose status can report an outage. Health reads them. */
-  readonly storageTypes?: readonly ResourceType[] | undefined;
-  /** The runs that record what they included. Coverage reads them from a cluster. */
-  readonly runTypes?: readonly ResourceType[] | undefined;
+  readonly storage?: StorageRules | undefined;
+  readonly records?: RecordRules | undefined;
+  /** The top-level fields of the spec that name the source. */
+  readonly sourceFields: readonly string[];
   /** The kinds that references name. `KIND/TEXT` limits a common kind to the objects that contain the text. */
   readonly referencedKinds: readonly string[];
   readonly database?: DatabaseKind | undefined;

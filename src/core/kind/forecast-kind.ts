@@ -28,6 +28,8 @@ export interface RunSource {
   readonly fansOut: boolean;
   /** Even the newest successful run may have been deleted. */
   readonly expires: boolean;
+  /** The reason of the Warning event that outlasts a failed run. */
+  readonly failureEvent: string | undefined;
   /** Drops the fields that `read` does not need. */
   readonly compact: (run: KubeObject) => KubeObject;
   readonly podsOf: (run: KubeObject) => PodSelector | undefined;
@@ -96,6 +98,10 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   readonly catchUp?: CatchUp;
   /** Slots that pass during this suspension do not run on resume. */
   readonly forgetsSlots?: boolean;
+  /** Names the field that suspends the schedule, unless that is an ordinary switch. */
+  readonly suspendedBecause?: string | undefined;
+  /** How many seconds the operator keeps each run and its backup. */
+  readonly keepsSeconds?: number | undefined;
   /** The operator has suspended the schedule, not a user. */
   readonly stopped?: boolean;
   /** Set if the status says that the last run failed. */

@@ -22,6 +22,8 @@ export interface Run {
   readonly parked?: true;
   /** The run is not pending, but its status says that it cannot proceed. */
   readonly obstructed?: true;
+  /** The operator has not begun the run. Its phase may be `running`, so that the wait counts as part of it. */
+  readonly unstarted?: true;
   /** The run stored data, so history limits must not delete it. */
   readonly kept?: true;
   readonly createdAt?: Instant;
@@ -42,6 +44,8 @@ export interface Run {
 export interface PodSelector {
   readonly label: string;
   readonly values: readonly string[];
+  /** A run without any of these pods makes no progress. */
+  readonly isRequired?: boolean;
 }
 
 /** The Job controller sets this label on its pods. */

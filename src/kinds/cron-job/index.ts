@@ -126,7 +126,7 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleCont
   const { anchor, settings } = context;
   const deadline = spec.startingDeadlineSeconds;
   const managed = isManaged(settings);
-  const ttl = jobSpecOf(specOf(object)).ttlSecondsAfterFinished;
+  const { ttlSecondsAfterFinished: ttl, completions } = jobSpecOf(specOf(object));
   const seconds = deadline === undefined ? undefined : Math.max(deadline, settings.graceSeconds);
   return {
     object,
@@ -145,6 +145,10 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleCont
     ],
     ttlSeconds: typeof ttl === 'number' ? ttl : undefined,
     findings: context.findings,
+    misconfiguration: () =>
+      completions === 0
+        ? 'spec.jobTemplate.spec.completions is 0, so its Jobs succeed without a pod'
+        : undefined,
     readRun: (job) => readRun(job, object),
     lanes: () => [],
     absent: () => [],

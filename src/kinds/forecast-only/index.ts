@@ -14,6 +14,7 @@ import {
   warnAboutFiveFields,
   warnAboutVeleroVersion,
   withKopiaMaintenanceSchedule,
+  withVeleroTtl,
 } from './rules.ts';
 import { ARGO_WORKFLOWS, CLOUD_NATIVE_PG_BACKUPS, K8UP_RUNS, LONGHORN_RUNS, VELERO_BACKUPS } from './runs.ts';
 
@@ -35,7 +36,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     errors: [{ path: 'status.phase', is: 'FailedValidation' }],
     message: ['status.validationErrors[]'],
     runs: [VELERO_BACKUPS],
-    refine: warnAboutVeleroVersion,
+    refine: (schedule) => withVeleroTtl(warnAboutVeleroVersion(schedule)),
     backups: VELERO_BACKUP,
   },
   {
@@ -106,7 +107,10 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
           active: 'status.lastSyncStartTime',
           duration: 'status.lastSyncDuration',
           pods: {
-            values: ['', 'rclone-', 'rsync-', 'rsync-tls-'].map((mover) => `volsync-${mover}src-{name}`),
+            // A checksum replaces a name that is too long for a Job.
+            values: ['', 'rclone-', 'rsync-', 'rsync-tls-'].flatMap((mover) =>
+              ['{name}', '{crc32}'].map((name) => `volsync-${mover}src-${name}`),
+            ),
           },
         },
       },

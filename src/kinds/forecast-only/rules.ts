@@ -8,6 +8,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { splitWords } from '#core/slot/blanks.ts';
 import { quote } from '#core/slot/problem.ts';
 import { compileTiming } from '#core/slot/timing.ts';
+import { parseGoDuration } from '#core/time/duration.ts';
 
 type Rule = (schedule: ForecastSchedule) => ForecastSchedule;
 
@@ -70,6 +71,13 @@ export const warnAboutVeleroVersion: Rule = (schedule) => {
   });
   return { ...warnAboutDifference(schedule), triggers };
 };
+
+const VELERO_DEFAULT_TTL = 30 * 86_400;
+
+export const withVeleroTtl: Rule = (schedule) => ({
+  ...schedule,
+  keepsSeconds: parseGoDuration(String(readPath(schedule.object, 'spec.template.ttl'))) || VELERO_DEFAULT_TTL,
+});
 
 /**
  * The CRD accepts any text that starts with a macro or ends in five numeric fields. Matching backwards from the end

@@ -28,7 +28,7 @@ export const VELERO_BACKUPS: RunSettings = {
     'status.hookStatus.hooksFailed',
     'status.backupItemOperationsFailed',
   ],
-  warnings: [{ path: 'status.progress', lacks: 'itemsBackedUp' }],
+  empty: [{ path: 'status.progress', lacks: 'itemsBackedUp' }],
   expires: true,
 };
 
@@ -39,6 +39,8 @@ export const CLOUD_NATIVE_PG_BACKUPS: RunSettings = {
   succeeded: phase('completed'),
   // The operator treats the last two as unfinished, but they last until a person acts.
   failed: phase('failed', 'walArchivingFailing', 'invalid backup definition'),
+  // Barman and plugins set the start time only when the backup has ended.
+  running: phase('started', 'running', 'finalizing'),
   started: 'status.startedAt',
   finished: ['status.stoppedAt', 'status.reconciliationTerminatedAt'],
   message: ['status.error', 'status.commandError'],
@@ -53,7 +55,16 @@ export const ARGO_WORKFLOWS: RunSettings = {
   started: 'status.startedAt',
   finished: ['status.finishedAt'],
   message: ['status.message', 'status.nodes[].message'],
-  pods: { label: 'workflows.argoproj.io/workflow', values: ['{name}'] },
+  pods: {
+    label: 'workflows.argoproj.io/workflow',
+    values: ['{name}'],
+    // A suspend step has no pod, and the pods of finished steps may be deleted.
+    unless: [
+      { path: 'status.nodes[].type', is: 'Suspend' },
+      { path: 'status.nodes[].phase', is: ['Succeeded', 'Failed'] },
+    ],
+  },
+  failureEvent: 'WorkflowFailed',
   expires: true,
 };
 

@@ -196,6 +196,12 @@ test.each([
   expect(json.schedules).toMatchObject([{ reason }]);
 });
 
+const MOVER = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'mover', labels: { 'batch.kubernetes.io/job-name': 'volsync-src-a' } },
+  status: { phase: 'Running' },
+};
 const matchesSchema = new Ajv2020().compile(statusJsonSchema());
 
 test.each([
@@ -206,11 +212,19 @@ test.each([
   ['AnchorInFuture', velero({ lastBackup: time('19:00') })],
   ['NoOutcome', volsync({})],
   ['Succeeded', volsync({ lastSyncTime: time('09:20'), lastSyncStartTime: time('10:00') })],
-  ['NoOutcome', volsync({ lastSyncStartTime: time('05:00') })],
-  ['RunTooLong', volsync({ lastSyncStartTime: time('03:00') })],
+  ['PodCannotStart', volsync({ lastSyncStartTime: time('05:00') })],
+  ['NoOutcome', [...volsync({ lastSyncStartTime: time('05:00') }), MOVER]],
+  ['RunTooLong', [...volsync({ lastSyncStartTime: time('03:00') }), MOVER]],
   [
     'RunTooLong',
-    volsync({ lastSyncTime: time('08:01'), lastSyncDuration: '59.2s', lastSyncStartTime: time('09:00') }),
+    [
+      ...volsync({
+        lastSyncTime: time('08:01'),
+        lastSyncDuration: '59.2s',
+        lastSyncStartTime: time('09:00'),
+      }),
+      MOVER,
+    ],
   ],
   ['RunFailed', volsync({ lastSyncStartTime: time('10:00'), latestMoverStatus: { result: 'Failed' } })],
   ['Succeeded', replication({ lastReplicated: time('09:20') })],

@@ -113,8 +113,8 @@ test.each([
   [
     'an empty Backup',
     [velero(), veleroRun(20, { phase: 'Completed', progress: {} })],
-    'BackupWarning',
-    'status.progress has no itemsBackedUp',
+    'RunFailed',
+    'it saved nothing: status.progress has no itemsBackedUp',
   ],
   [
     'an old Backup that never ended',
@@ -165,8 +165,13 @@ test.each([
   ],
   [
     'an old failure that outlived later Workflows',
-    [argo({ succeeded: 9, failed: 1 }), workflow(12, { phase: 'Failed' })],
+    [argo({ succeeded: 9, failed: 2 }), workflow(12, { phase: 'Failed' })],
     'NoOutcome',
+  ],
+  [
+    'an old failure that is the only one in the totals',
+    [argo({ succeeded: 9, failed: 1 }), workflow(12, { phase: 'Failed' })],
+    'Succeeded',
   ],
   ['only successes, all deleted', [argo({ succeeded: 9 })], 'Succeeded'],
   ['only failures, all deleted', [argo({ failed: 9 })], 'RunFailed'],

@@ -93,9 +93,11 @@ describe('the RBAC roles', () => {
     const runs = Object.entries({
       'argoproj.io': ['workflows'],
       'k8up.io': ['archives', 'backups', 'checks', 'prunes', 'restores'],
-      'longhorn.io': ['backups', 'snapshots', 'systembackups', 'volumes'],
-      'postgresql.cnpg.io': ['backups'],
+      'longhorn.io': ['backups', 'backuptargets', 'snapshots', 'systembackups', 'volumes'],
+      'postgresql.cnpg.io': ['backups', 'clusters'],
       'velero.io': ['backups', 'backupstoragelocations'],
+      'barmancloud.cnpg.io': ['objectstores'],
+      'snapshot.storage.k8s.io': ['volumesnapshots'],
     }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
     expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts, ...runs, right('list', POD)]));
   });

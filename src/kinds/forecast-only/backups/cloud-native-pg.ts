@@ -1,9 +1,11 @@
 import { readPath } from '#api/forecast/paths.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import type { OutageRule } from '#api/references/outage.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { type BackupCaveat, isUncertain } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { valuesAt } from './cluster-facts.ts';
 
@@ -37,6 +39,14 @@ function methodCaveat(schedule: KubeObject, cluster: KubeObject): BackupCaveat {
     : {};
 }
 
+/** A base backup in an object store cannot be restored without its WAL. */
+const ARCHIVING: OutageRule = {
+  tests: [{ path: 'status.conditions[]', has: { type: 'ContinuousArchiving', status: 'False' } }],
+  message: [],
+  problem: 'cannot archive its WAL',
+  unless: [{ path: 'spec.method', is: 'volumeSnapshot' }],
+};
+
 const BY_PLUGIN = [{ path: 'spec.pluginConfiguration.name', is: BARMAN }];
 const NO_PLUGIN = [{ path: 'spec.method', is: ['barmanObjectStore', 'volumeSnapshot'] }];
 
@@ -63,7 +73,7 @@ export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
     claimSpec: 'spec.storage.pvcTemplate',
   },
   references: [
-    { role: 'source', path: 'spec.cluster.name' },
+    { role: 'source', path: 'spec.cluster.name', outage: ARCHIVING },
     { role: 'operator', program: 'cloudnative-pg' },
     {
       role: 'agent',
@@ -92,6 +102,12 @@ export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
       when: [{ path: 'spec.method', is: 'volumeSnapshot' }],
     },
   ],
+  storage: {
+    types: [
+      resourceType('postgresql.cnpg.io', 'v1', 'Cluster', 'clusters'),
+      resourceType('barmancloud.cnpg.io', 'v1', 'ObjectStore', 'objectstores'),
+    ],
+  },
   sources: (schedule, { declared }, named) =>
     named.map((source) => {
       const { namespace, name } = source.key;

@@ -1,14 +1,22 @@
-import { readPath } from '#api/forecast/paths.ts';
+import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
-import { type BackupCaveat, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import {
+  type BackupCaveat,
+  type BackupRecord,
+  CLAIM,
+  type Inventory,
+  isUncertain,
+} from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
 import { findOperator, parseGoBool, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';
+const ARGUMENTS = 'k8up.io/backup-restic-args';
 const SKIP = { variable: 'BACKUP_SKIP_WITHOUT_ANNOTATION', value: 'k8up.skipWithoutAnnotation' };
 
 /** Checks whether the operator backs up claims without the annotation. */
@@ -36,6 +44,30 @@ function claimCaveat(claim: KubeObject, fallback: BackupCaveat): BackupCaveat {
     : { obstacle: `it skips a ${modes[0]} claim without the annotation ${ANNOTATION}` };
 }
 
+function isJsonOfStrings(text: string): boolean {
+  try {
+    return [JSON.parse(text)].flat().every((one) => typeof one === 'string');
+  } catch {
+    return false;
+  }
+}
+
+/** The operator skips a claim whose arguments it cannot parse, and the Backup still succeeds. */
+function argumentsCaveat({ metadata }: KubeObject): BackupCaveat {
+  const text = metadata.annotations?.[ARGUMENTS];
+  if (text === undefined || isJsonOfStrings(text)) return {};
+  return isUncertain(text)
+    ? { doubt: `${ARGUMENTS} has an unknown variable` }
+    : { obstacle: `it skips the claim, because the annotation ${ARGUMENTS} is not a JSON list of strings` };
+}
+
+/** After each backup, K8up mirrors the repository's snapshots as objects. Each has the directory of one claim. */
+function readSnapshot(snapshot: KubeObject): BackupRecord | undefined {
+  const at = timeAt(snapshot, 'spec.date');
+  const paths = valuesAt(snapshot, 'spec.paths').map(String);
+  return at && { at, includes: ({ metadata }) => paths.some((path) => path.endsWith(`/${metadata.name}`)) };
+}
+
 function backendReferences(at: string): readonly ReferenceRule[] {
   const secrets = ['s3[]', 'gcs[]', 'azure[]', 'b2[]', 'rest[]', 'envFrom[].secretRef'];
   return [
@@ -59,6 +91,7 @@ export const K8UP_BACKUP: BackupDeclaration = {
   ],
   types: [POD],
   trigger: 'backup',
+  records: { type: resourceType('k8up.io', 'v1', 'Snapshot', 'snapshots'), read: readSnapshot },
   sources: (schedule, inventory) => {
     if (readPath(schedule, 'spec.backup.schedule') === undefined) return [];
     const selectors = valuesAt(schedule, 'spec.backup.labelSelectors');
@@ -69,7 +102,7 @@ export const K8UP_BACKUP: BackupDeclaration = {
     return inventory.list(CLAIM, schedule.metadata.namespace ?? '').flatMap((claim) => {
       const key = keyOf(claim);
       if (isUncertain(selectors)) return { key, doubt: 'its selector has an unknown variable' };
-      const own = matches(claim) ? claimCaveat(claim, fallback) : undefined;
+      const own = matches(claim) ? { ...argumentsCaveat(claim), ...claimCaveat(claim, fallback) } : undefined;
       const isDumped = inventory
         .mountsOf(claim)
         .some(

@@ -4,6 +4,7 @@ import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kin
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isVolumeInJob, VOLUME } from '#kinds/forecast-only/longhorn.ts';
 import {
@@ -125,6 +126,20 @@ function select(job: KubeObject, claim: KubeObject, inventory: Inventory): Selec
   return selection && !isSystemBackup(job) ? (detachedCaveat(claim, inventory) ?? selection) : selection;
 }
 
+/** Each volume names its target. A system backup uses the default one. */
+function targetsOfJob(
+  targets: readonly KubeObject[],
+  job: KubeObject,
+  { list }: Inventory,
+): readonly KubeObject[] {
+  const names = isSystemBackup(job)
+    ? ['default']
+    : list(VOLUME, job.metadata.namespace ?? '')
+        .filter(({ metadata }) => isVolumeInJob(metadata.labels ?? {}, job))
+        .map((volume) => readPath(volume, 'spec.backupTargetName') ?? 'default');
+  return targets.filter(({ metadata }) => names.includes(metadata.name));
+}
+
 export const LONGHORN_BACKUP: BackupDeclaration = {
   references: [
     { role: 'operator', program: 'longhorn' },
@@ -138,6 +153,10 @@ export const LONGHORN_BACKUP: BackupDeclaration = {
         { ...DEFAULTS, matches: /(?:^|=)\W*backup-target"?: *["']?\w/m },
         { values: /\.backupTarget=/ },
       ],
+      outage: {
+        tests: [{ path: 'status.conditions[]', has: { type: 'Unavailable', status: 'True' } }],
+        choose: targetsOfJob,
+      },
       when: [{ path: 'spec.task', is: ['backup', 'backup-force-create', 'system-backup'] }],
     },
     { role: 'secret', in: ['BackupTarget'], path: 'spec.credentialSecret' },
@@ -149,6 +168,7 @@ export const LONGHORN_BACKUP: BackupDeclaration = {
     },
   ],
   types: [VOLUME, STORAGE_CLASS, PERSISTENT_VOLUME],
+  storage: { types: [resourceType('longhorn.io', 'v1beta2', 'BackupTarget', 'backuptargets')] },
   isClusterWide: true,
   sources: (job, inventory) => {
     const task = String(readPath(job, 'spec.task'));

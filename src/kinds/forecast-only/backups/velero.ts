@@ -4,7 +4,13 @@ import { readLabelSelector } from '#api/label-selector.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
-import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import {
+  type BackupRecord,
+  type BackupSource,
+  CLAIM,
+  type Inventory,
+  isUncertain,
+} from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -106,18 +112,31 @@ function selectionOf(
   };
 }
 
-/** Returns the schedule with the template that its last completed Backup had. */
-function asLastRun(schedule: KubeObject, { isLive, list }: Inventory): KubeObject | undefined {
-  const { name, namespace = '' } = schedule.metadata;
-  const endOf = (backup: KubeObject): number => timeAt(backup, 'status.completionTimestamp') ?? 0;
-  const [last] = (isLive ? list(BACKUP, namespace) : [])
-    .filter(
-      (one) =>
-        shortened(one.metadata.labels?.['velero.io/schedule-name'] ?? '') === shortened(name) &&
-        readPath(one, 'status.phase') === 'Completed',
-    )
-    .sort((a, b) => endOf(b) - endOf(a));
-  return last && { ...schedule, spec: { template: last.spec ?? {} } };
+/** A Backup has the template that its Schedule had at the time. */
+function readBackup(
+  backup: KubeObject,
+  schedule: KubeObject,
+  inventory: Inventory,
+): BackupRecord | undefined {
+  const at = timeAt(backup, 'status.completionTimestamp');
+  const owner = backup.metadata.labels?.['velero.io/schedule-name'] ?? '';
+  if (!at || shortened(owner) !== shortened(schedule.metadata.name)) return undefined;
+  if (readPath(backup, 'status.phase') !== 'Completed') return undefined;
+  let select: ReturnType<typeof selectionOf> | undefined;
+  return {
+    at,
+    includes: (claim) => {
+      select ??= selectionOf({ ...schedule, spec: { template: backup.spec ?? {} } }, inventory);
+      const caveat = select(claim);
+      return caveat !== undefined && caveat.obstacle === undefined && !caveat.isUnlikely;
+    },
+  };
+}
+
+/** Velero uses the location that is marked as the default, or else the one with that name. */
+function defaultLocation(locations: readonly KubeObject[]): readonly KubeObject[] {
+  const marked = locations.filter((one) => readPath(one, 'spec.default') === true);
+  return marked.length > 0 ? marked : locations.filter(({ metadata }) => metadata.name === 'default');
 }
 
 function usesNodeAgent(schedule: KubeObject, inventory: Inventory): boolean {
@@ -143,8 +162,11 @@ const STORAGE_LOCATION: ReferenceRule = {
   or: [{ values: /\.backupStorageLocation(?:\[(?:\d+|(?<name>[^\]]+))\])?\.bucket=/ }],
   unusable: [{ path: 'spec.accessMode', is: 'ReadOnly' }],
   whyUnusable: 'is read-only',
-  outage: { tests: [{ path: 'status.phase', is: 'Unavailable' }], message: ['status.message'] },
-  isDefault: [{ path: 'spec.default' }, { path: 'metadata.name', is: 'default' }],
+  outage: {
+    tests: [{ path: 'status.phase', is: 'Unavailable' }],
+    message: ['status.message'],
+    choose: defaultLocation,
+  },
 };
 
 export const VELERO_BACKUP: BackupDeclaration = {
@@ -177,25 +199,15 @@ export const VELERO_BACKUP: BackupDeclaration = {
     },
   ],
   types: [POD, NAMESPACE, PERSISTENT_VOLUME, STORAGE_CLASS, SNAPSHOT_CLASS],
-  storageTypes: [resourceType('velero.io', 'v1', 'BackupStorageLocation', 'backupstoragelocations')],
-  runTypes: [BACKUP],
+  storage: { types: [resourceType('velero.io', 'v1', 'BackupStorageLocation', 'backupstoragelocations')] },
+  records: { type: BACKUP, read: readBackup },
   isClusterWide: true,
   scratchOwners: [{ kind: 'DataUpload' }, { kind: 'DataDownload' }],
   sources: (schedule, inventory) => {
     const select = selectionOf(schedule, inventory);
-    const lastRun = asLastRun(schedule, inventory);
-    const selectBefore = lastRun && selectionOf(lastRun, inventory);
     return inventory.list(CLAIM).flatMap((claim) => {
-      const reservation = select(claim);
-      if (reservation === undefined) return [];
-      const before = selectBefore ? selectBefore(claim) : {};
-      const isLeftOut = before === undefined || before.obstacle !== undefined || before.isUnlikely;
-      const isNew = isLeftOut && reservation.obstacle === undefined && reservation.doubt === undefined;
-      return {
-        key: keyOf(claim),
-        ...reservation,
-        ...(isNew && { doubt: 'its last successful Backup did not include the claim', lastSuccess: null }),
-      };
+      const caveat = select(claim);
+      return caveat ? { key: keyOf(claim), ...caveat } : [];
     });
   },
 };

@@ -3,6 +3,9 @@ import type { BackupDeclaration } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { type BackupCaveat, CLAIM } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
+
+const VOLUME_SNAPSHOT = resourceType('snapshot.storage.k8s.io', 'v1', 'VolumeSnapshot', 'volumesnapshots');
 
 /** A widely used fork adds the mover `kopia`. */
 const VERSIONED_MOVERS = ['restic', 'kopia'];
@@ -46,6 +49,11 @@ export const VOLSYNC_BACKUP: BackupDeclaration = {
     ...VERSIONED_MOVERS.flatMap(moverReferences),
     { role: 'secret', path: 'spec.rclone.rcloneConfig' },
   ],
+  // The repository has no object. A mover starts only when the snapshot of its claim is ready.
+  storage: {
+    types: [],
+    staging: { type: VOLUME_SNAPSHOT, errorOf: (one) => readPath(one, 'status.error.message')?.toString() },
+  },
   // An application may use the other claim of a ReplicationDestination.
   scratchOwners: [
     { kind: 'ReplicationSource' },
